@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { FirstData } from '@jointly/installation';
-import { masterKeyIn, openKeys, SharedFolder } from '@jointly/privacy';
+import { readOrCreateMasterKey, openKeys, SharedFolder } from '@jointly/privacy';
 import type { Bench, Cost } from './figures';
 import { directoryWithLog, newDirectory, startServer, type Started } from './long-log';
 
@@ -63,7 +63,7 @@ async function shared(events: number): Promise<Cost[]> {
   });
   const costs = costsOf(`first server on EventStoreDB, on ${logOf(events)}`, await started(first));
   costs.push(await share(directory, join(papers, 'first-data')));
-  const masterKey = masterKeyIn(join(directory, 'keys')).toString('base64');
+  const masterKey = readOrCreateMasterKey(join(directory, 'keys')).toString('base64');
   const own = { JOINTLY_DATA_DIR: newDirectory(), JOINTLY_MASTER_KEY: masterKey, JOINTLY_LOG_LEVEL: 'info' };
   const server = await started({ ...settings, ...own });
   if (!server.messages.some((message) => message.includes('starts with data')))

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { entryOf, allChecks, integrity, Verification, type Check } from '@jointly/audit';
+import { parseLogEntry, allChecks, integrity, Verification, type Check } from '@jointly/audit';
 import { LogRows, openSqliteEventStore } from '@jointly/event-store';
 import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
 import { association, settledPurchases } from './history';
@@ -16,7 +16,7 @@ const verify = (rows: LogRows, checks: () => readonly Check[]) =>
   perBusySecond(async () => {
     const verification = new Verification(checks());
     for (const { sequence, body } of rows.rows(association))
-      await verification.take({ is: 'event', entry: entryOf(sequence, body) });
+      await verification.take({ is: 'event', entry: parseLogEntry(sequence, body) });
     const { associations, faults } = verification.verdict();
     // Nobody signed for it here, which is said too.
     if (faults.length !== 1) throw new Error(faults[0]!.says);

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { textsOf } from '@jointly/languages';
+import { readLanguageFile } from '@jointly/languages';
 
 const folder = resolve(__dirname, '../../docs/guides');
-const texts = new Set(Object.values(textsOf('en')));
+const texts = new Set(Object.values(readLanguageFile('en')));
 
 it.each(readdirSync(folder))('Every bold phrase in the guide %s is a text of the console', (name) => {
   const guide = readFileSync(resolve(folder, name), 'utf8').replace(/\s+/g, ' ');

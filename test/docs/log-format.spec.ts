@@ -21,7 +21,7 @@ import {
 import { createSealer, deriveSecrets, fieldKey, keyIdOf, openField, sealValue, type DataKey } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
 import { parseNoteKey, readCheckpoint, readExport, UntrustedNote, Verification } from '@jointly/audit';
-import { emptyFrontier, withLeaf, hashLeaf, leafParts, rootOf } from '@jointly/merkle';
+import { emptyFrontier, withLeaf, hashLeaf, leafParts, calculateTreeRoot } from '@jointly/merkle';
 
 /** What docs/reference/log-format.md publishes, made by an implementation in another language. Logs hang on it: it never changes. */
 interface Vectors {
@@ -84,7 +84,7 @@ describe('The code matches the published test vectors of the log format for', ()
     expect(tree.roots[0]).toBe(createHash('sha256').digest('hex'));
     for (const [index, leaf] of tree.leaves.entries()) {
       grown = withLeaf(grown, Buffer.from(leaf, 'hex'));
-      expect(hex(rootOf(grown))).toBe(tree.roots[index + 1]);
+      expect(hex(calculateTreeRoot(grown))).toBe(tree.roots[index + 1]);
     }
   });
 

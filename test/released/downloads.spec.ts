@@ -2,7 +2,7 @@
 // or a new column at the end of its lines, and change nothing else.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { textsOf, translatorFor } from '@jointly/languages';
+import { readLanguageFile, translatorFor } from '@jointly/languages';
 import { downloadColumns, listHeadings, type DownloadName } from '../../apps/console/src/downloads/columns';
 
 const pinned = JSON.parse(readFileSync(join(__dirname, 'downloads.json'), 'utf8')) as Record<string, object>;
@@ -22,7 +22,7 @@ it('Each column of a download has a heading of its own, and no heading is unused
   const needed = names.flatMap((name) =>
     downloadColumns[name].map((column) => `downloads.${name.split('.')[0]}.${column}`),
   );
-  const given = Object.keys(textsOf('en')).filter((key) => key.startsWith('downloads.'));
+  const given = Object.keys(readLanguageFile('en')).filter((key) => key.startsWith('downloads.'));
   expect(new Set([...given, 'downloads.report.part'])).toEqual(new Set(needed));
 });
 

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import './app.module';
 import { typeOfId } from './core/entities/entity-registry';
-import { connectionOf, pageRequest } from './core/lists/paging';
+import { pageToConnection, pageRequest } from './core/lists/paging';
 import { jointActions } from './features/joint-actions/joint-action.fields';
 import type { Listed } from './features/joint-actions/kind';
 import { kinds } from './features/joint-actions/kinds';
@@ -16,7 +16,7 @@ it('A search over all kinds finds a match behind a thousand other joint actions'
     jest.spyOn(list, 'answer').mockImplementation((_viewer, asked) => {
       const { first, after = Infinity } = pageRequest(asked);
       const rest = its.filter(({ since }) => since < after);
-      return Promise.resolve(connectionOf({ entries: rest.slice(0, first), hasNextPage: rest.length > first }));
+      return Promise.resolve(pageToConnection({ entries: rest.slice(0, first), hasNextPage: rest.length > first }));
     });
   }
   const { nodes } = await jointActions.answer({} as never, { first: 5, stages: ['RUNNING'] }, {} as never);

@@ -1,7 +1,7 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { orThrow } from '@jointly/kernel';
 import { findLanguage, translatorFor } from '@jointly/languages';
-import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
+import { matchRoute, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
 import { downloadResponse, fileResponse, type Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
 import { asUnavailable } from './api/unavailable';
@@ -21,7 +21,7 @@ import {
   askToSignIn,
   firstPage,
   messageChoicePage,
-  codeAsked,
+  sendRequestedCode,
   followShortLink,
   withNextPage,
 } from './pages/sign-in/messages';
@@ -31,18 +31,18 @@ import { Formatter } from './texts/formatter';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { countOfTasks } from './parts/tasks/own';
-import { markingSent, readSentSheets } from './cookies/sent-sheets';
+import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
 import { sentTo } from './forms/sent-to';
 import type { RenderPage } from './forms/changed-meanwhile';
 import { receiveForm, type Received } from './forms/receive-form';
 import { withKeptValues } from './forms/kept-values';
 import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
-import { readDone, forgettingDone, sayingDone } from './forms/done';
+import { readDone, clearDoneCookie, buildDoneHeader } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
-import { adoptLanguage, choosingLanguage } from './language/chosen-language';
+import { adoptLanguage, switchLanguage } from './language/chosen-language';
 import { waitingPage } from './waiting';
 import { readCookie, withCookie } from './cookies/cookies';
 
@@ -61,9 +61,9 @@ export const consoleApp: ConsoleApp = {
 export async function respond(request: Request, server: Server): Promise<Response> {
   const visit = createVisit(request, server.now);
   const chosenLanguage = findLanguage(visit.address.searchParams.get('language'));
-  const { name, rest } = routeOf(visit.address.pathname);
+  const { name, rest } = matchRoute(visit.address.pathname);
   try {
-    if (chosenLanguage) return await choosingLanguage(request, server, chosenLanguage);
+    if (chosenLanguage) return await switchLanguage(request, server, chosenLanguage);
     return await handlers[name]({ request, server, visit }, rest);
   } catch (error) {
     const unavailable = asUnavailable(error);
@@ -118,7 +118,7 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
 async function handleSignIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {
   const form = await readForm(request);
   if (code === 'app') return appCodePage(visit, server.messages, form);
-  if (server.messages && form?.has('to')) return codeAsked(visit, server.messages, form);
+  if (server.messages && form?.has('to')) return sendRequestedCode(visit, server.messages, form);
   if (form) return signIn(visit, server, withNextPage(form, request));
   if (code) return enterByLink(visit, request.headers.get('cookie'), code);
   return (await server.setup.isNeeded()) ? emptyServerPage(visit) : firstPage(visit, server.messages);
@@ -159,7 +159,7 @@ async function respondForAssociation(
   }
   const member = await loadMember(server, visit, association);
   await adoptLanguage(request, server, member);
-  if (form?.has('sentSheet')) return markingSent(member, form);
+  if (form?.has('sentSheet')) return markSheetsAsSent(member, form);
   const findPath = (address?: string) => (address ? parsePagePath(address) : path);
   // The page is rendered on trial to find what others changed meanwhile. It needs the sections, since pages leave out
   // the fields of what the association does not use.
@@ -185,7 +185,10 @@ async function respondForAssociation(
 
 /** The answer to a form that was carried out. Its field `then` names the next page. */
 function redirectAfterForm(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
-  const answer = sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, awaitsApproval));
+  const answer = sentTo(
+    readText(form, 'then') || member.linkTo(...path),
+    buildDoneHeader(member, form, awaitsApproval),
+  );
   return cookie ? withCookie(answer, cookie) : answer;
 }
 
@@ -195,11 +198,11 @@ function ignoreWithheld(error: unknown): void {
 
 async function showPage(path: string[], request: Request, shown: MemberVisit): Promise<Response> {
   try {
-    return forgettingDone(shown, await renderPageAt(path, shown, request));
+    return clearDoneCookie(shown, await renderPageAt(path, shown, request));
   } catch (error) {
     if (!(error instanceof Withheld)) return waitingPage(shown, asUnavailable(error));
     const title = shown.t('frame.withheld');
-    return forgettingDone(shown, renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 }));
+    return clearDoneCookie(shown, renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 }));
   }
 }
 

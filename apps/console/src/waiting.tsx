@@ -1,7 +1,7 @@
 // Stands in for a page that the server can't show yet.
 import type { Unavailable } from './api/unavailable';
 import { Card, Field, Meter, Notice, PageHeader, Row, Stack } from './components';
-import { keepingDone } from './forms/done';
+import { renewDoneCookie } from './forms/done';
 import { renderPage } from './frame';
 import { useVisit, type Visit } from './visit';
 
@@ -56,7 +56,7 @@ export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Resp
   const reloadAfter = retryAfter ? retryAfter + 60 : 5;
   const content = { title, body, status, retryAfter, isNarrow: true, ...(reloads && { reloadAfter }) };
   // "Saved" would be about an earlier form, and could be taken for the answer to this one.
-  return form ? renderPage({ ...visit, done: undefined }, content) : keepingDone(visit, renderPage(visit, content));
+  return form ? renderPage({ ...visit, done: undefined }, content) : renewDoneCookie(visit, renderPage(visit, content));
 }
 
 /**

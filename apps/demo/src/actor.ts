@@ -1,7 +1,7 @@
 // People who use the API in the demonstration.
 import { orThrow } from '@jointly/kernel';
 import { Failure, GraphQLClient, type Payload } from '@jointly/terminal';
-import { takePapersOf } from './evidence';
+import { takeUnsentPapers } from './evidence';
 
 type Input = Readonly<Record<string, unknown>>;
 
@@ -40,7 +40,7 @@ export class Actor {
   async do<Selected>(mutation: string, input: Input, selection = ''): Promise<Selected & Payload> {
     this.mutationCount++;
     const idempotencyKey = `${this.subject}-${this.mutationCount}`;
-    for (const file of takePapersOf(input)) await this.upload(file);
+    for (const file of takeUnsentPapers(input)) await this.upload(file);
     return this.client.mutate(mutation, { idempotencyKey, ...input }, selection);
   }
 

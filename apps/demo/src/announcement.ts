@@ -5,22 +5,31 @@ import { mapValues } from 'es-toolkit';
 import { days, instant, later, orThrow, type Instant } from '@jointly/kernel';
 import { inParallel } from './actor';
 import { requireMember, type Cast } from './founding';
-import { castsOf, guestsOf, undecided, type Played } from './guests';
-import { signInCodeOf } from './sign-in';
+import { listCasts, listGuests, findUndecidedMember, type Played } from './guests';
+import { requestOwnSignInCode } from './sign-in';
 
 const queryFile = join(__dirname, '../../../../docs/examples/results.graphql');
 
 const hourMs = 3_600_000;
 
 /** The variables of the queries in docs/examples. */
-export const variables = ({ cast, consortia, equipment, saleId, campaignId, mark, story, now }: Played) => ({
+export const buildExampleVariables = ({
+  cast,
+  consortia,
+  equipment,
+  saleId,
+  campaignId,
+  mark,
+  story,
+  now,
+}: Played) => ({
   consortiumId: consortia.company.consortiumId,
   saleId,
   campaignId,
   markId: mark.markId,
   settledId: story.settled[0],
   underwayId: story.underway,
-  enterpriseId: undecided(cast).enterpriseId,
+  enterpriseId: findUndecidedMember(cast).enterpriseId,
   assetId: Object.values(equipment.cuttingTable.assets)[0],
   bookerId: requireMember(equipment.cuttingTable.cast, 0).enterpriseId,
   ...chooseBookingTime(now),
@@ -50,7 +59,7 @@ export async function announcementAsJson(played: Played, startPage: string): Pro
   const association = played.cast.plan.association.id;
   const tokens: Tokens = { platform: { operator: operatorToken } };
   const members: Record<string, string[]> = {};
-  for (const cast of castsOf(played)) {
+  for (const cast of listCasts(played)) {
     Object.assign(tokens, collectTokens(cast));
     members[cast.plan.association.id] = listMemberIds(cast);
   }
@@ -59,7 +68,7 @@ export async function announcementAsJson(played: Played, startPage: string): Pro
   const assets = Object.fromEntries(
     Object.values(equipment).map((sharing) => [sharing.cast.plan.association.id, sharing.assets]),
   );
-  const example = { query: readFileSync(queryFile, 'utf8'), variables: variables(played) };
+  const example = { query: readFileSync(queryFile, 'utf8'), variables: buildExampleVariables(played) };
   const links = await createSignInLinks(played);
   return JSON.stringify({
     url,
@@ -77,8 +86,8 @@ export async function announcementAsJson(played: Played, startPage: string): Pro
 
 /** Creates a link for each role, which signs its person in once. */
 async function createSignInLinks(played: Played): Promise<Record<string, string>> {
-  const links = await inParallel(guestsOf(played), async ({ role, by }) => {
-    const code = await signInCodeOf(by);
+  const links = await inParallel(listGuests(played), async ({ role, by }) => {
+    const code = await requestOwnSignInCode(by);
     return [role, `${played.url}/enter/${code}`] as const;
   });
   return Object.fromEntries(links);

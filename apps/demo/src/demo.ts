@@ -6,7 +6,7 @@ import { openKeys, openLocalIssuer } from '@jointly/privacy';
 import { isCaughtUp, silent, terminalProgress, type Progress } from '@jointly/terminal';
 import { announcementAsJson, invitationTo } from './announcement';
 import { ServerClock } from './clock';
-import { actorFactory, foundAssociation, scenePlayer } from './founding';
+import { createActorFactory, foundAssociation, createScenePlayer } from './founding';
 import type { Played } from './guests';
 import { eventually } from './play/questions';
 import { foundConsortia } from './play/consortium/story';
@@ -18,8 +18,8 @@ import { electLeader, inviteAuditor } from './play/people';
 import { planAhead, prepareRefinery, revisePlan } from './play/programme';
 import { orderSupplies } from './play/rounds';
 import { sellCocoa } from './play/sale';
-import { play } from './play/story';
-import { freePort, startServer, type ServerProcess } from './server-process';
+import { playOilPressersYear } from './play/story';
+import { choosePort, startServer, type ServerProcess } from './server-process';
 import { serveStartPage } from './start-page/server';
 import { oilProducers } from './story/association';
 
@@ -56,7 +56,7 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   openKeys(join(directory, 'keys'), undefined, logSecret).store.close();
   const server = await startServer({
     JOINTLY_DATA_DIR: directory,
-    JOINTLY_PORT: String(port ?? (await freePort(4000))),
+    JOINTLY_PORT: String(port ?? (await choosePort(4000))),
     JOINTLY_CLOCK: 'controlled',
     JOINTLY_CLOCK_START: storyBegins,
     JOINTLY_LOG_LEVEL: process.env['JOINTLY_LOG_LEVEL'] ?? 'warn',
@@ -79,10 +79,10 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
 
 /** Plays the stories of all associations in the order of their dates, and waits until the read models show them. */
 async function playAllStories(url: string, directory: string, progress: Progress): Promise<Played> {
-  const createActor = actorFactory(url, await openLocalIssuer(directory));
+  const createActor = createActorFactory(url, await openLocalIssuer(directory));
   const { token: operatorToken } = await createActor(oilProducers.association.id, 'operator');
   const clock = await ServerClock.of(url, operatorToken);
-  const playScene = scenePlayer(createActor, clock, progress);
+  const playScene = createScenePlayer(createActor, clock, progress);
   const consortia = await foundConsortia(playScene);
   const mark = await markShoes(consortia.guarantees.cast, clock, progress);
   const exporters = await foundExportCompany(playScene);
@@ -98,7 +98,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
   progress.end();
   await planAhead(cast);
   const leader = await electLeader(cast, clock);
-  const story = await play(cast, clock, progress);
+  const story = await playOilPressersYear(cast, clock, progress);
   await revisePlan(cast, [...story.settled, story.failed]);
   await prepareRefinery(cast, clock.now);
   const auditor = await inviteAuditor(cast, clock, createActor);

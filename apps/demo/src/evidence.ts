@@ -1,5 +1,5 @@
 // The invented papers of the demonstration, as small PDFs that people can open.
-import { evidenceOf } from '@jointly/papers';
+import { buildPaperReference } from '@jointly/papers';
 
 /** Papers that were written but not sent to the server yet, by their SHA-256. */
 const unsent = new Map<string, Buffer>();
@@ -7,13 +7,13 @@ const unsent = new Map<string, Buffer>();
 /** Evidence for a mutation: a page with a title and these lines. `Actor` uploads it before the mutation. */
 export function paper(title: string, ...lines: readonly string[]) {
   const bytes = buildPdf(title, [...lines, '', 'This paper was invented for the demonstration of Jointly.']);
-  const evidence = evidenceOf(bytes);
+  const evidence = buildPaperReference(bytes);
   unsent.set(evidence.sha256, bytes);
   return evidence;
 }
 
 /** The files of the papers in an input that were not sent yet. Each is returned once. */
-export function takePapersOf(input: object): Buffer[] {
+export function takeUnsentPapers(input: object): Buffer[] {
   const files: Buffer[] = [];
   for (const [sha256] of JSON.stringify(input).matchAll(paperHashes)) {
     const bytes = unsent.get(sha256);

@@ -39,7 +39,7 @@ export type ActorFactory = (associationId: string, subject: string) => Promise<A
 const tokenLifetimeSeconds = 30 * 86_400;
 
 /** Creates people who can use the API of the server at `url`. The server's own issuer signs their tokens. */
-export function actorFactory(url: string, issuer: LocalIssuer): ActorFactory {
+export function createActorFactory(url: string, issuer: LocalIssuer): ActorFactory {
   return async (associationId, subject) => {
     const token = await issuer.mint(subject, tokenLifetimeSeconds);
     return new Actor(url, associationId, subject, token);
@@ -93,7 +93,7 @@ export type PlayScene = <Result extends object>(
   play: (scene: Scene) => Promise<Result>,
 ) => Promise<Result & { readonly cast: Cast }>;
 
-export function scenePlayer(createActor: ActorFactory, clock: ServerClock, progress: Progress): PlayScene {
+export function createScenePlayer(createActor: ActorFactory, clock: ServerClock, progress: Progress): PlayScene {
   return async (plan, title, steps, play) => {
     const step = (): void => progress.step();
     progress.begin(title, plan.members.length + steps);

@@ -55,12 +55,12 @@ export const officer = ({ plan, by }: Cast, office: Office, role: string = offic
   by: by[office],
 });
 
-export function guestsOf({ cast: oilPressers, consortia, equipment, leader, auditor }: Played): readonly Guest[] {
+export function listGuests({ cast: oilPressers, consortia, equipment, leader, auditor }: Played): readonly Guest[] {
   const garmentMakers = equipment.cuttingTable.cast;
   const cocoaFamilies = equipment.nursery.cast;
   const shoemakers = consortia.guarantees.cast;
   return [
-    member('member who has not committed yet', undecided(oilPressers)),
+    member('member who has not committed yet', findUndecidedMember(oilPressers)),
     ...(Object.keys(offices) as Office[]).map((office) => officer(oilPressers, office)),
     { role: 'auditor', who: auditorPlan.name, by: auditor },
     member('member who committed', requireMember(oilPressers, 0)),
@@ -76,7 +76,7 @@ export function guestsOf({ cast: oilPressers, consortia, equipment, leader, audi
 }
 
 /** The people of each association, the oil pressers first. */
-export const castsOf = ({ cast, equipment, consortia, exporters }: Played): Cast[] => [
+export const listCasts = ({ cast, equipment, consortia, exporters }: Played): Cast[] => [
   cast,
   ...Object.values(equipment).map((sharing) => sharing.cast),
   ...Object.values(consortia).map((consortium) => consortium.cast),
@@ -84,4 +84,4 @@ export const castsOf = ({ cast, equipment, consortia, exporters }: Played): Cast
 ];
 
 /** The first member who may still commit to the current purchase of seed. All members before it have committed. */
-export const undecided = (cast: OilCast): Member => requireMember(cast, committedUnderway);
+export const findUndecidedMember = (cast: OilCast): Member => requireMember(cast, committedUnderway);

@@ -48,7 +48,7 @@ function readAddress(output: Readable): Promise<string> {
 }
 
 /** `preferred`, or 0 (any free port) if it is taken. */
-export const freePort = (preferred: number): Promise<number> =>
+export const choosePort = (preferred: number): Promise<number> =>
   new Promise((resolve) => {
     const probe = createServer();
     probe.once('error', () => resolve(0));

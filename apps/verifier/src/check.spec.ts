@@ -2,9 +2,9 @@ import { generateKeyPairSync } from 'node:crypto';
 import { checkpointKey, formatNoteKey, signCheckpoint } from '@jointly/audit';
 import { associationId } from '@jointly/kernel';
 import { check } from './check';
-import { linesOf } from './files';
-import { keptIn } from './kept';
-import { reportOf } from './report';
+import { readTrimmedLines } from './files';
+import { parseKeptTexts } from './kept';
+import { buildVerifierReport } from './report';
 
 const { privateKey } = generateKeyPairSync('ed25519');
 const { privateKey: anotherKey } = generateKeyPairSync('ed25519');
@@ -12,7 +12,7 @@ const key = formatNoteKey(checkpointKey('log1', privateKey));
 const checkpoint = { logId: 'log1', association: associationId('reop'), epoch: 0, size: 12, root: new Uint8Array(32) };
 const note = signCheckpoint(checkpoint, privateKey);
 
-const read = (...texts: string[]) => keptIn(texts.map((text, place) => ({ name: `file ${place}`, text })));
+const read = (...texts: string[]) => parseKeptTexts(texts.map((text, place) => ({ name: `file ${place}`, text })));
 
 describe('The key and checkpoint that an auditor gives to the offline verifier', () => {
   it.each([
@@ -46,14 +46,14 @@ it('The verifier’s report begins with a note if the log’s id differs from th
   const verdict = { associations: [], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
   const papers = { named: 0, found: 0, unknown: [] };
   const result = { verdict: { ...verdict, otherLogIds: ['log2'] }, kept: [], hasKey: true, papers };
-  const { sections } = reportOf(result, (text, values) => `${text} ${JSON.stringify(values)}`);
+  const { sections } = buildVerifierReport(result, (text, values) => `${text} ${JSON.stringify(values)}`);
   expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
 
 it('linesOf reads an export that Windows saved as UTF-16', async () => {
   const lines: string[] = [];
   const file = new Blob([Buffer.from('\ufeff{"a":"é"}\r\n\r\n{"b":1}', 'utf16le')]);
-  for await (const line of linesOf(file, () => {})) lines.push(line);
+  for await (const line of readTrimmedLines(file, () => {})) lines.push(line);
   expect(lines).toEqual(['{"a":"é"}', '{"b":1}']);
 });
 

@@ -1,10 +1,10 @@
 // Verifies an export, as `jointly audit verify` does.
-import { allChecks, papersNamedIn, readExport, Verification } from '@jointly/audit';
+import { allChecks, listNamedPapers, readExport, Verification } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
-import { beginningOf, linesOf, sha256Of } from './files';
-import { keptIn, Unusable } from './kept';
+import { readFileStart, readTrimmedLines, hashChosenFile } from './files';
+import { parseKeptTexts, Unusable } from './kept';
 import { reportOnRecord } from './record';
-import { reportOf, type Report, type Result } from './report';
+import { buildVerifierReport, type Report, type Result } from './report';
 import type { Translate } from './translate';
 
 /** What the auditor chose and typed. */
@@ -29,24 +29,24 @@ const isCompressed = (beginning: string): boolean => beginning.startsWith('PK') 
 /** Checks a log, or a member's payment record. @throws Unusable */
 export async function check(chosen: Chosen, t: Translate, onProgress: (share: number) => void): Promise<Report> {
   const { log: file } = chosen;
-  const beginning = await beginningOf(file, 4_096);
+  const beginning = await readFileStart(file, 4_096);
   if (paymentRecordStart.test(beginning)) {
-    const record = await beginningOf(file, file.size);
-    const { key } = keptIn(await readKeptTexts(chosen));
+    const record = await readFileStart(file, file.size);
+    const { key } = parseKeptTexts(await readKeptTexts(chosen));
     return reportOnRecord(record, key, t);
   }
   if (isCompressed(beginning)) throw new Unusable('packed', file.name);
   if (!exportStart.test(beginning)) throw new Unusable('noExport', file.name);
-  return reportOf(await checkLog(chosen, onProgress), t);
+  return buildVerifierReport(await checkLog(chosen, onProgress), t);
 }
 
 async function checkLog(chosen: Chosen, onProgress: (share: number) => void): Promise<Result> {
-  const { key, kept } = keptIn(await readKeptTexts(chosen));
+  const { key, kept } = parseKeptTexts(await readKeptTexts(chosen));
   const verification = new Verification(allChecks(), kept, key);
   const namedHashes = new Set<string>();
-  for await (const evidence of readExport(linesOf(chosen.log, onProgress))) {
+  for await (const evidence of readExport(readTrimmedLines(chosen.log, onProgress))) {
     await verification.take(evidence);
-    for (const hash of papersNamedIn(evidence)) namedHashes.add(hash);
+    for (const hash of listNamedPapers(evidence)) namedHashes.add(hash);
   }
   const verdict = verification.verdict();
   if (verdict.faultsInAll === 0 && verdict.associations.every(({ association }) => association === platform))
@@ -59,7 +59,7 @@ async function readKeptTexts({ kept, typed }: Chosen) {
   const tooLong = kept.find(({ size }) => size > maxKeptBytes);
   if (tooLong) throw new Unusable('notKept', tooLong.name);
   const files = await Promise.all(
-    kept.map(async (file) => ({ name: file.name, text: await beginningOf(file, file.size) })),
+    kept.map(async (file) => ({ name: file.name, text: await readFileStart(file, file.size) })),
   );
   return typed.trim() ? [...files, { name: typed.trim().slice(0, 60), text: typed }] : files;
 }
@@ -69,7 +69,7 @@ async function comparePapers(files: readonly File[], namedHashes: ReadonlySet<st
   const matched = new Set<string>();
   const unknown = [] as string[];
   for (const file of files) {
-    const hash = await sha256Of(file);
+    const hash = await hashChosenFile(file);
     if (namedHashes.has(hash)) matched.add(hash);
     else unknown.push(file.name);
   }

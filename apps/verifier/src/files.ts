@@ -20,11 +20,11 @@ async function* readChunks(file: Blob): AsyncGenerator<Uint8Array> {
 }
 
 /** The start of a file as a text. */
-export const beginningOf = async (file: Blob, bytes: number): Promise<string> =>
+export const readFileStart = async (file: Blob, bytes: number): Promise<string> =>
   new TextDecoder(await detectEncoding(file)).decode(await file.slice(0, bytes).arrayBuffer());
 
 /** The lines of a file that are not empty, without spaces around them. `onProgress` gets the share that was read. */
-export async function* linesOf(file: Blob, onProgress: (share: number) => void): AsyncGenerator<string> {
+export async function* readTrimmedLines(file: Blob, onProgress: (share: number) => void): AsyncGenerator<string> {
   const decoder = new TextDecoder(await detectEncoding(file));
   let rest = '';
   let bytesRead = 0;
@@ -40,7 +40,7 @@ export async function* linesOf(file: Blob, onProgress: (share: number) => void):
   if (rest.trim()) yield rest.trim();
 }
 
-export async function sha256Of(file: Blob): Promise<string> {
+export async function hashChosenFile(file: Blob): Promise<string> {
   const hash = sha256.create();
   for await (const chunk of readChunks(file)) hash.update(chunk);
   return bytesToHex(hash.digest());

@@ -1,6 +1,6 @@
 // Builds the verifier: a single HTML file with which an auditor checks an export in a browser, without a connection.
 // The build passes in the bundled scripts of the page and of its worker.
-import { languageTags, textsOf, translatorFor, type Key } from '@jointly/languages';
+import { languageTags, readLanguageFile, translatorFor, type Key } from '@jointly/languages';
 
 const style = `
 :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
@@ -25,7 +25,7 @@ const policy =
 const verifierKeys = /^(verifier|record|recompute|year\.groups|code\.(income|expense)Category)\./;
 
 function selectVerifierTexts(language: string) {
-  const entries = Object.entries(textsOf(language));
+  const entries = Object.entries(readLanguageFile(language));
   return Object.fromEntries(entries.filter(([key, text]) => verifierKeys.test(key) && text));
 }
 

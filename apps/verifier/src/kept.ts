@@ -54,7 +54,7 @@ function requireFullyReadable({ name, text }: Named): void {
 }
 
 /** Reads the log's key and all checkpoints from the texts. @throws Unusable */
-export function keptIn(texts: readonly Named[]): { readonly key: NoteKey | undefined; readonly kept: Kept[] } {
+export function parseKeptTexts(texts: readonly Named[]): { readonly key: NoteKey | undefined; readonly kept: Kept[] } {
   for (const text of texts) requireFullyReadable(text);
   const keys = texts.flatMap(({ name, text }) =>
     (text.match(keyPattern) ?? []).map((keyText) => ({ name, key: readOrRefuse(name, () => parseNoteKey(keyText)) })),

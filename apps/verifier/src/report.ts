@@ -34,7 +34,7 @@ function judgeOutcome(result: Result, hasFaults: boolean): Report['outcome'] {
   return isProven ? 'good' : 'weak';
 }
 
-export function reportOf(result: Result, t: Translate): Report {
+export function buildVerifierReport(result: Result, t: Translate): Report {
   const faultLines = describeFaults(result, t);
   const outcome = judgeOutcome(result, faultLines.length > 0);
   const sections = [

@@ -1,6 +1,6 @@
 import { year2026 } from '@jointly/domain/testing';
 import { leafBody } from '@jointly/kernel';
-import { entryOf } from '.';
+import { parseLogEntry } from '.';
 import { chargedDues } from './invariants.fixture';
 import { exported, verified } from './testing/story-log';
 
@@ -21,7 +21,7 @@ it.each([
 ])('changed dues are detected in %s', async (type, change, says) => {
   const at = story.findLastIndex(({ event }) => event?.type === type);
   const event = story[at]!.event!;
-  const changed = entryOf(at + 1, leafBody({ ...event, data: { ...event.data, ...change } }));
+  const changed = parseLogEntry(at + 1, leafBody({ ...event, data: { ...event.data, ...change } }));
   const { faults } = await verified(exported(story.with(at, changed)));
   expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(says));
 });

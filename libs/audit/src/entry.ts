@@ -1,7 +1,7 @@
 // The events of a log as an auditor reads them.
 import { hash } from 'node:crypto';
 import {
-  eventOf,
+  joinEventParts,
   formatVersion,
   UnknownEventFormat,
   type EventPlace,
@@ -33,11 +33,11 @@ type ParsedBody = readonly [place: EventPlace & { readonly v: number }, rest: Ev
  * @param read the parsed body, if the caller has it
  * @throws UnknownEventFormat, SyntaxError
  */
-export function entryOf(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
+export function parseLogEntry(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
   const [place, rest] = read;
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
   if (typeof rest !== 'string')
-    return { sequence, body, read, leaf: hashLeaf(body), place, event: eventOf(place, rest) };
+    return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, rest) };
   // The text of the place is the body between its opening bracket and the last comma.
   const leaf = hashHidden(body.slice(1, body.lastIndexOf(',')), Buffer.from(rest, 'base64url'));
   return { sequence, body, read, leaf, place };
@@ -56,5 +56,5 @@ export function damageMessage(error: unknown): string {
 export function hideEntry(entry: Entry): Entry {
   if (!entry.event) return entry;
   const [place, rest] = leafParts(entry.body);
-  return entryOf(entry.sequence, `[${place},"${hash('sha256', rest, 'base64url')}"]`);
+  return parseLogEntry(entry.sequence, `[${place},"${hash('sha256', rest, 'base64url')}"]`);
 }

@@ -29,7 +29,7 @@ import {
   testAssociation,
   treasurer,
 } from '@jointly/domain/testing';
-import { entryOf, invariants, type Entry } from '.';
+import { parseLogEntry, invariants, type Entry } from '.';
 import { chargedDues, closed, guaranteed, handedOut, paidShort, sold, used, waived } from './invariants.fixture';
 import { entriesOf, exported, purchase, verified } from './testing/story-log';
 
@@ -229,7 +229,7 @@ it.each(invariants().map(([says]) => says))(
     const at = story.findLastIndex(({ event }) => event?.type === type);
     const event = story[at]!.event!;
     const others = story.map((entry) => entry.event!);
-    const changed = story.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, others) })));
+    const changed = story.with(at, parseLogEntry(at + 1, leafBody({ ...event, ...change(event, others) })));
     const { faults } = await verified(exported(changed));
     expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(`, but ${says}`));
   },
@@ -244,7 +244,7 @@ it.each([
   const at = bought.findLastIndex(({ event }) => event?.type === type);
   const event = bought[at]!.event!;
   const { faults } = await verified(
-    exported(bought.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, []) })))),
+    exported(bought.with(at, parseLogEntry(at + 1, leafBody({ ...event, ...change(event, []) })))),
   );
   expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(says));
 });
@@ -257,7 +257,7 @@ it.each([
   const at = story.findLastIndex(({ event }) => event?.type === second);
   const event = story[at]!.event!;
   const { actor } = story.slice(0, at).findLast((entry) => entry.event?.type === first)!.event!.metadata;
-  const changed = entryOf(at + 1, leafBody({ ...event, metadata: { ...event.metadata, actor } }));
+  const changed = parseLogEntry(at + 1, leafBody({ ...event, metadata: { ...event.metadata, actor } }));
   const { faults } = await verified(exported(story.with(at, changed)));
   expect(faults.map(({ says }) => says)).toContainEqual(expect.stringContaining(`did both this and ${first}`));
 });

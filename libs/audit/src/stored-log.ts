@@ -4,10 +4,10 @@ import { sumBy } from 'es-toolkit';
 import { platformStream } from '@jointly/domain';
 import { listResults, type ResultLine } from '@jointly/indicators';
 import { orThrow, platform, type AssociationId, type Instant } from '@jointly/kernel';
-import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
+import { emptyFrontier, calculateTreeRoot, withLeaf } from '@jointly/merkle';
 import { signCheckpoint, type Checkpoint } from './proofs/checkpoint';
-import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
-import { digestOf, toHashedForm, formulaOf, type ShownFigure } from './figures/figures';
+import { damageMessage, parseLogEntry, hideEntry, type Entry } from './entry';
+import { hashFigure, toHashedForm, findFormulaVersion, type ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
 import { limitToScope, type VisibleScope } from './exports/scope';
 import type { AuditInput } from './input';
@@ -40,7 +40,7 @@ export function asExported(entry: Entry, scope: VisibleScope | undefined): Entry
   return scope ? limitToScope(entry, scope) : entry;
 }
 
-export const eventsIn = (trees: readonly LogTree[]): number => sumBy(trees, ({ size }) => size);
+export const countTreeEvents = (trees: readonly LogTree[]): number => sumBy(trees, ({ size }) => size);
 
 /** The number of events after which there is a checkpoint. Damage can be located to this many events. */
 const signedEvery = 1_000;
@@ -64,7 +64,7 @@ export function* evidenceInTree(
     if (name) yield name;
     treeSoFar = withLeaf(treeSoFar, row.leaf);
     if (row.sequence % signedEvery === 0 && row.sequence < size)
-      yield signedCheckpoint(log, { association, size: row.sequence, root: rootOf(treeSoFar) }, signer);
+      yield signedCheckpoint(log, { association, size: row.sequence, root: calculateTreeRoot(treeSoFar) }, signer);
   }
   yield signer ? signedCheckpoint(log, tree, signer) : { is: 'checkpoint', checkpoint: tree };
 }
@@ -76,7 +76,7 @@ export function signedCheckpoint({ identity }: StoredLog, tree: LogTree, { signi
 
 function readRow(log: StoredLog, association: AssociationId, row: LogRow): AuditInput {
   try {
-    const entry = entryOf(row.sequence, row.body);
+    const entry = parseLogEntry(row.sequence, row.body);
     const fault = log.faultIn(association, row, entry.leaf);
     // The tree is continued with the recorded leaf, so that it shows whether the other events are unchanged.
     return fault ? { is: 'event', entry: { ...entry, leaf: row.leaf }, fault } : { is: 'event', entry };
@@ -107,8 +107,8 @@ export async function shownFigures({ association, indicators, results, accounts 
       association,
       sequence,
       figure,
-      formula: orThrow(formulaOf(figure), 'the version of a figure’s formula'),
-      digest: digestOf(toHashedForm(figure, value)),
+      formula: orThrow(findFormulaVersion(figure), 'the version of a figure’s formula'),
+      digest: hashFigure(toHashedForm(figure, value)),
     };
   };
   const { figure: indicatorFigures, sequence, asOf } = await indicators.all();

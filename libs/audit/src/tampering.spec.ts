@@ -2,7 +2,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import fc from 'fast-check';
 import { deadlineEventId, later, leafBody, systemActor, type EventMetadata, type StoredEvent } from '@jointly/kernel';
 import { stranger } from '@jointly/domain/testing';
-import { entryOf, hideEntry, readKept, type Entry } from '.';
+import { parseLogEntry, hideEntry, readKept, type Entry } from '.';
 import { checkpointOf, entriesOf, exported, key, purchase, verified } from './testing/story-log';
 
 const entries = entriesOf(purchase().world.log);
@@ -11,7 +11,7 @@ const kept = [readKept(checkpointOf(entries), key)];
 
 /** Whoever holds the log writes an event anew, with all that hangs on it. */
 const rewritten = (at: number, change: (event: StoredEvent) => Partial<StoredEvent>): Entry[] =>
-  entries.with(at, entryOf(at + 1, leafBody({ ...entries[at]!.event!, ...change(entries[at]!.event!) })));
+  entries.with(at, parseLogEntry(at + 1, leafBody({ ...entries[at]!.event!, ...change(entries[at]!.event!) })));
 
 const byCommand =
   (by: Partial<EventMetadata>) =>
@@ -86,7 +86,7 @@ describe('Verifying an export detects and locates tampering:', () => {
 
   it('an event has a duplicate JSON key, so it is not canonical JSON', async () => {
     const body = entries[at]!.body.replace('"schemaVersion":1', '"schemaVersion":2,"schemaVersion":1');
-    const changed = exported(entries.with(at, entryOf(at + 1, body)));
+    const changed = exported(entries.with(at, parseLogEntry(at + 1, body)));
     expect(await first(changed)).toEqual([at + 1, 'it is not written in canonical JSON', 1]);
   });
 

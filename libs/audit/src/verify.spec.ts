@@ -23,9 +23,9 @@ import {
   roleGranted,
 } from '@jointly/domain/testing';
 import {
-  entryOf,
+  parseLogEntry,
   exportLine,
-  formulaOf,
+  findFormulaVersion,
   hideEntry,
   readCheckpoint,
   readKept,
@@ -58,7 +58,7 @@ describe('an export of a whole purchase', () => {
 
   it('mentions a restore of the log as a possible reason for a checkpoint that does not match', async () => {
     const place = { stream: logStream(testAssociation), revision: 0, type: 'LogRestored', data: { epoch: 1 } };
-    const restored = entryOf(21, leafBody({ ...entries[20]!.event!, ...place }));
+    const restored = parseLogEntry(21, leafBody({ ...entries[20]!.event!, ...place }));
     const { unmet } = await verified(exported([...entries.slice(0, 20), restored]), kept);
     expect(unmet).toEqual([expect.stringContaining(`Event 21 of ${testAssociation} says that the log was restored`)]);
   });
@@ -81,7 +81,7 @@ describe('an export of a whole purchase', () => {
     const figure = 'savings';
     const shown = { is: 'shown', association: testAssociation, sequence, figure, digest: 'another' } as const;
     const by = (formula: number) => verified([...lines, exportLine(log, { ...shown, formula })], kept);
-    expect(await by(formulaOf(figure)!)).toMatchObject({
+    expect(await by(findFormulaVersion(figure)!)).toMatchObject({
       figures: 1,
       remarks: [],
       faults: [{ sequence, says: 'the server showed savings that do not follow from the log' }],
@@ -129,7 +129,7 @@ describe('The audit of an action under a revoked role', () => {
     const commandId = '151c4dd9-ad89-8212-b21d-328f8a7c48b1' as CommandId;
     const by = { command: 'CorrectEntry', commandId, authority: [{ stream: roles, revision: known }] };
     const acted = { ...event, eventId: eventId(commandId, 0), metadata: { ...event.metadata, ...by } };
-    return verified(exported(exportEntries.with(-1, entryOf(exportEntries.length, leafBody(acted)))));
+    return verified(exported(exportEntries.with(-1, parseLogEntry(exportEntries.length, leafBody(acted)))));
   };
 
   it('gives a remark, not a fault, if action and revocation were concurrent', async () => {
@@ -151,7 +151,7 @@ it('hiding an event does not change its hash in the Merkle tree', () => {
     data: [object, string];
   };
   expect(line.leaf).toBe(entry!.leaf.toString('base64url'));
-  expect(entryOf(1, hideEntry(entry!).body).leaf).toEqual(entry!.leaf);
+  expect(parseLogEntry(1, hideEntry(entry!).body).leaf).toEqual(entry!.leaf);
 });
 
 describe('An export of a shared asset’s events', () => {
@@ -168,7 +168,9 @@ describe('An export of a shared asset’s events', () => {
     const second = exportEntries.findLastIndex(({ event }) => event?.type === 'BookingRequested');
     const event = exportEntries[second]!.event!;
     const earlier = { ...event, data: { ...event.data, start: january(12, '09:00') } };
-    const { faults } = await verified(exported(exportEntries.with(second, entryOf(second + 1, leafBody(earlier)))));
+    const { faults } = await verified(
+      exported(exportEntries.with(second, parseLogEntry(second + 1, leafBody(earlier)))),
+    );
     expect(faults[0]).toMatchObject({ sequence: second + 1, says: expect.stringContaining('it overlaps with') });
   });
 });
@@ -195,8 +197,8 @@ describe('An export of a disputed bill’s events', () => {
       ({ event }) => event?.type === 'RoleGranted' && event.data['role'] === 'MEDIATOR',
     );
     const changed = exportEntries
-      .with(granted, entryOf(granted + 1, leafBody({ ...exportEntries[granted]!.event!, data: role })))
-      .with(at, entryOf(at + 1, leafBody({ ...event, metadata: { ...event.metadata, actor: partial } })));
+      .with(granted, parseLogEntry(granted + 1, leafBody({ ...exportEntries[granted]!.event!, data: role })))
+      .with(at, parseLogEntry(at + 1, leafBody({ ...event, metadata: { ...event.metadata, actor: partial } })));
     const { faults } = await verified(exported(changed));
     expect(faults.map(({ says }) => says)).toContainEqual(expect.stringContaining('You have a part in this matter'));
   });

@@ -7,10 +7,10 @@ import { BackupRuns, writingTo } from './failure';
 import type { LostPaper } from './lost-papers';
 import type { Manifest } from './manifest';
 import { openPlace } from './places/find';
-import { backupName, backupsIn, isBackupOf, type Place } from './places/place';
+import { backupName, listStoredBackups, isBackupOf, type Place } from './places/place';
 import { encrypterFor } from './secret';
 import type { BackupSettings, InstallationPlaces } from './settings';
-import { backupFolder, changeRecord, readRecord, targetOf } from './state';
+import { backupFolder, changeRecord, readRecord, hashBackupTarget } from './state';
 import { inWorkFolder } from './work-folder';
 
 /** Says which installation is backed up, and where to. */
@@ -90,7 +90,7 @@ async function waitForUnusedTime(place: Place, logId: string): Promise<Date> {
 function recordSuccess(order: BackupOrder, name: string, backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
   const missingPapers = backup.lostPapers.length;
   changeRecord(order.dataDir, {
-    target: targetOf(order),
+    target: hashBackupTarget(order),
     lastGoodAt: backup.manifest.createdAt,
     failure: undefined,
     missingPapers,
@@ -106,7 +106,7 @@ async function removeOldBackups(order: BackupOrder, { logId }: LogIdentity, plac
   const { lastComplete } = readRecord(order.dataDir);
   const removed: string[] = [];
   try {
-    const names = (await backupsIn(place)).map(({ name }) => name);
+    const names = (await listStoredBackups(place)).map(({ name }) => name);
     const ownNames = names.filter((name) => isBackupOf(logId, name)).toReversed();
     // Those with a later date than the newest were made while the clock was ahead.
     const newestFirst = [...ownNames.filter((name) => name < newest), ...ownNames.filter((name) => name > newest)];

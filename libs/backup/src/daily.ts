@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { LogRows } from '@jointly/event-store';
 import type { BackupOrder } from './create';
-import { backupState, changeRecord, readRecord, targetOf, type BackupRecord, type BackupState } from './state';
+import { backupState, changeRecord, readRecord, hashBackupTarget, type BackupRecord, type BackupState } from './state';
 
 export type Outcome =
   | { is: 'made'; path: string; size: number; missingPapers: number; whyNotRemoved: string | undefined }
@@ -59,7 +59,7 @@ export class DailyBackup {
   /** Makes a backup if one is due. After a failure, the next one is due a while later, or after a restart. */
   async check(now = new Date()): Promise<void> {
     const { backupTo: to } = this.order;
-    if (!to || this.isPausing(now) || !isDue(this.readCurrentRecord(), targetOf(this.order), now)) return;
+    if (!to || this.isPausing(now) || !isDue(this.readCurrentRecord(), hashBackupTarget(this.order), now)) return;
     if (!hasAssociation(this.order.dataDir)) return;
     if (!this.readCurrentRecord().firstDueAt) this.note({ firstDueAt: now.toISOString() });
     const { signal } = this.stopping;

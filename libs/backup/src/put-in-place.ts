@@ -2,7 +2,7 @@
 import { existsSync, lchownSync, mkdirSync, mkdtempSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { syncDirectory } from '@jointly/event-store';
-import { stampOf } from './places/place';
+import { formatFileTime } from './places/place';
 
 /** Matches the parts of a data directory that can't be made again. */
 const originals = /^(log\/.*|keys|auth|evidence|bids|sign-in|log-copy)$/;
@@ -34,7 +34,7 @@ export function holdsData(directory: string): boolean {
 export function putInPlace(from: string, dataDir: string): string | undefined {
   const keepsOldData = holdsData(dataDir);
   // Leftovers that hold no data are moved into `from`, which is removed afterwards.
-  const aside = mkdtempSync(join(keepsOldData ? dataDir : from, `before-restore-${stampOf(new Date())}-`));
+  const aside = mkdtempSync(join(keepsOldData ? dataDir : from, `before-restore-${formatFileTime(new Date())}-`));
   const arriving = listParts(from).toReversed();
   moveAll([
     ...listParts(dataDir).map((name) => ({ from: join(dataDir, name), to: join(aside, name) })),

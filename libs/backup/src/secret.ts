@@ -11,7 +11,7 @@ export async function newSecret(): Promise<{ readonly secret: string; readonly p
 const lookalikes: Readonly<Record<string, string>> = { O: '0', I: 'L', '1': 'L', B: '8' };
 
 /** Finds a secret in pasted text, whatever its case, spaces, line breaks, quotes and the words around it. */
-export function secretIn(text: string): string | undefined {
+export function extractBackupSecret(text: string): string | undefined {
   const plain = text.toUpperCase().replaceAll(/[^A-Z\d]/g, '');
   // The body of a secret is the 58 characters behind its prefix.
   const withPrefix = /AGESECRETKEY[1IL](.{58})/.exec(plain);
@@ -26,7 +26,7 @@ export function secretIn(text: string): string | undefined {
 
 /** @throws BackupFailed, which never repeats the text */
 export async function readSecret(text: string): Promise<string> {
-  const secret = secretIn(text);
+  const secret = extractBackupSecret(text);
   if (secret === undefined) throw new BackupFailed(whyNoSecret(text));
   await identityToRecipient(secret).catch(() => {
     throw new BackupFailed('The secret has a wrong or missing character. Compare it with your copy, and try again.');

@@ -36,7 +36,7 @@ export const backupFolder = (dataDir: string): string => join(dataDir, 'backup-s
 
 const recordPath = (dataDir: string): string => join(backupFolder(dataDir), 'last.json');
 
-export const targetOf = ({ backupTo, backupPublicKey }: BackupSettings): string =>
+export const hashBackupTarget = ({ backupTo, backupPublicKey }: BackupSettings): string =>
   hash('sha256', `${backupTo} ${backupPublicKey}`).slice(0, 8);
 
 /** A record that is missing or damaged counts as empty, so that a backup is made. */

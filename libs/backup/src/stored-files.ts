@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Bucket, BucketClient, isBucket } from '@jointly/papers';
 import { SharedFolder } from '@jointly/privacy';
-import { objectsAt } from './places/listing';
+import { listBucketObjects } from './places/listing';
 
 export const sharedKinds = ['evidence', 'bids', 'sign-in'] as const;
 export type SharedKind = (typeof sharedKinds)[number];
@@ -35,7 +35,7 @@ function inBucket(address: string): StoredFiles {
   const bucket = Bucket.at(address);
   return {
     async *names(kind) {
-      for await (const { name } of objectsAt(client.ask.bind(client), client.address, `${kind}/`)) yield name;
+      for await (const { name } of listBucketObjects(client.ask.bind(client), client.address, `${kind}/`)) yield name;
     },
     read: (name) => bucket.read(name),
   };

@@ -1,9 +1,9 @@
-import { routeOf, routes } from './routes';
+import { matchRoute, routes } from './routes';
 
 const addresses = Object.entries(routes).flatMap(([name, all]) => all.map(({ url }) => [url, name] as const));
 
 it.each(addresses)('A request that the API takes at %s is answered by the route %s', (url, name) => {
-  expect(routeOf(url.replaceAll(/:\w+|\*/g, 'x')).name).toBe(name);
+  expect(matchRoute(url.replaceAll(/:\w+|\*/g, 'x')).name).toBe(name);
 });
 
 it.each([
@@ -12,5 +12,5 @@ it.each([
   ['/my-messages', 'messageChoice', []],
   ['/entertainers/money', 'association', ['entertainers', 'money']],
 ])('A person who opens %s gets the page of the route %s', (path, name, rest) => {
-  expect(routeOf(path)).toEqual({ name, rest });
+  expect(matchRoute(path)).toEqual({ name, rest });
 });

@@ -59,7 +59,7 @@ const beginnings = Object.entries(routes).map(([name, [{ url }]]) => {
  * The route of a path, and the segments after its fixed beginning. Only the beginning counts, so that a link that
  * arrived cut off or with a slash at its end still leads to its page.
  */
-export function routeOf(path: string): { readonly name: RouteName; readonly rest: readonly string[] } {
+export function matchRoute(path: string): { readonly name: RouteName; readonly rest: readonly string[] } {
   const segments = splitPath(path);
   if (segments.length === 0) return { name: 'signIn', rest: [] };
   for (const { name, fixed } of beginnings) {

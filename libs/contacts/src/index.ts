@@ -1,2 +1,2 @@
 export { countryOf, type CountryCode } from './country';
-export { phonesIn } from './phones';
+export { readPhoneNumbers } from './phones';

@@ -1,4 +1,4 @@
-import { countryOf, phonesIn } from '.';
+import { countryOf, readPhoneNumbers } from '.';
 
 describe('phonesIn: a typed telephone number', () => {
   it.each([
@@ -19,7 +19,7 @@ describe('phonesIn: a typed telephone number', () => {
     ['ET', '0911 000 203-0922 000 204', '+251911000203', '+251922000204'],
     ['ET', ' '],
   ] as const)('is converted to international format (%s, %j)', (country, text, ...phones) => {
-    expect(phonesIn(text, country)).toEqual({ phones });
+    expect(readPhoneNumbers(text, country)).toEqual({ phones });
   });
 
   it.each([
@@ -35,16 +35,19 @@ describe('phonesIn: a typed telephone number', () => {
     ['ET', '2.51911E+11', 'PHONE_LOST_DIGITS'],
     ['ET', '2,51911E+11', 'PHONE_LOST_DIGITS'],
   ] as const)('is reported as invalid (%s, %j): %s', (country, text, fault) => {
-    expect(phonesIn(text, country)).toEqual({ phones: [], fault });
+    expect(readPhoneNumbers(text, country)).toEqual({ phones: [], fault });
   });
 
   it('is kept if another one beside it is unreadable, which is reported', () => {
-    expect(phonesIn('77 000 01 01 / 76 000 01', 'SN')).toEqual({ phones: ['+221770000101'], fault: 'PHONE_TOO_SHORT' });
+    expect(readPhoneNumbers('77 000 01 01 / 76 000 01', 'SN')).toEqual({
+      phones: ['+221770000101'],
+      fault: 'PHONE_TOO_SHORT',
+    });
   });
 
   it('needs a country code if the country is unknown', () => {
-    expect(phonesIn('+251911000101').phones).toEqual(['+251911000101']);
-    expect(phonesIn('0911000101').fault).toBe('PHONE_UNKNOWN');
+    expect(readPhoneNumbers('+251911000101').phones).toEqual(['+251911000101']);
+    expect(readPhoneNumbers('0911000101').fault).toBe('PHONE_UNKNOWN');
   });
 });
 
@@ -56,6 +59,6 @@ it('countryOf takes an association’s country from its locale, or else from its
 });
 
 it('phonesIn reads a Mexican number with the obsolete 1, and an Ivorian one without its leading zero', () => {
-  expect(phonesIn('+52 1 55 1234 5678')).toEqual({ phones: ['+525512345678'] });
-  expect(phonesIn('707123456', 'CI')).toEqual({ phones: ['+2250707123456'] });
+  expect(readPhoneNumbers('+52 1 55 1234 5678')).toEqual({ phones: ['+525512345678'] });
+  expect(readPhoneNumbers('707123456', 'CI')).toEqual({ phones: ['+2250707123456'] });
 });

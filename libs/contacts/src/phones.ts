@@ -30,7 +30,7 @@ const formerMexicanMobile = /(\+ ?52)[ -]?1(?=(?:[ ()-]{0,2}\d){10}(?!\d))/g;
  * The telephone numbers in a text as people write it, with blanks, brackets and several numbers in one cell. A number
  * without a country code belongs to `country`; if that is absent, only numbers with a code are read.
  */
-export function phonesIn(text: string, country?: CountryCode): PhonesRead {
+export function readPhoneNumbers(text: string, country?: CountryCode): PhonesRead {
   if (text.trim() === '') return { phones: [] };
   // The package reads what follows a comma or a semicolon as an extension, so these are replaced. Hyphens separate
   // numbers only if nothing else does.

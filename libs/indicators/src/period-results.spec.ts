@@ -1,5 +1,5 @@
 import { formatMoney, type Fact } from '@jointly/kernel';
-import { actionResults, periodParticipation } from './period-results';
+import { calculateActionResults, calculatePeriodParticipation } from './period-results';
 import { hardShare, periodSavings, savingChanges } from './savings/period-savings';
 import { foldFacts, folds } from './states';
 import { day, fact, firm, owes, purchase, saves, shows } from './testing/facts';
@@ -22,9 +22,9 @@ function resultsOf(story: readonly Dated[], from: number, until: number) {
     isActive(involvement.enterprise),
   );
   const obligations = Object.values(foldFacts(folds.reliability, facts)).flatMap((own) => Object.values(own));
-  const results = actionResults(involvements, obligations, period, day(100));
+  const results = calculateActionResults(involvements, obligations, period, day(100));
   return {
-    ...periodParticipation([results], monthEnds, ['abebe', 'chala', 'dita'].map(firm)),
+    ...calculatePeriodParticipation([results], monthEnds, ['abebe', 'chala', 'dita'].map(firm)),
     savings: periodSavings(changes, monthEnds),
     hardShare: hardShare(changes, 'ETB'),
   };

@@ -11,16 +11,16 @@ import {
   buildFunnel,
   buildMemberFigures,
   declineCountShape,
-  declinesOf,
+  countDeclines,
   funnelShape,
-  reasonOf,
-  stepsOfParts,
+  declineReasonOf,
+  countStepsPerAction,
   sumByMember,
 } from './participation/participation';
-import { takingPartIn } from './participation/participation-rate';
+import { listFulfilments } from './participation/participation-rate';
 import { periodSavingsShape } from './savings/period-savings';
 import { keptByKind, kindCountShape } from './reliability/record';
-import { countedResults, keptOf } from './reliability/results';
+import { countedResults, calculateKeptRatio } from './reliability/results';
 import { withoutUnearned } from './reliability/unearned';
 
 const monthShape = named(
@@ -75,7 +75,7 @@ export const periodResultsShape = Type.Object({
 });
 export type PeriodResults = Static<typeof periodResultsShape>;
 
-export type ActionResults = ReturnType<typeof actionResults>;
+export type ActionResults = ReturnType<typeof calculateActionResults>;
 
 /**
  * What one joint action adds to the results of a period, apart from savings.
@@ -84,7 +84,7 @@ export type ActionResults = ReturnType<typeof actionResults>;
  * @param now the time of the association's last event. What is due later has no result yet.
  * @param asOf the time at which obligations are judged
  */
-export function actionResults(
+export function calculateActionResults(
   involvements: Involvement[],
   obligations: Obligation[],
   period: Period,
@@ -96,9 +96,9 @@ export function actionResults(
     .map((commitment) => ({ ...commitment, at: earliest(commitment.dueAt, now) }))
     .filter(({ at }) => at >= period.from && at < period.until);
   return {
-    steps: stepsOfParts(involvements, asOf),
-    declines: involvements.filter(reasonOf),
-    takingPart: takingPartIn(involvements, period),
+    steps: countStepsPerAction(involvements, asOf),
+    declines: involvements.filter(declineReasonOf),
+    takingPart: listFulfilments(involvements, period),
     commitments,
   };
 }
@@ -119,7 +119,11 @@ function summariseMonths(actions: readonly ActionResults[], monthEnds: readonly 
   const months: PeriodResults['months'] = [];
   for (const endsAt of monthEnds) {
     for (const { enterprise } of fulfilmentsByMonth.get(endsAt) ?? []) participants.add(enterprise);
-    months.push({ endsAt, tookPart: participants.size, kept: keptOf(commitmentsByMonth.get(endsAt) ?? []) });
+    months.push({
+      endsAt,
+      tookPart: participants.size,
+      kept: calculateKeptRatio(commitmentsByMonth.get(endsAt) ?? []),
+    });
   }
   return { months, participants, commitments };
 }
@@ -128,13 +132,13 @@ function summariseMonths(actions: readonly ActionResults[], monthEnds: readonly 
  * Adds up the results of all joint actions in a period, apart from savings.
  * @param monthEnds the first moment after each month. The last one ends the period.
  */
-export function periodParticipation(
+export function calculatePeriodParticipation(
   actions: readonly ActionResults[],
   monthEnds: readonly Instant[],
   membersAtEnd: readonly EnterpriseId[],
 ): Omit<PeriodResults, 'savings' | 'hardShare'> {
   const memberFigures = buildMemberFigures(sumByMember(actions.flatMap(({ steps }) => steps)));
-  const declined = declinesOf(actions.flatMap(({ declines }) => declines));
+  const declined = countDeclines(actions.flatMap(({ declines }) => declines));
   const stepsByMember = indexBy(memberFigures, 'enterpriseId');
   const { months, participants, commitments } = summariseMonths(actions, monthEnds);
   return {
@@ -145,7 +149,7 @@ export function periodParticipation(
       .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
     funnel: buildFunnel(memberFigures),
     declined: orderBy(declined, ['count'], ['desc']),
-    kept: keptOf(commitments),
+    kept: calculateKeptRatio(commitments),
     keptByKind: keptByKind(commitments),
   };
 }

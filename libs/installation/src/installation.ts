@@ -26,7 +26,7 @@ import { EmbeddedHealth } from './health/health';
 import { openClock } from './log/open-clock';
 import { openLog } from './log/open-log';
 import { requireOwnKeys } from './log/own-keys';
-import { otherPlace } from './health/place-of-papers';
+import { reportOtherPlaceOfPapers } from './health/place-of-papers';
 import { startProjectionsWorker } from './projections';
 import { reportPreparation } from './report-preparation';
 import { runProcesses } from './run-processes';
@@ -138,7 +138,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   });
   if (bucket) health.others.push(bucket);
   const place = { files: filesOf('bids'), isShared: Boolean(settings.papersDir) };
-  const otherPlaceWarning = markOfPapers && (await otherPlace({ ...place, mark: markOfPapers, log }));
+  const otherPlaceWarning = markOfPapers && (await reportOtherPlaceOfPapers({ ...place, mark: markOfPapers, log }));
   if (otherPlaceWarning) health.others.push({ health: otherPlaceWarning });
 
   return {

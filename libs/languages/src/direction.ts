@@ -7,7 +7,7 @@ interface WithTextInfo {
 export type Direction = 'ltr' | 'rtl';
 
 /** The direction of writing. `Intl` knows it only for larger languages, so the main language of the script is asked. */
-export function directionOf(locale: string): Direction {
+export function findWritingDirection(locale: string): Direction {
   const { script } = new Intl.Locale(locale).maximize();
   // `und` is the undetermined language. `maximize` replaces it with the most likely language for the script.
   const main = new Intl.Locale('und', script ? { script } : {}).maximize() as WithTextInfo;

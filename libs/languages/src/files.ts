@@ -33,7 +33,7 @@ export function findLanguage(tag: string | null | undefined): string | undefined
 }
 
 /** Reads the file of a language. Editors on Windows put a byte-order mark before the text. */
-export function textsOf(language: string): Texts {
+export function readLanguageFile(language: string): Texts {
   const file = join(folder, `${language}.json`);
   try {
     return JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as Texts;

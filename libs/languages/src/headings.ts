@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Reads the column headings by which an uploaded list of this kind is understood, in all languages. */
-export function headingsOf(kind: string) {
+export function readListHeadings(kind: string) {
   const json = readFileSync(join(__dirname, '../headings', `${kind}.json`), 'utf8');
   const byLanguage = JSON.parse(json.trim()) as Record<string, Record<string, string>>;
   const headings: { language: string; meaning: string; text: string }[] = [];

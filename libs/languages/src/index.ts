@@ -1,4 +1,4 @@
 export { languageAskedFor, tagsAskedFor } from './accept-language';
-export { findLanguage, languageTags, textsOf, type Key, type Texts } from './files';
+export { findLanguage, languageTags, readLanguageFile, type Key, type Texts } from './files';
 export { translatorFor, type NameIn, type Refusal, type Translate, type Values } from './translator';
-export { headingsOf } from './headings';
+export { readListHeadings } from './headings';

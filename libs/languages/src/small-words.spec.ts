@@ -1,4 +1,4 @@
-import { textsOf } from './files';
+import { readLanguageFile } from './files';
 import { Messages } from './messages';
 
 const say = (language: string, message: string, name: string) =>
@@ -19,7 +19,7 @@ it.each([
 });
 
 it('No French text puts « de » or « que » before a name with a vowel', () => {
-  const texts = textsOf('fr');
+  const texts = readLanguageFile('fr');
   const messages = new Messages('fr', texts);
   const values = new Proxy({}, { has: () => true, get: () => 'Anna' });
   const sentences = Object.keys(texts).map((key) => String(messages.tryFormat(key, values)));

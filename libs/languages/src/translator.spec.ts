@@ -1,4 +1,4 @@
-import { directionOf } from './direction';
+import { findWritingDirection } from './direction';
 import { findLanguage } from './files';
 import { translatorFor } from './translator';
 
@@ -35,6 +35,6 @@ describe('A refusal', () => {
 });
 
 it('directionOf gives rtl or ltr by the script of a language tag', () => {
-  expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(directionOf)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
-  expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(directionOf)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
+  expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(findWritingDirection)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
+  expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(findWritingDirection)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
 });

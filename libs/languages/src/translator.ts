@@ -1,5 +1,5 @@
-import { directionOf, type Direction } from './direction';
-import { findLanguage, textsOf, type Key } from './files';
+import { findWritingDirection, type Direction } from './direction';
+import { findLanguage, readLanguageFile, type Key } from './files';
 import { Messages } from './messages';
 
 /** The values of a message's placeholders. A plural needs a number. */
@@ -56,7 +56,7 @@ const translators = new Map<string, Translate>();
 let englishMessages: Messages | undefined;
 
 function english(): Messages {
-  englishMessages ??= new Messages('en', textsOf('en'));
+  englishMessages ??= new Messages('en', readLanguageFile('en'));
   return englishMessages;
 }
 
@@ -84,14 +84,14 @@ function writeEvent(t: Translate['optional'], type: string, valueOf: (name: stri
 }
 
 function createTranslator(language: string): Translate {
-  const ownMessages = language === 'en' ? english() : new Messages(language, textsOf(language));
+  const ownMessages = language === 'en' ? english() : new Messages(language, readLanguageFile(language));
   const format = (key: string, values?: object) => ownMessages.tryFormat(key, values) ?? english().format(key, values);
   const t = (key: string, values?: Values) => format(key, values) as string;
   return Object.assign((key: Key, values?: Values) => t(key, values), {
     language,
     languageName: ownMessages.text('language.name') ?? nameLanguage(language),
     locale: ownMessages.locale,
-    direction: directionOf(ownMessages.locale),
+    direction: findWritingDirection(ownMessages.locale),
     rich: format as Translate['rich'],
     has: (key: string) => english().text(key) !== undefined,
     optional: t,

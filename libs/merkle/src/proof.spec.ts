@@ -7,7 +7,7 @@ import {
   inclusionSpans,
   isConsistent,
   provenRoot,
-  rootOf,
+  calculateTreeRoot,
   type Span,
 } from '.';
 
@@ -33,7 +33,7 @@ const roots = [
 ];
 
 const rootsOf = (spans: readonly Span[], of: readonly Uint8Array[] = leaves): Uint8Array[] =>
-  spans.map(({ from, to }) => rootOf(of.slice(from, to).reduce(withLeaf, emptyFrontier)));
+  spans.map(({ from, to }) => calculateTreeRoot(of.slice(from, to).reduce(withLeaf, emptyFrontier)));
 
 describe('A Merkle proof by RFC 6962', () => {
   it('gives the known root for every leaf of every tree size', () => {
@@ -68,7 +68,10 @@ describe('A Merkle proof by RFC 6962', () => {
     }),
   );
   const many = Array.from({ length: 70 }, (_, index) => createHash('sha256').update(String(index)).digest());
-  const treeOf = (of: readonly Uint8Array[]) => ({ size: of.length, root: rootOf(of.reduce(withLeaf, emptyFrontier)) });
+  const treeOf = (of: readonly Uint8Array[]) => ({
+    size: of.length,
+    root: calculateTreeRoot(of.reduce(withLeaf, emptyFrontier)),
+  });
 
   it('shows consistency only if the earlier tree is an unchanged prefix of the later one', () => {
     fc.assert(

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import fc from 'fast-check';
-import { emptyFrontier, withLeaf, hashLeaf, packRoots, rootOf, unpackRoots } from '.';
+import { emptyFrontier, withLeaf, hashLeaf, packRoots, calculateTreeRoot, unpackRoots } from '.';
 
 const leaves = (count: number): Uint8Array[] =>
   Array.from({ length: count }, (_, index) => hashLeaf(`[{"index":${index}},{"data":{}}]`));
@@ -22,7 +22,7 @@ test('a tree that grew leaf by leaf has the root that RFC 6962 defines, at every
   for (const [index, leaf] of leaves(130).entries()) {
     tree = withLeaf(tree, leaf);
     expect(tree.size).toBe(index + 1);
-    expect(hex(rootOf(tree))).toBe(hex(merkleTreeHash(leaves(index + 1))));
+    expect(hex(calculateTreeRoot(tree))).toBe(hex(merkleTreeHash(leaves(index + 1))));
   }
 });
 
@@ -32,18 +32,20 @@ test('a saved and loaded tree continues like the original', () => {
       const all = leaves(before + after);
       const first = all.slice(0, before).reduce(withLeaf, emptyFrontier);
       const again = { size: first.size, roots: unpackRoots(packRoots(first)) };
-      expect(rootOf(all.slice(before).reduce(withLeaf, again))).toEqual(rootOf(all.reduce(withLeaf, emptyFrontier)));
+      expect(calculateTreeRoot(all.slice(before).reduce(withLeaf, again))).toEqual(
+        calculateTreeRoot(all.reduce(withLeaf, emptyFrontier)),
+      );
     }),
   );
 });
 
 test('withLeaf does not change the tree that it is given', () => {
   const small = leaves(3).reduce(withLeaf, emptyFrontier);
-  const root = hex(rootOf(small));
+  const root = hex(calculateTreeRoot(small));
   withLeaf(small, leaves(4)[3]!);
-  expect([small.size, hex(rootOf(small))]).toEqual([3, root]);
+  expect([small.size, hex(calculateTreeRoot(small))]).toEqual([3, root]);
 });
 
 test('The root of an empty tree is the SHA-256 of no bytes', () => {
-  expect(hex(rootOf(emptyFrontier))).toBe(hex(sha256(new Uint8Array())));
+  expect(hex(calculateTreeRoot(emptyFrontier))).toBe(hex(sha256(new Uint8Array())));
 });

@@ -37,7 +37,7 @@ export function withLeaf({ size, roots }: Frontier, leaf: Uint8Array): Frontier 
 }
 
 /** The root hash of the tree. For an empty tree it is the hash of the empty string. */
-export const rootOf = ({ roots }: Frontier): Uint8Array =>
+export const calculateTreeRoot = ({ roots }: Frontier): Uint8Array =>
   roots.length === 0 ? sha256('') : roots.reduceRight((right, left) => hashNode(left, right));
 
 export const packRoots = ({ roots }: Frontier): Buffer => Buffer.concat(roots);

@@ -1,9 +1,9 @@
 // Sends messages by e-mail, and to telephones through a provider or a gateway.
 import type { Contact } from '@jointly/domain';
 import type { Channel } from './channel';
-import { hookAt } from './hook';
-import { mailBy, type MailSettings } from './mail';
-import { textsBy, type SmsSettings } from './sms/providers';
+import { createHookChannel } from './hook';
+import { createMailChannel, type MailSettings } from './mail';
+import { createSmsChannel, type SmsSettings } from './sms/providers';
 
 /** Where messages are handed over. A channel without its settings is not offered. */
 export interface ChannelSettings extends MailSettings, SmsSettings {
@@ -17,8 +17,8 @@ export type Channels = Readonly<Partial<Record<Contact, Channel>>>;
 export function openChannels(settings: ChannelSettings): Channels {
   const { smtpUrl, smsProvider, messageHookUrl, messageHookSecret = '' } = settings;
   return {
-    ...(messageHookUrl && { PHONE: hookAt(messageHookUrl, messageHookSecret) }),
-    ...(smsProvider && { PHONE: textsBy(smsProvider, settings) }),
-    ...(smtpUrl && { EMAIL: mailBy(smtpUrl, settings) }),
+    ...(messageHookUrl && { PHONE: createHookChannel(messageHookUrl, messageHookSecret) }),
+    ...(smsProvider && { PHONE: createSmsChannel(smsProvider, settings) }),
+    ...(smtpUrl && { EMAIL: createMailChannel(smtpUrl, settings) }),
   };
 }

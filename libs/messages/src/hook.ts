@@ -13,7 +13,7 @@ export function isHookSecret(secret: string): boolean {
   return error === null;
 }
 
-export function hookAt(address: string, secret: string): Channel {
+export function createHookChannel(address: string, secret: string): Channel {
   const webhook = new Webhook(secret);
   const { url, login } = splitLogin(address);
   const send = async (to: string, id: string, { type, language, short: text, parts }: Letter): Promise<Receipt> => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
-import { mailBy } from './mail';
+import { createMailChannel } from './mail';
 
 const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'Seed', short: 'Seed', parts: {} };
 const mailFrom = 'jointly@example.org';
@@ -35,19 +35,19 @@ async function mailServer(options: SMTPServerOptions = {}) {
 
 test.each(['Xy/z+9', '/+@#?%: x', 'abcd efgh'])('The password %s arrives as it is written', async (password) => {
   const { host, logins } = await mailServer();
-  await mailBy(`smtp://hawi@example.org:${password}@${host}${trusting}`, {}).check();
+  await createMailChannel(`smtp://hawi@example.org:${password}@${host}${trusting}`, {}).check();
   expect(logins).toEqual([['hawi@example.org', password]]);
 });
 
 test('The plain settings are never decoded, and replace the login in the address', async () => {
   const { host, logins } = await mailServer();
-  await mailBy(`smtp://old:old@${host}${trusting}`, { smtpUser: 'a:b', smtpPassword: '%41@h?x=1' }).check();
+  await createMailChannel(`smtp://old:old@${host}${trusting}`, { smtpUser: 'a:b', smtpPassword: '%41@h?x=1' }).check();
   expect(logins).toEqual([['a:b', '%41@h?x=1']]);
 });
 
 test('A wrong password is explained, and not shown even if the mail server repeats it', async () => {
   const { host } = await mailServer();
-  const checking = mailBy(`smtp://hawi:wrong-sesame@${host}${trusting}`, {}).check();
+  const checking = createMailChannel(`smtp://hawi:wrong-sesame@${host}${trusting}`, {}).check();
   await expect(checking).rejects.toThrow(/^(?!.*sesame).*refuses the user or the password.*Correct JOINTLY_SMTP_USER/);
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['does not begin with TLS', 'smtps', {}],
 ])('No password is sent to a mail server that %s', async (what, scheme, options) => {
   const { host, logins } = await mailServer(options);
-  const send = mailBy(`${scheme}://${host}`, { smtpUser: 'hawi', smtpPassword: 'sesame', mailFrom });
+  const send = createMailChannel(`${scheme}://${host}`, { smtpUser: 'hawi', smtpPassword: 'sesame', mailFrom });
   await expect(send.check()).rejects.toThrow(what);
   await expect(send('hawi@example.org', 'message_1', letter)).rejects.toThrow(what);
   expect(logins).toEqual([]);
@@ -65,7 +65,7 @@ test.each([
 
 test('Many mails at once use three connections', async () => {
   const { host, logins } = await mailServer();
-  const send = mailBy(`smtp://hawi:sesame@${host}${trusting}`, { mailFrom });
+  const send = createMailChannel(`smtp://hawi:sesame@${host}${trusting}`, { mailFrom });
   await Promise.all(Array.from({ length: 12 }, (_, index) => send('hawi@example.org', `message_${index}`, letter)));
   expect(logins).toHaveLength(3);
 });

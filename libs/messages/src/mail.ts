@@ -51,7 +51,7 @@ export function isMailServer(address: string): boolean {
   return /^smtps?:\/\//.test(address) && isUsable === true;
 }
 
-export function mailBy(address: string, settings: MailSettings): Channel {
+export function createMailChannel(address: string, settings: MailSettings): Channel {
   const server = readServer(address, settings);
   const mail = openTransport(server);
   const fail = (error: SmtpError): never => {

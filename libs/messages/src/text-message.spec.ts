@@ -1,4 +1,4 @@
-import { inGsm, segmentsOf, textMessage } from './text-message';
+import { inGsm, countSmsSegments, textMessage } from './text-message';
 
 it.each([
   ['a'.repeat(160), 1],
@@ -10,7 +10,7 @@ it.each([
   ['ሀ'.repeat(70), 1],
   [`ê${'a'.repeat(134)}`, 3],
 ])('segmentsOf counts the SMS segments of text %#', (text, segments) => {
-  expect(segmentsOf(text)).toBe(segments);
+  expect(countSmsSegments(text)).toBe(segments);
 });
 
 it('inGsm keeps the French and Spanish accents that GSM-7 has, and replaces the others', () => {
@@ -27,5 +27,5 @@ it('A text message takes the first wording that fits, and never cuts its link', 
   const link = '\nhttps://jointly.example.org/-/reop/0c7a11ff22aa';
   expect(textMessage(['a'.repeat(300), 'Short', 'Shorter'], link)).toBe(`Short${link}`);
   const cut = textMessage(['ሀ'.repeat(500)], link);
-  expect([segmentsOf(cut), cut.endsWith(`ሀ...${link}`)]).toEqual([2, true]);
+  expect([countSmsSegments(cut), cut.endsWith(`ሀ...${link}`)]).toEqual([2, true]);
 });

@@ -45,7 +45,7 @@ const gsmLimits = { single: 160, perPart: 153 };
 const unicodeLimits = { single: 70, perPart: 67 };
 
 /** The number of segments that an operator charges for. */
-export function segmentsOf(text: string): number {
+export function countSmsSegments(text: string): number {
   const usesGsm = isGsm(text);
   const limits = usesGsm ? gsmLimits : unicodeLimits;
   const sizes = Array.from(text, (character) => (usesGsm && extended.has(character) ? 2 : character.length));
@@ -71,7 +71,7 @@ const maxSegments = 2;
  */
 export function textMessage(wordings: readonly string[], end = ''): string {
   const withEnd = (words: string): string => inGsm(words + end);
-  const fits = (text: string): boolean => segmentsOf(text) <= maxSegments;
+  const fits = (text: string): boolean => countSmsSegments(text) <= maxSegments;
   const lastWording = orThrow(wordings.at(-1), 'a wording of the text message');
   const letters = Array.from(lastWording).slice(0, maxSegments * gsmLimits.perPart);
   const cut = (): string => {

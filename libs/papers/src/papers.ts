@@ -33,31 +33,31 @@ const signatures: Readonly<Record<string, RegExp>> = {
 
 export const paperTypes = Object.keys(signatures);
 
-export function paperTypeOf(bytes: Buffer): string | undefined {
+export function detectPaperType(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, 16);
   for (const [type, signature] of Object.entries(signatures)) if (signature.test(start)) return type;
   return undefined;
 }
 
 /** The reference to a paper. @throws UnsupportedPaper */
-export function evidenceOf(bytes: Buffer): Evidence {
-  if (!paperTypeOf(bytes)) throw new UnsupportedPaper('Evidence is a PDF or a photo: JPEG, PNG, WebP or HEIC.');
+export function buildPaperReference(bytes: Buffer): Evidence {
+  if (!detectPaperType(bytes)) throw new UnsupportedPaper('Evidence is a PDF or a photo: JPEG, PNG, WebP or HEIC.');
   const sha256 = hash('sha256', bytes, 'hex');
   return { uri: `${paperScheme}${sha256}`, sha256 };
 }
 
 /** Resolves once the paper is stored. @throws UnsupportedPaper */
 export async function storeEvidence(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-  const evidence = evidenceOf(bytes);
+  const evidence = buildPaperReference(bytes);
   await files.write(paperFileName(association, evidence.sha256), bytes);
   return evidence;
 }
 
 /** The type of a paper that is neither a PDF nor a photo. Without a charset, the browser finds the encoding. */
-export const listTypeOf = (bytes: Buffer): string => (isUtf8(bytes) ? 'text/plain; charset=utf-8' : 'text/plain');
+export const detectListType = (bytes: Buffer): string => (isUtf8(bytes) ? 'text/plain; charset=utf-8' : 'text/plain');
 
 /** The ending under which a stored workbook is downloaded; undefined for other papers. */
-export function workbookEndingOf(bytes: Buffer): string | undefined {
+export function detectWorkbookEnding(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, 100);
   const isZip = start.startsWith('PK\x03\x04');
   if (isZip) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';

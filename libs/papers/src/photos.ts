@@ -1,6 +1,6 @@
 // Joins the photos of a paper with several pages into one PDF. The photos are copied as they are, and never decoded.
 import { readJpegHeader } from './jpeg-header';
-import { paperTypeOf, UnsupportedPaper } from './papers';
+import { detectPaperType, UnsupportedPaper } from './papers';
 
 export const maxPhotos = 30;
 
@@ -33,7 +33,7 @@ export function joinedPaper(files: readonly Buffer[]): Buffer {
 }
 
 function readPhoto(bytes: Buffer, index: number): Photo {
-  const header = paperTypeOf(bytes) === 'image/jpeg' ? readJpegHeader(bytes) : undefined;
+  const header = detectPaperType(bytes) === 'image/jpeg' ? readJpegHeader(bytes) : undefined;
   const colours = header && colourSpaces[header.components];
   if (!header?.height || !header.width || !colours)
     throw new UnsupportedPaper(`File ${index + 1} is not a JPEG photo. Attach several JPEG photos, or one file alone.`);

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome, Position, StreamReader } from '@jointly/event-store';
 import type { RecordedEvent } from '@jointly/kernel';
 import { isLeaving, leaving } from './leaving';
-import { processOf, type Process, type ProcessManager } from './process';
+import { createManagerProcess, type Process, type ProcessManager } from './process';
 import type { ProcessDatabase } from './process-database';
 import type { RunningProcesses } from './run';
 
@@ -31,7 +31,7 @@ export class Consequences {
 
   /** The processes that carry out consequences, to be run with all others. */
   get processes(): Process[] {
-    return this.managers.map((manager) => processOf(manager, (request) => this.carryOut(request)));
+    return this.managers.map((manager) => createManagerProcess(manager, (request) => this.carryOut(request)));
   }
 
   /** The process that carries out what follows from a member's leaving. */

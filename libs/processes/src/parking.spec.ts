@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ProcessDatabase, processOf, startProcesses } from '.';
+import { ProcessDatabase, createManagerProcess, startProcesses } from '.';
 import { market, takings } from './market.fixture';
 
 it('parked events are retried once at the end of a long log, not after each page', async () => {
@@ -12,7 +12,7 @@ it('parked events are retried once at the end of a long log, not after each page
   for (let sales = 0; sales < 10; sales++) await fair.sellAt('another', 'a');
   const executor = fair.node();
   let tries = 0;
-  const counting = processOf(takings, (request) => {
+  const counting = createManagerProcess(takings, (request) => {
     if (request.data['purse'] === 'torn') tries++;
     return executor.execute(request);
   });

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CommandRequest, Outcome } from '@jointly/event-store';
-import { ProcessDatabase, processOf, startProcesses, type Process, type RunningProcesses } from '.';
+import { ProcessDatabase, createManagerProcess, startProcesses, type Process, type RunningProcesses } from '.';
 import { takings, type market } from './market.fixture';
 
 type Market = ReturnType<typeof market>;
@@ -65,7 +65,7 @@ export class ProcessRuns {
 
 export const toPurses = (of: Market, around: (dispatch: Dispatch) => Dispatch = (dispatch) => dispatch): Process => {
   const executor = of.node();
-  return processOf(
+  return createManagerProcess(
     takings,
     around((request) => executor.execute(request)),
   );

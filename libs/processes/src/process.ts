@@ -46,7 +46,7 @@ export class ReactionRefused extends NamedError {
  * recorded events is recognised when it is repeated. A command that recorded none is decided again, on today's state:
  * it must change nothing then either.
  */
-export const processOf = (
+export const createManagerProcess = (
   manager: ProcessManager,
   dispatch: (request: CommandRequest) => Promise<Outcome>,
 ): Process => ({

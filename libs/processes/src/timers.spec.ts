@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { instant, wallClock, later } from '@jointly/kernel';
 import { openDatabase } from '@jointly/sqlite';
 import { LogUnreachable, Overloaded } from '@jointly/event-store';
-import { advance, ProcessDatabase, processOf, startProcesses, Timers, type TimersOptions } from '.';
+import { advance, ProcessDatabase, createManagerProcess, startProcesses, Timers, type TimersOptions } from '.';
 import { market, opening, stallStream, takings } from './market.fixture';
 
 const directory = mkdtempSync(join(tmpdir(), 'jointly-timers-'));
@@ -33,7 +33,7 @@ async function running(fair = market(), over: Partial<TimersOptions> = {}, path 
     feed: fair.store,
     registry: fair.registry,
     database,
-    processes: [timers, processOf(takings, (request) => executor.execute(request))],
+    processes: [timers, createManagerProcess(takings, (request) => executor.execute(request))],
     onFault: ({ error }) => faults.push(error!),
   });
   closers.push(

@@ -20,7 +20,7 @@ export const consentFields = {
 };
 
 /** How the consent in an event was given. */
-export const consentFieldsOf = (consent: Consent | { readonly how: 'ELECTED' }, { actor }: EventMetadata) => ({
+export const toConsentFields = (consent: Consent | { readonly how: 'ELECTED' }, { actor }: EventMetadata) => ({
   given: consent.how,
   givenById: consent.how === 'CONFIRMED_ON_BEHALF' ? consent.recordedBy : actor,
   confirmedById: consent.how === 'CONFIRMED_ON_BEHALF' ? actor : null,

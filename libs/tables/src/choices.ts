@@ -22,7 +22,7 @@ export interface ListChoices {
 }
 
 /** The encoding that the person chose for a text file. */
-export function encodingIn({ answers }: ListChoices): EncodingName | undefined {
+export function findChosenEncoding({ answers }: ListChoices): EncodingName | undefined {
   const answer = answers?.find(({ question }) => question === 'ENCODING')?.answer;
   return encodings.find((name) => name === answer?.toLowerCase());
 }

@@ -1,6 +1,6 @@
 import { utils, write } from '@e965/xlsx';
 import { encode } from 'iconv-lite';
-import { sheetsOf } from './workbook';
+import { readWorkbookSheets } from './workbook';
 
 /** A file of Excel 95 with one cell, which names no code page. */
 function oldFile(text: string, codePage: number, characterSet: number): Uint8Array {
@@ -22,5 +22,5 @@ it.each([
   ['Ελιές', 1253, 161],
   ['Crème', 1252, 0],
 ])('An old .xls file without a code page gives "%s" by the character set of its font', async (text, ...numbers) => {
-  expect((await sheetsOf(oldFile(text, ...numbers))).sheets).toMatchObject([{ rows: [[text]] }]);
+  expect((await readWorkbookSheets(oldFile(text, ...numbers))).sheets).toMatchObject([{ rows: [[text]] }]);
 });

@@ -1,6 +1,6 @@
 // Finds the cells of an .xlsx workbook that are struck through or grey. People mark so what no longer counts.
 import { columnIndex } from './choices';
-import { attribute, tagsIn } from './xml';
+import { attribute, findXmlTags } from './xml';
 
 /** The indexes of such columns, by the number of their row. */
 export type Faded = ReadonlyMap<number, readonly number[]>;
@@ -19,8 +19,8 @@ function isGrey(color: string): boolean {
 }
 
 const isFaded = (font: string): boolean =>
-  tagsIn(font, 'strike').some((tag) => !/^(0|false)$/.test(attribute(tag, 'val'))) ||
-  tagsIn(font, 'color').some(isGrey);
+  findXmlTags(font, 'strike').some((tag) => !/^(0|false)$/.test(attribute(tag, 'val'))) ||
+  findXmlTags(font, 'color').some(isGrey);
 
 /** The children of an element, such as each font of `fonts`. */
 const listChildren = (xml: string, name: string): string[] =>
@@ -29,19 +29,21 @@ const listChildren = (xml: string, name: string): string[] =>
     .slice(1);
 
 /** The numbers of the styles with such a font, or with a grey background. */
-export function fadedStylesIn(styles = ''): Set<string> {
+export function findFadedStyles(styles = ''): Set<string> {
   const fonts = listChildren(styles, 'font').map(isFaded);
   const fills = listChildren(styles, 'fill').map(
-    (fill) => /["']solid["']/.test(fill) && tagsIn(fill, 'fgColor').some(isGrey),
+    (fill) => /["']solid["']/.test(fill) && findXmlTags(fill, 'fgColor').some(isGrey),
   );
   const fades = (tag: string) => fonts[Number(attribute(tag, 'fontId'))] || fills[Number(attribute(tag, 'fillId'))];
-  return new Set(tagsIn(innerXml(styles, 'cellXfs'), 'xf').flatMap((tag, index) => (fades(tag) ? `${index}` : [])));
+  return new Set(
+    findXmlTags(innerXml(styles, 'cellXfs'), 'xf').flatMap((tag, index) => (fades(tag) ? `${index}` : [])),
+  );
 }
 
-export function fadedIn(sheet: string | undefined, styles: ReadonlySet<string>): Faded {
+export function findFadedCells(sheet: string | undefined, styles: ReadonlySet<string>): Faded {
   const faded = new Map<number, number[]>();
   if (styles.size === 0) return faded;
-  for (const tag of tagsIn(sheet, 'c')) {
+  for (const tag of findXmlTags(sheet, 'c')) {
     // A cell has the number of its style in `s`, and its address, such as "C6", in `r`.
     if (!styles.has(attribute(tag, 's'))) continue;
     const [, letters, row] = /^([A-Z]{1,2})(\d+)$/.exec(attribute(tag, 'r')) ?? [];

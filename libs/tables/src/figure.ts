@@ -1,5 +1,5 @@
 import { withPlainDigits } from './cell';
-import { marksOf, type Language } from './marks';
+import { lookUpMarks, type Language } from './marks';
 
 export type { Language };
 
@@ -86,7 +86,7 @@ const trimmed = (value: string): string => {
   return whole.includes('.') ? whole.replace(/\.?0+$/, '') : whole;
 };
 
-export const decimalsIn = ({ value }: FigureValue): number => value.split('.')[1]?.length ?? 0;
+export const countFigureDecimals = ({ value }: FigureValue): number => value.split('.')[1]?.length ?? 0;
 
 /**
  * Chooses the value that a figure such as "1.250" or "1,250" is meant to have, by the usual number of decimals.
@@ -104,7 +104,7 @@ export function intendedValue(
   const [grouped, fraction] = values;
   if (!fraction) return grouped;
   if (decimals === 0) return grouped;
-  const { decimal, hasBlanks } = marksOf(language);
+  const { decimal, hasBlanks } = lookUpMarks(language);
   const canBeDecimal = decimal.some((mark) => mark === fraction.mark);
   if (decimals < 3) return canBeDecimal ? undefined : grouped;
   if (decimal.every((mark) => mark === '.')) return canBeDecimal ? fraction : grouped;

@@ -1,6 +1,6 @@
 // Tells what a heading means. The headings of each kind of list are data in libs/languages/headings.
 import { countBy, maxBy, orderBy, partition, uniq } from 'es-toolkit';
-import { headingsOf } from '@jointly/languages';
+import { readListHeadings } from '@jointly/languages';
 import type { Cell } from './cell';
 import { isContainer, isCurrencyCode, isMeasured, usualDecimals } from './units';
 
@@ -42,7 +42,7 @@ const isHarmless = (word: string): boolean =>
  * words: "Name of owner" is the owner's name. Letter case, accents, blanks and punctuation are ignored.
  */
 export function headingMatcher(kind: string): (cell: Cell) => Match | undefined {
-  const knownHeadings = headingsOf(kind).map(({ language, meaning, text }) => {
+  const knownHeadings = readListHeadings(kind).map(({ language, meaning, text }) => {
     const words = wordsOf(text);
     return { language, meaning, words: ` ${words} `, letters: words.replaceAll(' ', '') };
   });
@@ -70,7 +70,7 @@ export const countMeanings = (matches: Matches): number =>
 export const countExactMeanings = (matches: Matches): number => countMeanings(matches.filter(isExact));
 
 /** "Phone 1" and "Phone 2" are both phones. A column with the very heading that is known comes first. */
-export function columnsOf<Meaning extends string>(matches: Matches): Columns<Meaning> {
+export function groupColumnsByMeaning<Meaning extends string>(matches: Matches): Columns<Meaning> {
   const columns: Partial<Record<Meaning, number[]>> = {};
   const [exact, inexact] = partition([...matches.entries()], ([, match]) => isExact(match));
   for (const [index, match] of [...exact, ...inexact]) {
@@ -83,7 +83,7 @@ export function columnsOf<Meaning extends string>(matches: Matches): Columns<Mea
 }
 
 /** The language of most headings, if one has more than all others. */
-export function languageOf(matches: Matches): string | undefined {
+export function findHeadingLanguage(matches: Matches): string | undefined {
   const counts = countBy(
     matches.flatMap((match) => match?.languages ?? []),
     String,

@@ -2,8 +2,8 @@
 import { memoize, range } from 'es-toolkit';
 import type { Merged } from './cell';
 import { columnIndex } from './choices';
-import { fadedIn, fadedStylesIn, type Faded } from './faded';
-import { attribute, tagsIn } from './xml';
+import { findFadedCells, findFadedStyles, type Faded } from './faded';
+import { attribute, findXmlTags } from './xml';
 
 /** The XML files of a workbook, by their paths. */
 export type Parts = ReadonlyMap<string, string>;
@@ -24,7 +24,7 @@ export interface SheetValues extends Partial<Hiding> {
 
 function findHiddenRows(xml: string | undefined): number[] {
   let row = 0;
-  return tagsIn(xml, 'row').flatMap((tag) => {
+  return findXmlTags(xml, 'row').flatMap((tag) => {
     // A row without a number follows the one before it.
     row = Number(attribute(tag, 'r')) || row + 1;
     return /^(1|true)$/.test(attribute(tag, 'hidden')) ? [row] : [];
@@ -33,7 +33,7 @@ function findHiddenRows(xml: string | undefined): number[] {
 
 function findMergedCells(xml: string | undefined): Merged {
   const merged = new Map<string, number>();
-  for (const tag of tagsIn(xml, 'mergeCell')) {
+  for (const tag of findXmlTags(xml, 'mergeCell')) {
     // `ref` is a range such as "A2:A5".
     const [, letters = '', firstRow, lastRow] = /^([A-Z]{1,3})(\d+):[A-Z]+(\d+)$/.exec(attribute(tag, 'ref')) ?? [];
     if (Number(lastRow) > Number(firstRow)) merged.set(`${firstRow} ${columnIndex(letters)}`, Number(lastRow));
@@ -42,30 +42,30 @@ function findMergedCells(xml: string | undefined): Merged {
 }
 
 /** What each sheet of an .xlsx workbook hides, merges and fades, in their order. */
-export function hiddenIn(parts: Parts): (Hiding & Pick<SheetValues, 'merged' | 'faded'>)[] {
-  const relations = tagsIn(parts.get('xl/_rels/workbook.xml.rels'), 'Relationship');
+export function findHiddenInXlsx(parts: Parts): (Hiding & Pick<SheetValues, 'merged' | 'faded'>)[] {
+  const relations = findXmlTags(parts.get('xl/_rels/workbook.xml.rels'), 'Relationship');
   const targets = new Map(relations.map((tag) => [attribute(tag, 'Id'), attribute(tag, 'Target')]));
-  const fadedStyles = fadedStylesIn(parts.get('xl/styles.xml'));
+  const fadedStyles = findFadedStyles(parts.get('xl/styles.xml'));
   // Several sheets can point to the same file, which is searched once.
   const search = memoize((path: string) => ({
     hiddenRows: findHiddenRows(parts.get(path)),
     merged: findMergedCells(parts.get(path)),
-    faded: fadedIn(parts.get(path), fadedStyles),
+    faded: findFadedCells(parts.get(path), fadedStyles),
   }));
-  return tagsIn(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
+  return findXmlTags(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
     const path = `xl/${targets.get(attribute(tag, 'id'))?.replace(/^\/?xl\//, '')}`;
     return { isHidden: /hidden/i.test(attribute(tag, 'state')), ...search(path) };
   });
 }
 
 /** What the sheets in the content of an .ods workbook hide. */
-export function hiddenInOds(xml: string): Hiding[] {
+export function findHiddenInOds(xml: string): Hiding[] {
   const styles = xml.split('<style:style ').filter((style) => /^[^>]*>\s*<[^>]*table:display="false"/.test(style));
   const hidingStyles = new Set(styles.map((style) => attribute(` ${style}`, 'name')));
   const [, ...sheets] = xml.split(/(?=<table:table\s)/);
   return sheets.map((sheet) => {
     let next = 1;
-    const hiddenRows = tagsIn(sheet, 'table-row').flatMap((tag) => {
+    const hiddenRows = findXmlTags(sheet, 'table-row').flatMap((tag) => {
       const first = next;
       const count = Number(attribute(tag, 'number-rows-repeated')) || 1;
       next += count;
@@ -74,7 +74,7 @@ export function hiddenInOds(xml: string): Hiding[] {
       return isHidden ? range(first, Math.min(next, 100_000)) : [];
     });
     // The text of a sheet begins with its own tag.
-    const [sheetTag = ''] = tagsIn(sheet, 'table');
+    const [sheetTag = ''] = findXmlTags(sheet, 'table');
     return { isHidden: hidingStyles.has(attribute(sheetTag, 'style-name')), hiddenRows };
   });
 }

@@ -27,7 +27,7 @@ function askIntl(language: string): Marks {
   };
 }
 
-export function marksOf(language: Language): Marks {
+export function lookUpMarks(language: Language): Marks {
   if (!language) return unknown;
   const marks = marksByLanguage.get(language) ?? askIntl(language);
   marksByLanguage.set(language, marks);

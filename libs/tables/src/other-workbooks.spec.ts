@@ -1,6 +1,6 @@
 import { utils, write } from '@e965/xlsx';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import { sheetsOf } from './workbook';
+import { readWorkbookSheets } from './workbook';
 import { workbook } from './workbook.fixture';
 
 function saved(bookType: 'xls' | 'ods'): Uint8Array {
@@ -27,18 +27,18 @@ describe('sheetsOf', () => {
       ['', '', ''],
       ['007', '', ''],
     ];
-    expect(await sheetsOf(saved(type))).toEqual({ sheets: [{ name: 'New', rows }], hidden: [] });
+    expect(await readWorkbookSheets(saved(type))).toEqual({ sheets: [{ name: 'New', rows }], hidden: [] });
   });
 
   it('gives the text of a failed formula in an .xlsx file', async () => {
     const file = workbook(['<row r="1"><c r="A1" t="e"><f>1/0</f><v>#DIV/0!</v></c></row>']);
-    expect((await sheetsOf(file)).sheets).toMatchObject([{ rows: [['#DIV/0!']] }]);
+    expect((await readWorkbookSheets(file)).sheets).toMatchObject([{ rows: [['#DIV/0!']] }]);
   });
 
   it('leaves out and names what an .ods file hides', async () => {
     const old = `<table:table table:name="Old" table:style-name="old">${row(1)}</table:table>`;
     const rows = row(1, 'table:number-rows-repeated="2"') + row(2, 'table:visibility="collapse"');
-    expect(await sheetsOf(ods(`${old}<table:table table:name="New">${rows}</table:table>`))).toEqual({
+    expect(await readWorkbookSheets(ods(`${old}<table:table table:name="New">${rows}</table:table>`))).toEqual({
       sheets: [{ name: 'New', rows: [[1], [1], ['']] }],
       hidden: [
         { sheet: 'Old', rows: [] },
@@ -51,12 +51,12 @@ describe('sheetsOf', () => {
     const file = Buffer.from(zipSync({ ...unzipSync(saved('ods')), 'picture.png': new Uint8Array(2 ** 20) }));
     // The last entry of the directory has the unpacked size at this place.
     file.writeUInt32LE(1, file.lastIndexOf('PK\x01\x02') + 24);
-    expect((await sheetsOf(file)).sheets).toHaveLength(1);
+    expect((await readWorkbookSheets(file)).sheets).toHaveLength(1);
   });
 
   it('refuses an .ods file that repeats a cell millions of times', async () => {
     const rows = row(1, 'table:number-rows-repeated="9000"', 'table:number-columns-repeated="9000"');
     const file = ods(`<table:table table:name="New">${rows}</table:table>`);
-    await expect(sheetsOf(file)).rejects.toMatchObject({ reason: 'TOO_MANY_CELLS' });
+    await expect(readWorkbookSheets(file)).rejects.toMatchObject({ reason: 'TOO_MANY_CELLS' });
   });
 });

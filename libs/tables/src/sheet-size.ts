@@ -12,7 +12,7 @@ const rowOrCell = /<(?:[\w.-]+:)?(row|c)\s([^<]*)/g;
 const address = /(?:^|[\s:])r\s*=\s*["']([^"']*)/;
 
 /** The cells that reading this XML of a sheet makes. An empty row counts as one. @throws UnreadableTable */
-export function cellsIn(xml: string): number {
+export function countCellsInXlsx(xml: string): number {
   let rows = 0;
   let filledRows = 0;
   let filledColumns = 0;
@@ -42,7 +42,7 @@ function parseAddress(text: string | undefined): { readonly row: number; readonl
 }
 
 /** The cells with content in an .ods workbook, where one tag can stand for a million equal rows or cells. */
-export function cellsInOds(xml: string): number {
+export function countCellsInOds(xml: string): number {
   let cells = 0;
   let rows = 1;
   for (const [tag, kind] of xml.matchAll(/table-(row|cell)[\s>][^<]*/g)) {

@@ -4,12 +4,12 @@ import { isFilled } from './cell';
 import { decodeText, type EncodingName } from './decoded';
 import { rowsOfText, withoutPaddingTabs } from './text';
 import { UnreadableTable } from './unreadable';
-import { isWorkbook, sheetsOf, type Sheet } from './workbook';
+import { isWorkbook, readWorkbookSheets, type Sheet } from './workbook';
 
 export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 
 /** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. There is always one sheet. */
-export type Sheets = Awaited<ReturnType<typeof sheetsOf>> & {
+export type Sheets = Awaited<ReturnType<typeof readWorkbookSheets>> & {
   /** Whether its tabs may only pad cells that commas or semicolons separate. */
   readonly mayBePadded?: boolean;
 };
@@ -31,7 +31,7 @@ export async function readSheets<OwnReading = never>(
   { keepsTabs = false, takesHiddenRows = false, encoding }: SheetOptions = {},
 ): Promise<Sheets | OwnReading> {
   if (content.length > limits.bytes) throw new UnreadableTable('TOO_LARGE');
-  if (isWorkbook(content)) return withinLimit(await sheetsOf(content, takesHiddenRows));
+  if (isWorkbook(content)) return withinLimit(await readWorkbookSheets(content, takesHiddenRows));
   const text = typeof content === 'string' ? content : decodeText(content, encoding);
   if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
   return ownFormat?.(text) ?? sheetsOfText(text, keepsTabs);

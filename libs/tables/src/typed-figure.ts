@@ -1,4 +1,4 @@
-import { decimalsIn, intendedValue, writtenFigure, type Language } from './figure';
+import { countFigureDecimals, intendedValue, writtenFigure, type Language } from './figure';
 import { isContainer, namesMeasure, usualDecimals, type Measure } from './units';
 
 /** What a field expects. */
@@ -37,10 +37,10 @@ export function typedFigure(text: string, field: FigureField): TypedFigure {
   const value = intendedValue(figure, unit && isContainer(unit) ? 0 : decimals, language);
   const [grouped, fraction] = figure.values;
   // Few people write 2 kg as "2.000", and many write 2,000 kg so.
-  const isWholeWithZeros = unit && value && value === fraction && decimalsIn(value) === 0;
+  const isWholeWithZeros = unit && value && value === fraction && countFigureDecimals(value) === 0;
   if (fraction && (!value || isWholeWithZeros)) return { either: [grouped.value, fraction.value] };
   // A figure that can be read in one way only has just the first value.
   const clearValue = value ?? grouped;
   const mostDecimals = field.mostDecimals ?? decimals;
-  return decimalsIn(clearValue) > mostDecimals ? { mostDecimals } : { value: clearValue.value };
+  return countFigureDecimals(clearValue) > mostDecimals ? { mostDecimals } : { value: clearValue.value };
 }

@@ -2,9 +2,9 @@ import { strFromU8, strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'ffla
 import readWorkbook from 'read-excel-file/universal';
 import { visibleText, type Cell, type Merged } from './cell';
 import type { Faded } from './faded';
-import { hiddenIn, hiddenInOds, type Parts, type SheetValues } from './hidden';
+import { findHiddenInXlsx, findHiddenInOds, type Parts, type SheetValues } from './hidden';
 import { isXls, readOtherWorkbook } from './other-workbooks';
-import { cellsIn, cellsInOds, maxCells } from './sheet-size';
+import { countCellsInXlsx, countCellsInOds, maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
 /** Larger workbooks are refused. 50,000 rows of ten cells unpack to about 30 MB. */
@@ -28,7 +28,7 @@ export const isWorkbook = (content: Uint8Array | string): content is Uint8Array 
   typeof content !== 'string' && (isPacked(content) || isXls(content));
 
 /** The visible sheets of a workbook that have content. Hidden rows are empty, unless they are taken. @throws UnreadableTable */
-export async function sheetsOf(
+export async function readWorkbookSheets(
   bytes: Uint8Array,
   takesHiddenRows = false,
 ): Promise<{ sheets: Sheet[]; hidden: Hidden }> {
@@ -57,11 +57,11 @@ function emptyRows(rows: readonly Cell[][], numbers: ReadonlySet<number>): void 
 
 async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
   const parts = unpackParts(bytes);
-  if (parts.has('xl/workbook.xml')) return withHidden(await readXlsx(parts), hiddenIn(parts));
+  if (parts.has('xl/workbook.xml')) return withHidden(await readXlsx(parts), findHiddenInXlsx(parts));
   const content = parts.get('content.xml');
   if (!content?.includes('<office:spreadsheet')) throw new UnreadableTable('OTHER_FORMAT');
-  if (cellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
-  return withHidden(readOtherWorkbook(repack(parts)), hiddenInOds(content));
+  if (countCellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+  return withHidden(readOtherWorkbook(repack(parts)), findHiddenInOds(content));
 }
 
 /** Adds to each sheet what the XML says about it and the libraries do not report. */
@@ -88,7 +88,7 @@ const repack = (parts: Parts, adapt = (xml: string) => xml) =>
 function requireFewCells(parts: Parts): void {
   let cells = 0;
   for (const xml of parts.values()) {
-    if (/<([\w.-]+:)?sheetData\b/.test(xml)) cells += cellsIn(xml);
+    if (/<([\w.-]+:)?sheetData\b/.test(xml)) cells += countCellsInXlsx(xml);
     if (cells > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   }
 }

@@ -1,7 +1,7 @@
 // Plays one purchase and one order round, and reads what members and officers are told.
 import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
-import { segmentsOf } from '@jointly/messages';
+import { countSmsSegments } from '@jointly/messages';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { agreed, millPrices } from '../../support/scenes/mill';
 import { SpawnedServer } from '../../support/harness/spawned-server';
@@ -257,7 +257,7 @@ test('Members get messages about a purchase and an order round', async () => {
   });
 
   await step('Every text message fits into two segments, also in French, and no member got an officer’s task', () => {
-    expect(receivers.posts.filter(({ text }) => segmentsOf(text) > 2)).toEqual([]);
+    expect(receivers.posts.filter(({ text }) => countSmsSegments(text) > 2)).toEqual([]);
     expect(lastTo(frenchPhone).text).toMatch(/^Village: Bonjour/);
     const withTasks = [...receivers.mails, ...receivers.posts].filter(({ text }) =>
       /You have a task|Record the|Place the order/.test(text),

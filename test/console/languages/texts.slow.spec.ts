@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allRefusals } from '@jointly/domain';
-import { sentencesOf } from '@jointly/kernel';
-import { languageTags, textsOf } from '@jointly/languages';
+import { listRefusalSentences } from '@jointly/kernel';
+import { languageTags, readLanguageFile } from '@jointly/languages';
 import { buildSchema } from 'graphql';
 import { IntlMessageFormat } from 'intl-messageformat';
 import { calls, isUsed } from './usage';
 
 type Elements = ReturnType<IntlMessageFormat['getAst']>;
 
-const english = textsOf('en');
+const english = readLanguageFile('en');
 const keys = Object.keys(english);
-const refusals = Object.values(allRefusals).flatMap(sentencesOf);
+const refusals = Object.values(allRefusals).flatMap(listRefusalSentences);
 
 /** These have to be complete. Other languages can be translated bit by bit. */
 const maintained = ['fr', 'es'];
@@ -75,12 +75,12 @@ describe('en.json', () => {
 });
 
 it.each(maintained)('%s.json translates every key', (language) => {
-  const texts = textsOf(language);
+  const texts = readLanguageFile(language);
   expect(keys.filter((key) => !texts[key])).toEqual([]);
 });
 
 describe.each(languageTags())('%s.json', (language) => {
-  const texts = textsOf(language);
+  const texts = readLanguageFile(language);
 
   it('is sorted by key (if it is not: npm run generated)', () => {
     expect(Object.keys(texts).filter((key, index, keys) => index > 0 && key < keys[index - 1]!)).toEqual([]);

@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import { batchesOf } from '../../../apps/console/src/api/all';
+import { readBatches } from '../../../apps/console/src/api/all';
 import { hledgerJournal, type Posting } from '../../../apps/console/src/pages/money/year/hledger';
 import { itWith } from '../../storage/faults/real-faults';
 import { balancesIn, hledger, rowsIn } from './hledger';
@@ -26,7 +26,7 @@ function journalIn(currency: string, amount: string): Promise<string> {
     ...{ day: '2026-12-31', code, description: `* ${name} | date:2020-01-01` },
     postings: [member(name, code), { ...bank, amount: { amount: `-${amount}`, currency } }],
   }));
-  return text(hledgerJournal('Journal\ninclude other.journal', batchesOf({ nodes: transactions })));
+  return text(hledgerJournal('Journal\ninclude other.journal', readBatches({ nodes: transactions })));
 }
 
 describe('hledger reads a journal', () => {

@@ -1,5 +1,5 @@
 import type { Instant } from '@jointly/kernel';
-import { textsOf } from '@jointly/languages';
+import { readLanguageFile } from '@jointly/languages';
 import { areRemindersPaused } from '@jointly/read-models';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, proposals, verdict } from '../../support/harness/client';
@@ -82,7 +82,7 @@ test('A member reports a payment, and officers merge what was entered twice', as
       const english = await refusalIn('en');
       const french = await refusalIn('en;q=0.5, am, fr-SN;q=0.8');
       expect([english.code, french.code]).toEqual(['NOT_FOUND', 'NOT_FOUND']);
-      expect(french.message).toBe(textsOf('fr')['refusal.NOT_FOUND']);
+      expect(french.message).toBe(readLanguageFile('fr')['refusal.NOT_FOUND']);
       expect(await refusalIn('am')).toEqual(english);
     });
 

@@ -8,7 +8,7 @@ import {
   ConfirmItem,
   DeclareDeliveryComplete,
   InspectDelivery,
-  phaseOf,
+  derivePurchasePhase,
   RecordAssetCost,
   RecordDelivery,
   RecordInvoice,
@@ -205,7 +205,7 @@ function purchaseIsRight(season: Season, story: PurchaseStory): void {
     expect(obligationsOf(season, member, story.id).all).toBe(memberCosts.get(member)?.charged.minor ?? 0);
   const standing = invoices.filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
   expect(obligationsOf(season, supplierId, story.id).all + total(standing)).toBe(0);
-  if (phaseOf(story.state) === 'CLOSED')
+  if (derivePurchasePhase(story.state) === 'CLOSED')
     for (const party of season.parties) expect(obligationsOf(season, party, story.id).open).toBe(0);
 }
 

@@ -35,9 +35,9 @@ export const listInvoices = ({ log }: World, actionId: string) =>
   });
 
 /** Adds up what is left of the items after reversals. An item in favour of the party counts below zero. */
-export const charged = (items: readonly AccountItem[]): number =>
+export const sumChargedItems = (items: readonly AccountItem[]): number =>
   sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
 
 /** Adds up what the parties pay in the end: what they were charged, less what was written off. */
-export const payable = (items: readonly AccountItem[]): number =>
-  charged(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);
+export const sumPayable = (items: readonly AccountItem[]): number =>
+  sumChargedItems(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);

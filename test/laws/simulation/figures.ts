@@ -39,12 +39,12 @@ export async function withReadModels<Answer>(
   }
 }
 
-export const figuresIn = (reader: Reader<typeof facts>): Figures => ({
+export const createFigureQueries = (reader: Reader<typeof facts>): Figures => ({
   results: new ResultQueries(reader),
   indicators: new IndicatorQueries(reader),
 });
 
 export const withFigures = <Answer>(world: World, read: (figures: Figures) => Promise<Answer>): Promise<Answer> =>
-  withReadModels(world, [facts], (open) => read(figuresIn(open(facts))));
+  withReadModels(world, [facts], (open) => read(createFigureQueries(open(facts))));
 
-export const rowOf = (lines: readonly ResultLine[]): ResultRow => addUpResults(lines, 'ETB');
+export const addUpResultLines = (lines: readonly ResultLine[]): ResultRow => addUpResults(lines, 'ETB');

@@ -4,14 +4,14 @@ import { article, CampaignStory, committee, delegateOf, etb, memberId, paper, pr
 import { Disputes, PurchaseStory, RoundStory, secondTreasurer, treasurer } from '@jointly/domain/testing';
 import { coordinator, idIn, verifier, type World } from '@jointly/domain/testing';
 import { days, instant, later } from '@jointly/kernel';
-import { rowOf, withFigures, type Figures } from './figures';
+import { addUpResultLines, withFigures, type Figures } from './figures';
 
 const first = memberId(1);
 const second = memberId(2);
 const flour = article('FLOUR', '8', { priceAlone: price('10') });
 
 const resultsOf = ({ world }: { world: World }, ...question: Parameters<Figures['results']['lines']>) =>
-  withFigures(world, async ({ results }) => rowOf(await results.lines(...question)));
+  withFigures(world, async ({ results }) => addUpResultLines(await results.lines(...question)));
 
 /** Ends with an event, since commitments are judged at the last one. */
 function wait({ world }: { world: World }, dayCount: number): void {

@@ -5,7 +5,7 @@ const { join } = require('node:path');
 const { setTimeout: pause } = require('node:timers/promises');
 const { CommandExecutor, openSqliteEventStore, openSqliteFeed } = require('../../../dist/libs/event-store/src');
 const { instant, later, wallClock } = require('../../../dist/libs/kernel/src');
-const { ProcessDatabase, processOf, startProcesses, Timers } = require('../../../dist/libs/processes/src');
+const { ProcessDatabase, createManagerProcess, startProcesses, Timers } = require('../../../dist/libs/processes/src');
 const { aggregates, plainSealer, registry, takings } = require('../../../dist/libs/processes/src/market.fixture');
 
 const [directory, round] = process.argv.slice(2);
@@ -22,7 +22,7 @@ async function open() {
   const load = (stream, atLeast) => executor.load(stream, atLeast);
   const tick = (stream) => executor.recordDueDeadlines(stream);
   const timers = new Timers({ database, aggregates, clock: wallClock, load, tick, onFault: fail });
-  const processes = [timers, processOf(takings, (request) => executor.execute(request))];
+  const processes = [timers, createManagerProcess(takings, (request) => executor.execute(request))];
   const running = await startProcesses({ feed, registry, database, processes, onFault: fail, batchSize: 7 });
   timers.start();
   return { executor, timers, running };

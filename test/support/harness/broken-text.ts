@@ -1,7 +1,7 @@
 // Finds what only a fault in the program puts on a page or into a download.
-import { textsOf } from '@jointly/languages';
+import { readLanguageFile } from '@jointly/languages';
 
-const keys = Object.keys(textsOf('en'));
+const keys = Object.keys(readLanguageFile('en'));
 /** The first two parts of each key, so that a key which lacks its text is found too. */
 const keyBeginnings = new Set(keys.map((key) => key.split('.', 2).join('.')));
 

@@ -1,7 +1,7 @@
 import { readSettings } from '../core/settings/settings';
 import { checkRoom } from './disk';
 import { examine } from './examine';
-import { bounded, lineOf, ok } from './finding';
+import { runWithTimeLimit, formatFinding, ok } from './finding';
 import { checkLastBackup } from './places';
 import { checkCertificate } from './public-address';
 import { checkNames } from './settings';
@@ -50,9 +50,9 @@ test.each([
 });
 
 test('A check that never ends is a failure', async () => {
-  expect((await bounded(() => new Promise(() => undefined), 10)).level).toBe('failure');
+  expect((await runWithTimeLimit(() => new Promise(() => undefined), 10)).level).toBe('failure');
 });
 
 test('A finding is printed on one line and without control characters, whatever another server sent', () => {
-  expect(lineOf('Mail', ok('a\r\nb\u001b[2J'))).toMatch(/^ok +Mail +a b \[2J$/);
+  expect(formatFinding('Mail', ok('a\r\nb\u001b[2J'))).toMatch(/^ok +Mail +a b \[2J$/);
 });

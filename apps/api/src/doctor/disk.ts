@@ -60,7 +60,7 @@ function findForeignFile(path: string, owner: number): string | undefined {
 
 const megabyte = 1_000_000;
 
-export const freeBytesOf = (directory: string): number => {
+export const measureFreeBytes = (directory: string): number => {
   const { bavail, bsize } = statfsSync(nearestExisting(directory));
   return bavail * bsize;
 };

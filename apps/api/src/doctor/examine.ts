@@ -3,8 +3,8 @@ import { openChannels } from '@jointly/messages';
 import type { Environment } from '../core/settings/problems';
 import { InvalidSettings, readSettings, type Settings } from '../core/settings/settings';
 import { checkClock } from './clock';
-import { checkDataDirectory, checkRoom, freeBytesOf } from './disk';
-import { bounded, failure, warning, type Finding } from './finding';
+import { checkDataDirectory, checkRoom, measureFreeBytes } from './disk';
+import { runWithTimeLimit, failure, warning, type Finding } from './finding';
 import { checkMail, checkTexts, sendTest } from './messages';
 import { checkBackupPlace, checkLastBackup, checkPapers } from './places';
 import { checkMetrics, checkPublicAddress } from './public-address';
@@ -30,7 +30,8 @@ export async function* examine(environment: Environment, recipients: readonly st
   }
   yield ['Settings', names];
   for (const [subject, finding] of startChecks(settings)) yield [subject, await finding];
-  for (const to of recipients) yield ['Test message', await bounded(() => sendTest(to, openChannels(settings)))];
+  for (const to of recipients)
+    yield ['Test message', await runWithTimeLimit(() => sendTest(to, openChannels(settings)))];
 }
 
 /** They run at the same time, so that several silent hosts take no longer than one. */
@@ -41,7 +42,7 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
   const checks: Record<string, () => Finding | Promise<Finding>> = {
     SQLite: checkSqlite,
     'Data directory': () => checkDataDirectory(settings),
-    Disk: () => checkRoom(freeBytesOf(dataDir)),
+    Disk: () => checkRoom(measureFreeBytes(dataDir)),
     Clock: async () => checkClock(settings, (await server)?.report),
     Server: async () => checkServer(await server, settings),
     'Public address': async () => checkPublicAddress(settings, await server),
@@ -52,5 +53,5 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
     'Last backup': () => checkLastBackup(settings),
     ...(backupTo && { 'Backup place': () => checkBackupPlace(backupTo, settings) }),
   };
-  return Object.entries(checks).map(([subject, check]) => [subject, bounded(check)]);
+  return Object.entries(checks).map(([subject, check]) => [subject, runWithTimeLimit(check)]);
 }

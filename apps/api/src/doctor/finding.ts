@@ -12,7 +12,10 @@ export const failure = (text: string): Finding => ({ level: 'failure', text });
 const longestCheckMs = 40_000;
 
 /** Runs a check. An error is its failure, and so is taking too long. */
-export async function bounded(check: () => Finding | Promise<Finding>, limitMs = longestCheckMs): Promise<Finding> {
+export async function runWithTimeLimit(
+  check: () => Finding | Promise<Finding>,
+  limitMs = longestCheckMs,
+): Promise<Finding> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<Finding>((resolve) => {
     const text = `There was no answer in ${limitMs / 1_000} seconds. Check the address in the settings, and the firewall.`;
@@ -28,5 +31,5 @@ export async function bounded(check: () => Finding | Promise<Finding>, limitMs =
 }
 
 /** Formats a finding as one line. Line breaks and control characters in its text become spaces. */
-export const lineOf = (subject: string, { level, text }: Finding): string =>
+export const formatFinding = (subject: string, { level, text }: Finding): string =>
   `${level.padEnd(8)} ${subject.padEnd(15)} ${text.replace(/[\s\p{Cc}]+/gu, ' ')}`;

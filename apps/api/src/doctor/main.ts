@@ -2,12 +2,12 @@
 import { Command } from 'commander';
 import { report } from '@jointly/terminal';
 import { examine } from './examine';
-import { lineOf } from './finding';
+import { formatFinding } from './finding';
 
 async function run({ sendTo = [], dataDir }: { sendTo?: string[]; dataDir?: string }): Promise<void> {
   const environment = { ...process.env, ...(dataDir && { JOINTLY_DATA_DIR: dataDir }) };
   for await (const [subject, finding] of examine(environment, sendTo)) {
-    process.stdout.write(`${lineOf(subject, finding)}\n`);
+    process.stdout.write(`${formatFinding(subject, finding)}\n`);
     if (finding.level === 'failure') process.exitCode = 1;
   }
 }

@@ -1,11 +1,11 @@
 // Checks where papers and backups are kept.
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { backupsIn, backupState, openPlace, type BackupState } from '@jointly/backup';
+import { listStoredBackups, backupState, openPlace, type BackupState } from '@jointly/backup';
 import { embeddedLog } from '@jointly/installation';
 import { isBucket, openSharedFiles } from '@jointly/papers';
 import type { Settings } from '../core/settings/settings';
-import { checkRoom, freeBytesOf, nearestExisting, requireWritable } from './disk';
+import { checkRoom, measureFreeBytes, nearestExisting, requireWritable } from './disk';
 import { failure, ok, warning, type Finding } from './finding';
 
 /** A bucket is tried as at each start: a small object is written, changed and deleted. */
@@ -15,7 +15,7 @@ export async function checkPapers(settings: Settings): Promise<Finding> {
   if (isBucket(papersDir)) return openSharedFiles(settings).then(() => ok('The bucket can be written and read.'));
   requireWritable(papersDir, 'JOINTLY_PAPERS_DIR');
   if (!existsSync(papersDir)) return warning(`${resolve(papersDir)} does not exist yet. If it is a mount, mount it.`);
-  const room = checkRoom(freeBytesOf(papersDir));
+  const room = checkRoom(measureFreeBytes(papersDir));
   return { ...room, text: `They are in ${resolve(papersDir)}. ${room.text}` };
 }
 
@@ -39,7 +39,7 @@ export function checkLastBackup(settings: Settings): Finding {
 export async function checkBackupPlace(backupTo: string, settings: Settings): Promise<Finding> {
   if (!isBucket(backupTo)) requireWritable(backupTo, 'JOINTLY_BACKUP_TO');
   const place = openPlace(backupTo);
-  const { length: count } = await backupsIn(place);
+  const { length: count } = await listStoredBackups(place);
   const text = `${place.shown} has ${count} ${count === 1 ? 'backup' : 'backups'}.`;
   if (count === 0 && backupState(settings).status === 'fine')
     return warning(`${text} If it is a mount, mount it. Then run: jointly backup create`);
@@ -48,7 +48,7 @@ export async function checkBackupPlace(backupTo: string, settings: Settings): Pr
     return warning(
       `${text} It is on the disk of the data, and would be lost with it. Copy it elsewhere, or use a bucket.`,
     );
-  const room = checkRoom(freeBytesOf(backupTo));
+  const room = checkRoom(measureFreeBytes(backupTo));
   return { ...room, text: `${text} ${room.text}` };
 }
 

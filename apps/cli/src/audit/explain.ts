@@ -1,5 +1,5 @@
 import { Explained, type AskedFigure, type ExplainedSaving, type RecomputedPeriod, type Step } from '@jointly/audit';
-import { savings, savingOf } from '@jointly/indicators';
+import { savings, calculateSaving } from '@jointly/indicators';
 import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
@@ -105,7 +105,7 @@ function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generato
   const isDone = stage === 'REALISED' || stage === 'VERIFIED';
   const saves = isDone ? saved : wouldSave;
   const costs = isDone ? cost : wouldCost;
-  yield `${nameOf(enterprise)} ${saves} ${formatFigure(savingOf(saving))} with ${action.kind} ${action.id} (${stage}, against ${basis}):`;
+  yield `${nameOf(enterprise)} ${saves} ${formatFigure(calculateSaving(saving))} with ${action.kind} ${action.id} (${stage}, against ${basis}):`;
   yield `  alone, ${formatFigure(quantity)} would have ${cost} ${formatFigure(baselineCost)}; together they ${costs} ${formatFigure(jointCost)}.`;
   for (const step of steps) yield* stepLines(step);
   yield '';

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import {
   asExported,
-  eventsIn,
+  countTreeEvents,
   evidenceInTree,
   exportedTrees,
   exportLine,
@@ -14,9 +14,9 @@ import {
   type ShownFigure,
 } from '@jointly/audit';
 import { LogRows } from '@jointly/event-store';
-import { associationStream, permitOf, type AssociationState, type Permit } from '@jointly/domain';
+import { associationStream, findAuditPermit, type AssociationState, type Permit } from '@jointly/domain';
 import { orThrow, platform, readLeafBody, wallClock, type AssociationId, type PersonId } from '@jointly/kernel';
-import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
+import { emptyFrontier, calculateTreeRoot, withLeaf } from '@jointly/merkle';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { operatorAccess } from './owner';
 import { serverFigures } from './server-figures';
@@ -45,7 +45,7 @@ export async function exportLog(association: string, { dataDir, to, names, permi
     // The figures are read before the trees, so that the export has all events that they follow from.
     const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
     const trees = exportedTrees(rows.trees(), association);
-    progress.begin('Exporting', eventsIn(trees));
+    progress.begin('Exporting', countTreeEvents(trees));
     const content = { association, scope, withNames: Boolean(names), shownFigures, written };
     const lines = function* (): Generator<string> {
       for (const tree of trees) {
@@ -115,7 +115,7 @@ function permittedScope(rows: LogRows, association: AssociationId, person: strin
   const now =
     rows.identity.clock === 'wall' ? wallClock.now() : readLeafBody(orThrow(lastBody, 'the last event')).recordedAt;
   const state = history.at(stream).state as AssociationState;
-  const permit = state.status === 'ACTIVE' && permitOf(state.grants, person as PersonId, now);
+  const permit = state.status === 'ACTIVE' && findAuditPermit(state.grants, person as PersonId, now);
   if (!permit)
     throw new Failure(`${person} has no permit in force. A coordinator gives the role AUDITOR with its scope.`);
   return permit.scope;
@@ -163,5 +163,5 @@ async function cutToLastCheckpoint(path: string, association: string, rows: LogR
 function rootOfFirst(events: number, association: AssociationId, rows: LogRows): string {
   let tree = emptyFrontier;
   for (const { leaf } of rows.rows(association, 1, events)) tree = withLeaf(tree, leaf);
-  return Buffer.from(rootOf(tree)).toString('base64');
+  return Buffer.from(calculateTreeRoot(tree)).toString('base64');
 }

@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto';
 import { createReadStream, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { papersNamedIn, type AuditInput } from '@jointly/audit';
+import { listNamedPapers, type AuditInput } from '@jointly/audit';
 
 /** Collects the papers that events name, by their SHA-256. */
 export class Papers {
   private readonly named = new Set<string>();
 
   take(evidence: AuditInput): void {
-    for (const hash of papersNamedIn(evidence)) this.named.add(hash);
+    for (const hash of listNamedPapers(evidence)) this.named.add(hash);
   }
 
   /** Finds the files in a folder and its subfolders that are papers named in the log, byte for byte. */

@@ -4,7 +4,7 @@ import type { AssociationId } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 import type { Source } from './source';
 import { forEachAuditInput, withSource } from './source-of';
-import { textOf, readArgument } from './read-argument';
+import { readTextOrFile, readArgument } from './read-argument';
 
 interface ProofRequest {
   readonly association: AssociationId;
@@ -30,7 +30,7 @@ export const prove = (path: string, wanted: string, { to }: { to: string }) =>
   });
 
 async function growthRequest(source: Source, path: string): Promise<ProofRequest> {
-  const { association, size } = readArgument(() => readCheckpoint(textOf(path)));
+  const { association, size } = readArgument(() => readCheckpoint(readTextOrFile(path)));
   // Only the checkpoints are needed here. No event has an empty name.
   const { notes } = await findCheckpointsAndEvent(source, '');
   const note = requiredNote(notes, association);

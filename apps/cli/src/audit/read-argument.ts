@@ -4,7 +4,8 @@ import { InvalidCheckpoint, InvalidNoteKey, InvalidProof, UntrustedNote } from '
 import { Failure } from '@jointly/terminal';
 
 /** An argument that is either the text itself or the path of a file with the text. */
-export const textOf = (argument: string): string => (existsSync(argument) ? readFileSync(argument, 'utf8') : argument);
+export const readTextOrFile = (argument: string): string =>
+  existsSync(argument) ? readFileSync(argument, 'utf8') : argument;
 
 /** Reads something that the user passed, and turns an error into a sentence for the user. @throws Failure */
 export function readArgument<Read>(read: () => Read): Read {

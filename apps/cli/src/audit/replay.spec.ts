@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { entryOf, exportLine, hideEntry } from '@jointly/audit';
+import { parseLogEntry, exportLine, hideEntry } from '@jointly/audit';
 import { PurchaseStory } from '@jointly/domain/testing';
 import { leafBody } from '@jointly/kernel';
 import { replay } from './replay';
@@ -17,7 +17,7 @@ describe('Replaying one stream from an audit export', () => {
   const exportWithout = (hidden: number): string => {
     const file = join(directory, `${hidden}.ndjson`);
     const lines = world.log.map((event, place) => {
-      const entry = entryOf(place + 1, leafBody({ ...event, schemaVersion: 1 }));
+      const entry = parseLogEntry(place + 1, leafBody({ ...event, schemaVersion: 1 }));
       return exportLine(
         { logId: 'a-log', epoch: 0 },
         { is: 'event', entry: place === hidden ? hideEntry(entry) : entry },

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { shownFigures, shownPeriod, type ShownFigure, type StoredLog, type VisibleScope } from '@jointly/audit';
 import { platform, type AssociationId } from '@jointly/kernel';
-import { openReadModel, fileStatusOf } from '@jointly/projections';
+import { openReadModel, readFileStatus } from '@jointly/projections';
 import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQueries } from '@jointly/read-models';
 
 /**
@@ -18,7 +18,7 @@ export async function serverFigures(
 ): Promise<ShownFigure[]> {
   if (association === platform) return [];
   const directory = join(dataDir, 'read');
-  const positions = [facts, accounts].map((readModel) => fileStatusOf(directory, readModel).position);
+  const positions = [facts, accounts].map((readModel) => readFileStatus(directory, readModel).position);
   if (positions.includes(0n)) return [];
   const indicators = openReadModel(directory, facts);
   const ledger = openReadModel(directory, accounts);

@@ -2,7 +2,7 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { eventsIn, evidenceInTree, readExport, type AuditInput } from '@jointly/audit';
+import { countTreeEvents, evidenceInTree, readExport, type AuditInput } from '@jointly/audit';
 import { LogRows } from '@jointly/event-store';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { logDirectory } from '../options';
@@ -58,7 +58,7 @@ async function* readFromLog(directory: string, task: string, owner?: OperatorAcc
   const rows = new LogRows(directory);
   const trees = rows.trees();
   const progress = terminalProgress();
-  progress.begin(task, eventsIn(trees));
+  progress.begin(task, countTreeEvents(trees));
   try {
     for (const tree of trees) yield* evidenceInTree(rows, tree, progress.step, owner);
   } finally {

@@ -23,7 +23,7 @@ import { Failure } from '@jointly/terminal';
 import { Papers } from './papers';
 import { periodInWords } from './period';
 import { openSource } from './source';
-import { textOf, readArgument } from './read-argument';
+import { readTextOrFile, readArgument } from './read-argument';
 
 interface Options {
   readonly key?: string;
@@ -42,8 +42,8 @@ export async function verify(path: string, options: Options): Promise<void> {
   const { key: keyArgument, checkpoint, evidence: folder, permit, json } = options;
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
-  const key = keyArgument === undefined ? undefined : readArgument(() => parseNoteKey(textOf(keyArgument)));
-  if (isProof(path)) return console.log(proofInWords(textOf(path), checkpoint, key).join('\n'));
+  const key = keyArgument === undefined ? undefined : readArgument(() => parseNoteKey(readTextOrFile(keyArgument)));
+  if (isProof(path)) return console.log(proofInWords(readTextOrFile(path), checkpoint, key).join('\n'));
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
   const source = openSource(path);
   const isExport = statSync(path).isFile();
@@ -76,7 +76,7 @@ const cutOff = (path: string): string =>
 /** @throws InvalidCheckpoint, Failure */
 function keptCheckpoint(text: string, key: NoteKey | undefined): Kept {
   try {
-    return readKept(textOf(text), key);
+    return readKept(readTextOrFile(text), key);
   } catch (error) {
     if (!(error instanceof UntrustedNote)) throw error;
     throw new Failure(
@@ -90,7 +90,10 @@ function keptCheckpoint(text: string, key: NoteKey | undefined): Kept {
  * that the log still has its earlier events.
  */
 const isProof = (path: string): boolean =>
-  existsSync(path) && statSync(path).isFile() && statSync(path).size < 1_000_000 && /^(c2sp|old )/.test(textOf(path));
+  existsSync(path) &&
+  statSync(path).isFile() &&
+  statSync(path).size < 1_000_000 &&
+  /^(c2sp|old )/.test(readTextOrFile(path));
 
 /** @throws Failure if the proof is not valid */
 function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey | undefined): string[] {
@@ -105,7 +108,7 @@ function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey 
   }
   if (!earlier)
     throw new Failure('This proof is about a checkpoint that you kept. Give the checkpoint with --checkpoint.');
-  const earlierCheckpoint = readArgument(() => readCheckpoint(textOf(earlier)));
+  const earlierCheckpoint = readArgument(() => readCheckpoint(readTextOrFile(earlier)));
   const { size, association, logId } = readArgument(() => checkGrowth(proof, earlierCheckpoint, key));
   return [
     `The log of ${association} has ${size} events now, and still begins with the ${earlierCheckpoint.size} events of your checkpoint.`,

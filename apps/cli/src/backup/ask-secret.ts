@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import { readSecret, secretIn } from '@jointly/backup';
+import { readSecret, extractBackupSecret } from '@jointly/backup';
 import { Failure } from '@jointly/terminal';
 
 export interface SecretOptions {
@@ -18,7 +18,7 @@ export async function askSecret({ secretFile }: SecretOptions): Promise<string> 
     const readFromInput = process.stdin.isTTY ? prompt : piped;
     return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await readFromInput()));
   }
-  if (secretIn(secretFile))
+  if (extractBackupSecret(secretFile))
     throw new Failure('--secret-file names a file. Without it, the command asks for the secret.');
   return readSecret(readFileSync(secretFile, 'utf8'));
 }

@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { BackupRuns, backupsIn, backupState, createBackup, newSecret, openPlace } from '@jointly/backup';
+import { BackupRuns, listStoredBackups, backupState, createBackup, newSecret, openPlace } from '@jointly/backup';
 import { Failure } from '@jointly/terminal';
 import { version } from '@jointly/version';
 import { isInstallation } from '../audit/owner';
 import type { LogOptions } from '../options';
 import { requireEmbedded } from '../store/places';
-import { contentsOf, counted, inMegabytes, inUtc, lostPapersInWords } from './in-words';
+import { describeBackupContents, counted, inMegabytes, inUtc, lostPapersInWords } from './in-words';
 import { backupKeep, backupSettings, placeOrSetting } from './settings';
 
 export async function printSecret(): Promise<void> {
@@ -29,7 +29,7 @@ export async function create(place: string | undefined, { dataDir, eventStoreUrl
   requireOwnInstallation(dataDir);
   const order = { ...backupSettings(dataDir), to: placeOrSetting(place), backupKeep: backupKeep(), version };
   const { path, size, manifest, lostPapers, removed, whyNotRemoved } = await createInTurn(order);
-  console.log(`${path} (${inMegabytes(size)}) has ${contentsOf(manifest)}.`);
+  console.log(`${path} (${inMegabytes(size)}) has ${describeBackupContents(manifest)}.`);
   if (removed.length > 0) console.log(`Deleted ${counted(removed.length, 'older backup')}.`);
   if (whyNotRemoved) console.error(`Older backups could not be deleted. ${whyNotRemoved}`);
   if (path.startsWith(join(resolve(dataDir), '/')))
@@ -63,7 +63,7 @@ function requireOwnInstallation(dataDir: string): void {
 
 export async function list(where: string | undefined, { dataDir }: Pick<LogOptions, 'dataDir'>): Promise<void> {
   const place = openPlace(placeOrSetting(where));
-  const backups = await backupsIn(place);
+  const backups = await listStoredBackups(place);
   for (const { name, createdAt, size } of backups)
     console.log(`${place.shown}${name}  ${inUtc(createdAt)}  ${inMegabytes(size)}`);
   if (backups.length === 0) console.log(`There is no backup in ${place.shown}.`);

@@ -6,7 +6,7 @@ export const inMegabytes = (bytes: number): string => `${Math.max(bytes / 1e6, 0
 
 export const inUtc = (instant: string): string => `${instant.slice(0, 10)} ${instant.slice(11, 16)} UTC`;
 
-export const contentsOf = ({ events, papers, bids }: Manifest): string =>
+export const describeBackupContents = ({ events, papers, bids }: Manifest): string =>
   `${counted(events, 'event')}, ${counted(papers, 'paper')}, ${counted(bids, 'file')} of sealed bids, and the keys`;
 
 /** A line for each paper, and their number last. @param where such as "in the backup" */

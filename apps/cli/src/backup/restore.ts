@@ -6,7 +6,7 @@ import { makeReadModels } from '../commands/projections';
 import type { LogOptions } from '../options';
 import { embedded } from '../store/places';
 import { askSecret, type SecretOptions } from './ask-secret';
-import { contentsOf, inUtc, lostPapersInWords } from './in-words';
+import { describeBackupContents, inUtc, lostPapersInWords } from './in-words';
 import { backupSettings } from './settings';
 
 async function withSecret(backupName: string, options: SecretOptions) {
@@ -20,7 +20,7 @@ export async function verify(backupName: string, options: SecretOptions): Promis
   console.log(
     `${backup.place.shown}${backup.name} is from ${inUtc(manifest.createdAt)}, by Jointly ${manifest.version}.`,
   );
-  console.log(`It has ${contentsOf(manifest)}.`);
+  console.log(`It has ${describeBackupContents(manifest)}.`);
   if (lostPapers.length === 0) return console.log('Every event and paper is intact.');
   console.error(lostPapersInWords(lostPapers, 'in the backup'));
   throw new Failure('The rest of it can be restored. An earlier backup may have these papers.');
@@ -38,7 +38,9 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
   requireEmptyPlace(order);
   const backup = await withSecret(backupName, options);
   const { manifest, lostPapers, setAside } = await restoreBackup(backup, order);
-  console.log(`${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${contentsOf(manifest)}.`);
+  console.log(
+    `${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${describeBackupContents(manifest)}.`,
+  );
   if (setAside) console.log(`The data that was there is kept in ${setAside}. Delete it when all is well.`);
   for (const note of notesOnSettings(manifest, dataDir)) console.log(note);
   console.log(

@@ -5,14 +5,14 @@ import { defineEvent, EventRegistry, moneySchema, optional, personal, described 
 import { allCommands, allEvents, RegisterDemand } from '@jointly/domain';
 
 import { eventCatalogue } from './event-catalogue';
-import { originsIn } from './origins';
+import { readEventOrigins } from './origins';
 
 const root = join(__dirname, '../../../..');
 
 describe('The event catalogue', () => {
   it('is what docs/reference/events.md says (if it is not: npm run generated)', () => {
     const all = new EventRegistry(allEvents).all();
-    const page = eventCatalogue(all, allCommands, originsIn(join(root, 'test/storage/golden-events')));
+    const page = eventCatalogue(all, allCommands, readEventOrigins(join(root, 'test/storage/golden-events')));
     expect(readFileSync(join(root, 'docs/reference/events.md'), 'utf8')).toBe(page);
   });
 

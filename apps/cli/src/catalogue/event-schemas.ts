@@ -1,7 +1,7 @@
 // Writes docs/event-schemas.json.
 import { mapValues } from 'es-toolkit';
 import { eventPlaceSchema, eventContentSchema, sealedFieldSchema, type EventDefinition } from '@jointly/kernel';
-import { choicesIn } from './schema-in-words';
+import { parsePatternChoices } from './schema-in-words';
 
 /** The keywords of JSON Schema. Other properties of our schemas are for people and are left out. */
 const keywords = new Set(
@@ -63,7 +63,7 @@ function toStoredSchema(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(toStoredSchema);
   if (typeof schema !== 'object' || schema === null) return schema;
   const { sealed, subject, properties, patternProperties, ...rest } = schema as Parts;
-  const choices = choicesIn((rest as { readonly pattern?: string }).pattern);
+  const choices = parsePatternChoices((rest as { readonly pattern?: string }).pattern);
   // A pattern such as "^(IN|OUT)$" is written as a list of its words.
   if (choices) return { enum: choices };
   const standardKeywords = Object.entries(rest).filter(([keyword]) => keywords.has(keyword));

@@ -1,12 +1,12 @@
 import { sortBy } from 'es-toolkit';
-import { sentencesOf, type RefusalTable } from '@jointly/kernel';
+import { listRefusalSentences, type RefusalTable } from '@jointly/kernel';
 import type { Texts } from '@jointly/languages';
 
 /** The English sentences of refusals are declared beside their rules. Translators get a copy of them in en.json. */
 export const refusalTexts = (tables: Readonly<Record<string, RefusalTable>>): Texts =>
   Object.fromEntries(
     Object.values(tables)
-      .flatMap(sentencesOf)
+      .flatMap(listRefusalSentences)
       .map(([code, sentence]) => [`refusal.${code}`, sentence]),
   );
 

@@ -11,7 +11,7 @@ export interface Origin {
 }
 
 /** The origin of each event type, read from the example events. */
-export const originsIn = (examples: string): Readonly<Record<string, Origin>> =>
+export const readEventOrigins = (examples: string): Readonly<Record<string, Origin>> =>
   Object.fromEntries(
     readdirSync(examples)
       .filter((file) => /\.v\d+\.json$/.test(file))

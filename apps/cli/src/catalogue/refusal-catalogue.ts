@@ -1,5 +1,5 @@
 // Writes the list of refusals in docs/reference/errors.md.
-import { sentencesOf, type RefusalTable } from '@jointly/kernel';
+import { listRefusalSentences, type RefusalTable } from '@jointly/kernel';
 
 const introduction = `## Refusals
 
@@ -10,4 +10,4 @@ export const refusalCatalogue = (tables: Readonly<Record<string, RefusalTable>>)
   [introduction, ...Object.entries(tables).map(section)].join('\n\n') + '\n';
 
 const section = ([title, table]: [string, RefusalTable]): string =>
-  [`### ${title}\n`, ...sentencesOf(table).map(([code, sentence]) => `- \`${code}\`: ${sentence}`)].join('\n');
+  [`### ${title}\n`, ...listRefusalSentences(table).map(([code, sentence]) => `- \`${code}\`: ${sentence}`)].join('\n');

@@ -3,7 +3,7 @@ import { allCommands, allEvents, allRefusals } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import { languageTags } from '@jointly/languages';
 import { eventCatalogue } from './event-catalogue';
-import { originsIn } from './origins';
+import { readEventOrigins } from './origins';
 import { eventSchemas } from './event-schemas';
 import { sortedTexts, refusalTexts } from './language-files';
 import { refusalCatalogue } from './refusal-catalogue';
@@ -16,7 +16,7 @@ const rewrite = (path: string, change: (present: string) => string): void =>
 
 // The golden events are examples that name the command which led to them.
 rewrite('docs/reference/events.md', () =>
-  eventCatalogue(eventDefinitions, allCommands, originsIn('test/storage/golden-events')),
+  eventCatalogue(eventDefinitions, allCommands, readEventOrigins('test/storage/golden-events')),
 );
 // In this page, only the last section is generated.
 rewrite('docs/reference/errors.md', (present) => {

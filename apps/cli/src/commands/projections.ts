@@ -18,7 +18,7 @@ import {
   ProjectionFaulted,
   rebuildProjections,
   requireWholeLog,
-  fileStatusOf,
+  readFileStatus,
   withRebuiltFile,
   type AnyProjection,
 } from '@jointly/projections';
@@ -84,7 +84,7 @@ export const makeReadModels = (dataDir: string): Promise<void> =>
 
 async function printStatus({ feed, logPath, dataDir }: OpenLog): Promise<void> {
   // The files are read first, so that none is ahead of the log's end.
-  const files = readModels.map((readModel) => fileStatusOf(join(dataDir, 'read'), readModel));
+  const files = readModels.map((readModel) => readFileStatus(join(dataDir, 'read'), readModel));
   const head = await feed.head();
   const rows = new LogRows(logPath);
   const totalEvents = rows.eventsBetween(0n, head);

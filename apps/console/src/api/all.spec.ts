@@ -1,4 +1,4 @@
-import { batchesOf, beginList } from './all';
+import { readBatches, beginList } from './all';
 import type { Batches } from '../downloads/sheet';
 import { Unavailable } from './unavailable';
 import { Withheld } from './withheld';
@@ -22,7 +22,7 @@ describe('A list for a file', () => {
     const ask = jest.fn(loadPage);
     const list = await beginList(ask);
     expect(ask).toHaveBeenCalledTimes(1);
-    expect(await collect(batchesOf(list))).toEqual([1, 2, 3]);
+    expect(await collect(readBatches(list))).toEqual([1, 2, 3]);
   });
 
   it('is refused by the work budget only before the file begins, and waits for it afterwards', async () => {
@@ -30,16 +30,16 @@ describe('A list for a file', () => {
     await expect(beginList(ask)).rejects.toBe(overBudget);
     const list = await beginList(ask);
     ask.mockRejectedValueOnce(overBudget);
-    expect(await collect(batchesOf(list))).toEqual([1, 2, 3]);
+    expect(await collect(readBatches(list))).toEqual([1, 2, 3]);
   });
 
   it('fails, instead of ending early, if the viewer loses the right to see it', async () => {
     const list = await beginList((after) => (after ? Promise.resolve(null) : loadPage(after)));
-    await expect(collect(batchesOf(list))).rejects.toThrow(Withheld);
+    await expect(collect(readBatches(list))).rejects.toThrow(Withheld);
   });
 
   it('fails if a read model is late', async () => {
     const list = await beginList((after) => (after ? Promise.reject(new Unavailable(true)) : loadPage(after)));
-    await expect(collect(batchesOf(list))).rejects.toThrow(Unavailable);
+    await expect(collect(readBatches(list))).rejects.toThrow(Unavailable);
   });
 });

@@ -79,7 +79,7 @@ export function withoutRepeats<Row>(list: LongList<Row>, idOf: (row: Row) => unk
 }
 
 /** All rows of a list, from its first page on. */
-export async function* batchesOf<Row>({ nodes, later }: Pick<LongList<Row>, 'nodes' | 'later'>): Batches<Row> {
+export async function* readBatches<Row>({ nodes, later }: Pick<LongList<Row>, 'nodes' | 'later'>): Batches<Row> {
   yield nodes;
   if (later) yield* later;
 }

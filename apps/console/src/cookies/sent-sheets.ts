@@ -18,7 +18,7 @@ interface Sheet {
  * Returns the mark by which the cookie remembers a sheet. The mark changes if the server fails to deliver a code,
  * because the officer then has more to send.
  */
-export const markOf = ({ id, codes }: Sheet): string =>
+export const identifySheet = ({ id, codes }: Sheet): string =>
   codes?.some(({ hasFailed }) => hasFailed) ? `${id}-failed` : id;
 
 /** The marks of the sheets whose codes the viewer has sent. */
@@ -26,7 +26,7 @@ export const readSentSheets = ({ headers }: Request, visit: MemberVisit): string
   readCookie(headers, getCookieName(visit))?.split('.') ?? [];
 
 /** The answer to the button "Mark codes as sent". */
-export function markingSent(visit: MemberVisit, form: FormData): Response {
+export function markSheetsAsSent(visit: MemberVisit, form: FormData): Response {
   const ids = form.getAll('sentSheet').filter((id) => typeof id === 'string' && /^[\w-]{1,80}$/.test(id)) as string[];
   const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax`;
   return sentTo(visit.linkTo('people', 'codes'), { 'set-cookie': cookie });

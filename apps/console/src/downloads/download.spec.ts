@@ -2,7 +2,7 @@ import { read, utils } from '@e965/xlsx';
 import { mapValues, range } from 'es-toolkit';
 import { strFromU8, unzipSync } from 'fflate';
 import readSheet from 'read-excel-file/node';
-import { batchesOf } from '../api/all';
+import { readBatches } from '../api/all';
 import { downloadResponse } from './download';
 import type { Sheet } from './sheet';
 
@@ -69,7 +69,7 @@ describe('A long download', () => {
   const whole = { name: 'List', head: ['Number', 'Amount'], rows };
 
   it('is the same whether its rows come at once or later', async () => {
-    const inParts = () => ({ ...whole, rows: rows.slice(0, 7), later: batchesOf({ nodes: rows.slice(7) }) });
+    const inParts = () => ({ ...whole, rows: rows.slice(0, 7), later: readBatches({ nodes: rows.slice(7) }) });
     const textOf = (sheet: Sheet) => downloadResponse(sheet, 'csv', 'en').text();
     expect(await textOf(inParts())).toBe(await textOf(whole));
     const [written] = await readSheet(Buffer.from(await downloadResponse(inParts(), 'xlsx', 'en').arrayBuffer()));

@@ -1,7 +1,7 @@
 import { declaredForms } from '../pages';
 import { noMore, visitBy } from '../shown-pages.fixture';
 import { runChecks } from './checks';
-import { findOpenQuestions } from './questions';
+import { askQuestions } from './questions';
 import { splitIntoRequests, toForm } from './requests';
 import type { Mutation } from '../api/mutations';
 
@@ -30,11 +30,7 @@ it.each([
 ])('A supplier or buyer is asked about if its name is there already: %s', async (name, codes) => {
   const nodes = [null, 'Cafe Union'].map((known) => ({ id: 'supplier_1', name: known, status: 'ACTIVE' }));
   const visit = visitBy(['TREASURER'], () => ({ suppliers: { nodes, pageInfo: noMore } }));
-  const asked = await findOpenQuestions(
-    declaredForms.get('registerSupplier') as never,
-    toForm([['name', name]]),
-    visit,
-  );
+  const asked = await askQuestions(declaredForms.get('registerSupplier') as never, toForm([['name', name]]), visit);
   expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 
@@ -45,7 +41,7 @@ it.each([
   const roles = [{ person: null }, { person: { id: 'person_1', name: 'Almaz Tekle' } }];
   const visit = visitBy(['COORDINATOR'], () => ({ association: { roles } }));
   const form = toForm([['members.0.person', name]]);
-  const asked = await findOpenQuestions(declaredForms.get('registerEnterprises') as never, form, visit);
+  const asked = await askQuestions(declaredForms.get('registerEnterprises') as never, form, visit);
   expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 

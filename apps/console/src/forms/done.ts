@@ -38,7 +38,7 @@ function describeApproval({ t }: MemberVisit, form: FormData, awaitsApproval: Aw
 }
 
 /** Builds the header that sets the cookie, for the answer to a form that was carried out. */
-export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): HeadersInit {
+export function buildDoneHeader(visit: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): HeadersInit {
   const outcome = describeOutcome(visit, form, awaitsApproval).slice(0, mostLetters);
   const approval = describeApproval(visit, form, awaitsApproval);
   const text = [outcome, approval].filter(Boolean).join(' ');
@@ -51,9 +51,9 @@ export function readDone({ headers }: Request): string | undefined {
 }
 
 /** Deletes the cookie, so that the sentence is shown only once. */
-export const forgettingDone = (visit: Visit, page: Response): Response =>
+export const clearDoneCookie = (visit: Visit, page: Response): Response =>
   visit.done ? withCookie(page, writeCookie(visit, '', 0)) : page;
 
 /** Sets the cookie again on the waiting page, so that the sentence is still there when the real page can be shown. */
-export const keepingDone = (visit: Visit, page: Response): Response =>
+export const renewDoneCookie = (visit: Visit, page: Response): Response =>
   visit.done ? withCookie(page, writeCookie(visit, visit.done)) : page;

@@ -5,7 +5,7 @@ import type { Mutation } from '../api/mutations';
 import { visitBy } from '../shown-pages.fixture';
 import { VisitContext, type Visit } from '../visit';
 import { defineForm } from './define-form';
-import { findOpenQuestions } from './questions';
+import { askQuestions } from './questions';
 import { toForm } from './requests';
 
 const visit = visitBy(['COORDINATOR']);
@@ -17,7 +17,7 @@ async function send(mutation: Mutation, input: InputProps, typed: Record<string,
   const fields = [...html.matchAll(/<input[^>]*? name="([^"]+)"[^>]*? value="([^"]*)"/g)];
   const form = toForm(fields.map(([, name, value]) => [name!, value!.replaceAll('&quot;', '"')]));
   for (const [name, text] of Object.entries(typed)) form.set(name, text);
-  return { form, reasons: await findOpenQuestions(defineForm(mutation), form, visit) };
+  return { form, reasons: await askQuestions(defineForm(mutation), form, visit) };
 }
 
 const weigh = (typed: string, refused?: Visit['refused']) =>

@@ -53,7 +53,7 @@ function hasAgreedToAll(form: FormData, questions: readonly Question[]): boolean
  * also changes the form, so that the page can show it again with the tick boxes.
  * @param aboutRepeat the general question whether the same form was sent before
  */
-export async function findOpenQuestions(
+export async function askQuestions(
   declaration: WithQuestions,
   form: FormData,
   visit: MemberVisit,

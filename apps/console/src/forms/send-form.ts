@@ -4,7 +4,7 @@ import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
 import type { DeclaredForms, FormDeclaration } from './define-form';
 import { parsedField, readText } from './form-text';
-import { findOpenQuestions, type Question } from './questions';
+import { askQuestions, type Question } from './questions';
 import { readerFor } from './reader';
 import { splitIntoRequests, toForm } from './requests';
 
@@ -38,7 +38,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   const { server, member } = sender;
   const checked = await runChecks(declaration, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
-  const questions = await findOpenQuestions(declaration, form, member, sender.aboutRepeat);
+  const questions = await askQuestions(declaration, form, member, sender.aboutRepeat);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;

@@ -35,7 +35,7 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
 }
 
 /** The answer to a link or a button that chooses a language: the same page in that language. */
-export async function choosingLanguage(request: Request, server: Server, language: string): Promise<Response> {
+export async function switchLanguage(request: Request, server: Server, language: string): Promise<Response> {
   if (request.method === 'POST' && server.signedIn) await recordLanguage(server, language);
   const address = new URL(request.url);
   address.searchParams.delete('language');

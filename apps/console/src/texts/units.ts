@@ -1,13 +1,13 @@
 // Units are words that people typed. The common ones have a plural in the language files.
 import { memoize, once } from 'es-toolkit';
-import { languageTags, textsOf, translatorFor, type NameIn } from '@jointly/languages';
+import { languageTags, readLanguageFile, translatorFor, type NameIn } from '@jointly/languages';
 
 type Inflect = (count: number) => string;
 
 /** Each unit that a language knows, by its singular and by its plural. */
 function loadUnits(language: string): Map<string, Inflect> {
   const t = translatorFor(language);
-  const names = Object.keys(textsOf(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
+  const names = Object.keys(readLanguageFile(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
   const units = new Map<string, Inflect>();
   for (const name of names) {
     const writeUnit: Inflect = (count) => t(`unit.${name as NameIn<'unit'>}`, { count });

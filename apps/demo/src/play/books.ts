@@ -3,7 +3,7 @@ import { morningOf, type ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast } from '../founding';
 import { cashForTheOffice, closing, dues, duesRates, expenses, startingMoney } from '../story/books';
-import { pay, paymentsOf } from './payments';
+import { pay, buildMemberPayments } from './payments';
 import { birr } from './purchase';
 import { readOpenItems } from './questions';
 
@@ -42,6 +42,6 @@ async function collectDues(cast: Cast, clock: ServerClock, paidAt: string): Prom
   const bills = await readOpenItems(cast, {}, (open) => open.length >= cast.members.length);
   await pay(
     { cast, clock },
-    paymentsOf(bills).map((payment) => ({ ...payment, paidAt })),
+    buildMemberPayments(bills).map((payment) => ({ ...payment, paidAt })),
   );
 }

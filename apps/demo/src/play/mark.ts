@@ -4,7 +4,7 @@ import { proposalSelection, inParallel, type Actor, type Proposing, type Nodes }
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast, Member } from '../founding';
-import { criteria, found, products } from '../story/shoes';
+import { criteria, markAuditResults, products } from '../story/shoes';
 
 /** A quality mark, and the code with which anybody can check the licence of one of its holders. */
 export interface Mark {
@@ -31,20 +31,20 @@ export async function markShoes(cast: Cast, clock: ServerClock, progress: Progre
     );
   await inParallel(makers, async (maker) => {
     await maker.by.do('applyForMark', { markId, enterpriseId: maker.enterpriseId, products, criteriaVersion: 1 });
-    await coordinator.decide(await recordAudit(inspector, maker, found.good));
+    await coordinator.decide(await recordAudit(inspector, maker, markAuditResults.good));
     progress.step();
   });
 
   // 30 days later, one of them fails an audit.
   await clock.pass(30);
   const [maker] = makers as [Member];
-  const failedAudit = await recordAudit(inspector, maker, found.loose);
+  const failedAudit = await recordAudit(inspector, maker, markAuditResults.loose);
   const reply = { markId, enterpriseId: maker.enterpriseId, reply: 'A bad batch of glue. We sew them now.' };
   await maker.by.do('answerMarkNotice', reply);
   await coordinator.decide(failedAudit);
   progress.step();
   await clock.pass(21);
-  await coordinator.decide(await recordAudit(verifier, maker, found.mended));
+  await coordinator.decide(await recordAudit(verifier, maker, markAuditResults.mended));
   progress.end();
   const { holders } = await coordinator.read<{ holders: Nodes<{ code: string }> }>(firstHolderQuery, { id: markId });
   return { markId, code: orThrow(holders.nodes[0], 'a holder of the mark').code };

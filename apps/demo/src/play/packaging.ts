@@ -5,12 +5,12 @@ import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
 import { bystanders, defaulter, leaver } from '../story/habits';
 import {
-  basketOf,
+  buildPackagingBasket,
   packagingList,
   packagingRounds,
   packagingSupplier,
   packagingTerms,
-  weighed,
+  weighFilterCloth,
   type Line,
 } from '../story/packaging';
 import { payInTime } from './payments';
@@ -37,13 +37,13 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
   );
   const ordered: Line[] = [];
   for (const [place, { by, enterpriseId, season }] of chooseOrderingMembers(cast, index).entries()) {
-    const lines = basketOf(season, place + index);
+    const lines = buildPackagingBasket(season, place + index);
     await by.do('setBasket', { roundId, enterpriseId, lines });
     ordered.push(...lines);
   }
   clock.at(clock.in(6), () => placeOrder(cast, roundId));
   clock.at(clock.in(11), async () => {
-    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighed(ordered)]);
+    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighFilterCloth(ordered)]);
     payInTime(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isShared));
   });
 }

@@ -57,10 +57,11 @@ export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: r
     const delay = takeNextDelay(member);
     if (delay === Infinity) continue;
     const at = delay > 0 ? afterDays(bill.dueAt, delay) : punctualAt;
-    schedule.push({ at, payment: settling(bill, 'MEMBER', `${title}, ${member.name}`) });
+    schedule.push({ at, payment: buildFullPayment(bill, 'MEMBER', `${title}, ${member.name}`) });
   }
   const supplierBills = owed.filter(({ inFavourOf }) => inFavourOf !== 'ASSOCIATION');
-  for (const bill of supplierBills) schedule.push({ at: punctualAt, payment: settling(bill, 'SUPPLIER', title) });
+  for (const bill of supplierBills)
+    schedule.push({ at: punctualAt, payment: buildFullPayment(bill, 'SUPPLIER', title) });
 
   for (const [at, dueTogether] of groupBy(schedule, (scheduled) => scheduled.at)) {
     const payments = dueTogether.map(({ payment }) => payment);
@@ -69,7 +70,11 @@ export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: r
 }
 
 /** The payment of all that is open of a bill. */
-export const settling = ({ id, party, open }: Owed, kind: 'MEMBER' | 'SUPPLIER', reference: string): Payment => ({
+export const buildFullPayment = (
+  { id, party, open }: Owed,
+  kind: 'MEMBER' | 'SUPPLIER',
+  reference: string,
+): Payment => ({
   party: { kind, id: party?.id },
   direction: kind === 'MEMBER' ? 'IN' : 'OUT',
   amount: open,
@@ -78,5 +83,5 @@ export const settling = ({ id, party, open }: Owed, kind: 'MEMBER' | 'SUPPLIER',
 });
 
 /** The payments of these members' bills. Each names its payer. */
-export const paymentsOf = (bills: readonly Owed[]): Payment[] =>
-  bills.map((bill) => settling(bill, 'MEMBER', orThrow(bill.party, 'the member who owes a bill').name));
+export const buildMemberPayments = (bills: readonly Owed[]): Payment[] =>
+  bills.map((bill) => buildFullPayment(bill, 'MEMBER', orThrow(bill.party, 'the member who owes a bill').name));

@@ -9,10 +9,10 @@ import {
   isMember,
   kilograms,
   purchaseTerms,
-  responding,
-  schedule,
+  listRespondingMembers,
+  toPriceSchedule,
   unit,
-  wanted,
+  calculateWantedKilograms,
   type PurchaseInPlay,
 } from './purchase';
 import { tender } from './tender';
@@ -73,11 +73,11 @@ const declineReasons = ['COST', 'COORDINATION', 'COST', 'TRUST', 'CULTURE'];
 /** Members state their demand. Of the others, every third declines, and the rest do not answer. */
 async function respond(play: PurchaseInPlay): Promise<void> {
   const { cast, clock, purchaseId, step } = play;
-  const interested = responding(play);
+  const interested = listRespondingMembers(play);
   await inParallel(cast.members, async (member, index) => {
     const { by, enterpriseId } = member;
     if (interested.includes(member)) {
-      const quantity = kilograms(wanted(play, member));
+      const quantity = kilograms(calculateWantedKilograms(play, member));
       await by.do('registerDemand', { purchaseId, enterpriseId, quantity, termsVersion: 1 });
     } else if (index % 3 === 1 && isMember(member, clock)) {
       const reason = declineReasons[index % declineReasons.length];
@@ -95,7 +95,7 @@ async function agreeOnBaseline({ plan, cast, clock, purchaseId }: PurchaseInPlay
   const baseline = {
     purchaseId,
     basis: 'STANDALONE',
-    schedule: schedule(plan.alone),
+    schedule: toPriceSchedule(plan.alone),
     source: 'Price lists of three retailers in Addis Ababa',
     quotedAt: clock.in(-2),
     evidence: paper('Prices of three retailers in Addis Ababa', plan.item, ...describeTiers(plan.alone)),
@@ -110,7 +110,7 @@ async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise
     const offer = {
       purchaseId,
       supplierId: cast.suppliers[supplier],
-      tiers: schedule(tiers),
+      tiers: toPriceSchedule(tiers),
       charges: [{ kind: 'FREIGHT', amount: birr(freight) }],
       expiresAt: clock.in(30),
       evidence: paper(`Offer of ${cast.plan.suppliers[supplier]}`, ...lines),
@@ -126,9 +126,9 @@ async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise
 /** The first `count` members with a demand commit to it. */
 export async function commit(play: PurchaseInPlay, count = play.plan.responding): Promise<void> {
   const { plan, purchaseId, step } = play;
-  await inParallel(responding(play).slice(0, count), async (member) => {
+  await inParallel(listRespondingMembers(play).slice(0, count), async (member) => {
     const { by, enterpriseId } = member;
-    const quantity = kilograms(wanted(play, member));
+    const quantity = kilograms(calculateWantedKilograms(play, member));
     const maximumLandedUnitPrice = birr(plan.maximum);
     await by.do('makeCommitment', { purchaseId, enterpriseId, quantity, maximumLandedUnitPrice, termsVersion: 1 });
     step();

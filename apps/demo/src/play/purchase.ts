@@ -34,13 +34,14 @@ export const kilograms = (value: string) => ({ value, unit });
 export const birr = (amount: string) => ({ amount, currency });
 
 /** The member's demand in whole kilograms, as a share of what it presses in a season. */
-export const wanted = ({ plan }: PurchaseInPlay, { season }: Member<OilPresser>): string =>
+export const calculateWantedKilograms = ({ plan }: PurchaseInPlay, { season }: Member<OilPresser>): string =>
   new Decimal(season).times(plan.share).toFixed(0);
 
-export const schedule = (tiers: readonly Tier[]) => tiers.map(({ from, price }) => ({ from, unitPrice: birr(price) }));
+export const toPriceSchedule = (tiers: readonly Tier[]) =>
+  tiers.map(({ from, price }) => ({ from, unitPrice: birr(price) }));
 
 /** The members who ask for the goods, in the order of the list. */
-export const responding = ({ plan, cast, clock }: PurchaseInPlay): readonly Member<OilPresser>[] =>
+export const listRespondingMembers = ({ plan, cast, clock }: PurchaseInPlay): readonly Member<OilPresser>[] =>
   cast.members.filter(
     (member, index) =>
       index < plan.responding &&

@@ -1,7 +1,7 @@
 import { Decimal, orThrow } from '@jointly/kernel';
 import { paper } from '../evidence';
 import { requireMember } from '../founding';
-import { payByBank, payInTime, settling } from './payments';
+import { payByBank, payInTime, buildFullPayment } from './payments';
 import { readContract, isShared, itemsOf, owedByMembers, readOpenItems, type Owed } from './questions';
 import { birr, kilograms, type PurchaseInPlay } from './purchase';
 
@@ -111,7 +111,7 @@ async function recordCreditNote(
 
 /** A member pays its bill a second time by mistake, and gets the money back. */
 function payTwice({ cast, clock, plan }: PurchaseInPlay, bill: Owed): void {
-  const { party, amount, reference } = settling(bill, 'MEMBER', `${plan.title}, paid twice`);
+  const { party, amount, reference } = buildFullPayment(bill, 'MEMBER', `${plan.title}, paid twice`);
   clock.at(clock.in(23), () => payByBank(cast, clock, [{ party, amount, reference, direction: 'IN' }]));
   clock.at(clock.in(25), () => payByBank(cast, clock, [{ party, amount, reference, direction: 'OUT' }]));
 }

@@ -20,7 +20,7 @@ export interface Story {
  * A year of the oil pressers. Three purchases are completed, one fails because too few take part, and one is in the
  * middle of its commitments. Between them, members order packaging, and the treasurer keeps the books.
  */
-export async function play(cast: OilCast, clock: ServerClock, progress: Progress): Promise<Story> {
+export async function playOilPressersYear(cast: OilCast, clock: ServerClock, progress: Progress): Promise<Story> {
   const memberCount = cast.members.length;
   await keepBooks(cast, clock);
   await orderPackaging(cast, clock);

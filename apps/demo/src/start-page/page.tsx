@@ -2,8 +2,8 @@
 import { orThrow } from '@jointly/kernel';
 import { uniqBy, upperFirst } from 'es-toolkit';
 import { render } from 'preact-render-to-string';
-import { variables } from '../announcement';
-import { castsOf, guestsOf, member, officer, type Guest, type Played } from '../guests';
+import { buildExampleVariables } from '../announcement';
+import { listCasts, listGuests, member, officer, type Guest, type Played } from '../guests';
 import { listSights } from './sights';
 import { style } from './style';
 
@@ -18,13 +18,13 @@ const tours: Readonly<Record<string, string>> = {
 };
 
 /** Everybody on the page. The examples of the API need each coordinator. */
-export function visitorsOf(played: Played): Guest[] {
-  const coordinators = castsOf(played).map((cast) =>
+export function listVisitors(played: Played): Guest[] {
+  const coordinators = listCasts(played).map((cast) =>
     officer(cast, 'coordinator', 'coordinator of another association'),
   );
   const { chair, treasurer } = played.exporters;
   const exporters = [member('chair of an export company', chair), member('treasurer of an export company', treasurer)];
-  return uniqBy([...guestsOf(played), ...exporters, ...coordinators], ({ by }) => by);
+  return uniqBy([...listGuests(played), ...exporters, ...coordinators], ({ by }) => by);
 }
 
 interface SectionProps {
@@ -62,7 +62,7 @@ function Tours({ played, visitors }: SectionProps) {
 
 export function startPage(played: Played): string {
   const { url, mark } = played;
-  const visitors = visitorsOf(played);
+  const visitors = listVisitors(played);
   return `<!doctype html>${render(
     <html lang="en">
       <head>
@@ -106,7 +106,7 @@ const ForDevelopers = ({ played, visitors }: SectionProps) => (
     <p>Send GraphQL requests with a bearer token to</p>
     <pre>{played.url}/graphql</pre>
     <p>The examples in docs/graphql.md and docs/examples take these variables:</p>
-    <pre>{JSON.stringify(variables(played), null, 2)}</pre>
+    <pre>{JSON.stringify(buildExampleVariables(played), null, 2)}</pre>
     <p>Verify the log without the server:</p>
     <pre>npx jointly audit verify {played.directory}</pre>
     <p>The server’s clock stands at {played.now}. The operator can move it at /demo/clock.</p>

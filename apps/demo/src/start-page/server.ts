@@ -5,8 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { orThrow } from '@jointly/kernel';
 import type { Actor } from '../actor';
 import type { Played } from '../guests';
-import { signInCodeOf } from '../sign-in';
-import { startPage, visitorsOf } from './page';
+import { requestOwnSignInCode } from '../sign-in';
+import { startPage, listVisitors } from './page';
 import { listSights } from './sights';
 
 /** Serves the start page on a free port of this machine, as long as the demo runs. @returns its address */
@@ -32,15 +32,15 @@ export async function serveStartPage(played: Played): Promise<string> {
 async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
   const [, action, subject] = path.split('/');
   const sight = action === 'see' ? listSights(played).find(({ name }) => name === subject) : undefined;
-  const person = sight?.by ?? visitorsOf(played).find(({ by }) => by.subject === subject)?.by;
+  const person = sight?.by ?? listVisitors(played).find(({ by }) => by.subject === subject)?.by;
   if (!person) response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(startPage(played));
-  else if (action === 'code') response.end(await signInCodeOf(person));
+  else if (action === 'code') response.end(await requestOwnSignInCode(person));
   else await signIn(played.url, person, sight?.path ?? '', response);
 }
 
 /** Signs in with a new code each time. A cookie belongs to a host and not to a port, so the console gets it. */
 async function signIn(url: string, person: Actor, path: string, response: ServerResponse): Promise<void> {
-  const body = new URLSearchParams({ code: await signInCodeOf(person) });
+  const body = new URLSearchParams({ code: await requestOwnSignInCode(person) });
   const { headers } = await fetch(`${url}/enter`, {
     method: 'POST',
     redirect: 'manual',

@@ -1,6 +1,6 @@
 // One joint action of each kind, and a consortium that does business, each with the person who shows it.
 import type { Actor } from '../actor';
-import { variables } from '../announcement';
+import { buildExampleVariables } from '../announcement';
 import { member, officer, type Played } from '../guests';
 
 /** A card on the start page. Its link signs a person in and opens one page of the console. */
@@ -17,7 +17,7 @@ interface Sight {
 
 export function listSights(played: Played): Sight[] {
   const { cast, equipment, exporters } = played;
-  const { underwayId, assetId, saleId, campaignId } = variables(played);
+  const { underwayId, assetId, saleId, campaignId } = buildExampleVariables(played);
   const garmentMakers = officer(equipment.cuttingTable.cast, 'coordinator');
   return [
     {

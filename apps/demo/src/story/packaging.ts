@@ -40,14 +40,14 @@ export interface Line {
  * Chooses three articles, which vary with `turn`. A larger press orders more of them: one that presses 1,800 kg in a
  * `season` orders 2, 2 and 1.
  */
-export const basketOf = (season: number, turn: number): Line[] =>
+export const buildPackagingBasket = (season: number, turn: number): Line[] =>
   [0, 1, 3].map((offset) => ({
     article: orThrow(articles[(turn + offset) % articles.length], 'an article'),
     quantity: `${Math.ceil(season / (900 + 300 * offset))}`,
   }));
 
 /** The filter cloth is weighed when it arrives. It is 2 % lighter than what was ordered. */
-export function weighed(ordered: readonly Line[]): Line {
+export function weighFilterCloth(ordered: readonly Line[]): Line {
   const kg = sumBy(ordered, ({ article, quantity }) => (article === 'F1' ? Number(quantity) : 0));
   return { article: 'F1', quantity: (kg * 0.98).toFixed(2) };
 }

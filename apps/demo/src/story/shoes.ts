@@ -9,7 +9,7 @@ export const criteria = {
 export const products = ['Sandals', 'Babouches'];
 
 /** The results of the inspections. */
-export const found = {
+export const markAuditResults = {
   good: { subject: 'APPLICATION', passed: true, findings: 'Ten pairs of each, all good.' },
   loose: { subject: 'LICENCE', passed: false, findings: 'Soles of three pairs came off within a month.' },
   mended: { subject: 'LICENCE', passed: true, findings: 'Ten new pairs, all sewn.' },

@@ -5,7 +5,7 @@ import { associationStream, isInForce, isWithin, type AssociationState, type Per
 import { getOrAdd, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
-import { actionsOf, isOfParties, isShownUnder } from '../exports/scope';
+import { listPermitIds, isOfParties, isShownUnder } from '../exports/scope';
 import type { Check, Finding } from './check';
 
 interface HiddenEvent {
@@ -50,7 +50,7 @@ class ExportedAssociation {
     }
     // Earlier releases showed the parties at all times, so these events say nothing about the permit.
     if (isOfParties(stream)) return;
-    const ids = actionsOf(event).join(' ');
+    const ids = listPermitIds(event).join(' ');
     this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
   }
 

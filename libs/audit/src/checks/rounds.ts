@@ -5,7 +5,7 @@ import {
   heaviestFor,
   listPriceOf,
   minorAt,
-  takenBy,
+  listTakenQuantities,
   withExtras,
   type Articles,
   type Round,
@@ -47,7 +47,7 @@ function billFaults(
   listed: Articles | undefined,
   { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
 ): string[] {
-  const taken = takenBy(round, getOrThrow(round.baskets, enterpriseId));
+  const taken = listTakenQuantities(round, getOrThrow(round.baskets, enterpriseId));
   const goods = getOrThrow(round.bills, enterpriseId).lines.filter(({ kind }) => kind === 'GOODS');
   const articles = listed && withExtras(round, listed);
   const wrong = goods.filter(({ code, quantity, minor }) => {

@@ -4,8 +4,8 @@ import {
   associationBook,
   associationStream,
   bookOf,
-  factsIn,
-  resultFactsIn,
+  translateToStoredFacts,
+  translateToResultFacts,
   type ActiveAssociation,
 } from '@jointly/domain';
 import {
@@ -24,7 +24,7 @@ import {
   type StreamId,
   ifSet,
 } from '@jointly/kernel';
-import { digestOf, Figures, formulaOf, toHashedForm, type ShownFigure } from '../figures/figures';
+import { hashFigure, Figures, findFormulaVersion, toHashedForm, type ShownFigure } from '../figures/figures';
 import { History } from '../history';
 import { fault, harmless, type Check, type Remark } from './check';
 import { helpedConsortiumFormerly, wasAllowedFormerly } from './former-rules';
@@ -71,8 +71,8 @@ export function rules(hasServerFigures: boolean): Check {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());
         associationFigures.take(
           currentEvent,
-          factsIn(before, currentEvent, after),
-          resultFactsIn(before, currentEvent, after),
+          translateToStoredFacts(before, currentEvent, after),
+          translateToResultFacts(before, currentEvent, after),
         );
       }
       for (const [says, findFaults] of allInvariants)
@@ -91,7 +91,7 @@ export function rules(hasServerFigures: boolean): Check {
   };
   check.shown = (shown) => {
     const { association, figure, formula } = shown;
-    if (formula !== formulaOf(figure))
+    if (formula !== findFormulaVersion(figure))
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
     if (incomplete.has(association))
       return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
@@ -107,7 +107,7 @@ function compareWithLog(shown: ShownFigure, figures: Figures | undefined, histor
   if (history.isHidden(stream)) return [];
   const { rules: associationRules } = history.at(stream).state as Partial<ActiveAssociation>;
   const figuresFromLog: Record<string, unknown> | undefined = associationRules && figures?.all(associationRules);
-  const expectedDigest = digestOf(toHashedForm(figure, figuresFromLog?.[figure] ?? null));
+  const expectedDigest = hashFigure(toHashedForm(figure, figuresFromLog?.[figure] ?? null));
   return digest === expectedDigest ? [] : [fault(`the server showed ${figure} that do not follow from the log`)];
 }
 

@@ -1,7 +1,7 @@
 // Writes and reads exports of a log.
 import { ifSet, platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
-import { damageMessage, entryOf, type Entry } from '../entry';
+import { damageMessage, parseLogEntry, type Entry } from '../entry';
 import { ExportedIds, changedAttributesMessage } from './exported-ids';
 import type { ShownFigure } from '../figures/figures';
 import { keyFrom, openName } from '../opened-name';
@@ -162,7 +162,7 @@ function readParsed(line: string, parsed: ParsedLine, log: Log, place: Place, id
   // The body is cut out of the line as text, since exactly this text was hashed.
   const dataKey = '"data":';
   const body = line.slice(line.indexOf(dataKey) + dataKey.length, -1);
-  const entry = entryOf(Number(sequence), body, data);
+  const entry = parseLogEntry(Number(sequence), body, data);
   const logId = ids.noteEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
   if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };
   if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: changedAttributesMessage };

@@ -23,11 +23,11 @@ export function isOfNamedActions(
   { actions }: VisibleScope,
 ): boolean {
   if (!actions || isOfParties(stream)) return true;
-  return actionsOf({ stream, data }).some((id) => actions.includes(id));
+  return listPermitIds({ stream, data }).some((id) => actions.includes(id));
 }
 
 /** The ids by which a permit can name an event: that of its stream, and that of the joint action in its data. */
-export function actionsOf({ stream, data }: Pick<StoredEvent, 'stream' | 'data'>): string[] {
+export function listPermitIds({ stream, data }: Pick<StoredEvent, 'stream' | 'data'>): string[] {
   const { action } = data as { readonly action?: { readonly id: string } };
   return [parseStreamId(stream).id, ...(action ? [action.id] : [])];
 }

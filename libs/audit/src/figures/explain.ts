@@ -2,7 +2,7 @@
 import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type SavingsState } from '@jointly/indicators';
 import {
   associationStream,
-  factsIn,
+  translateToStoredFacts,
   type ActiveAssociation,
   type AllocatedLine,
   type RoundData,
@@ -159,7 +159,7 @@ export class Explained {
     const currentEvent = this.history.upcast(event);
     this.asOf = latest(this.asOf, event.recordedAt);
     const { before, after } = this.history.add(currentEvent);
-    const facts = factsIn(before, currentEvent, after).filter(
+    const facts = translateToStoredFacts(before, currentEvent, after).filter(
       (fact) => 'enterprise' in fact && this.isAsked(fact.enterprise),
     );
     this.figuresOfAll.take(currentEvent, facts);

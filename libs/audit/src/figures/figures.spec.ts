@@ -1,4 +1,10 @@
-import { associationStream, ConfirmJoin, factsIn, JoinEntries, type ActiveAssociation } from '@jointly/domain';
+import {
+  associationStream,
+  ConfirmJoin,
+  translateToStoredFacts,
+  JoinEntries,
+  type ActiveAssociation,
+} from '@jointly/domain';
 import { delegateOf, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '@jointly/domain/testing';
 import { History } from '../history';
 import { Figures } from './figures';
@@ -13,7 +19,7 @@ describe('The auditor’s figures', () => {
     const figures = new Figures();
     for (const event of story.world.log) {
       const { before, after } = history.add(event);
-      figures.take(event, factsIn(before, event, after));
+      figures.take(event, translateToStoredFacts(before, event, after));
     }
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
     const { funnel, members } = figures.all(rules).participation;

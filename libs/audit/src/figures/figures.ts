@@ -45,7 +45,7 @@ export interface ShownFigure {
 }
 
 /** The version number of a figure's formula in this build; undefined for an unknown figure. */
-export const formulaOf = (figure: string): number | undefined =>
+export const findFormulaVersion = (figure: string): number | undefined =>
   new Map([
     ['participation', participation.formulaVersion],
     ['savings', savings.formulaVersion],
@@ -62,7 +62,7 @@ export function toHashedForm(name: string, figure: unknown): unknown {
 }
 
 /** The hash of a figure. A field that is null and one that is absent give different hashes. */
-export const digestOf = (figure: unknown): string => hash('sha256', canonicalJson(figure), 'base64url');
+export const hashFigure = (figure: unknown): string => hash('sha256', canonicalJson(figure), 'base64url');
 
 /** Computes an association's figures and books from its events, by the formulas of the server. */
 export class Figures {

@@ -1,6 +1,6 @@
 // Replays the reliability of members against what they did later, from the events alone.
-import { associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
-import { forecastCheck, forecastsOf, reliabilityRules } from '@jointly/indicators';
+import { associationStream, translateToStoredFacts, type ActiveAssociation } from '@jointly/domain';
+import { forecastCheck, replayForecasts, reliabilityRules } from '@jointly/indicators';
 import type { DatedObligationFact, ForecastCheck } from '@jointly/indicators';
 import { getOrAdd, latest, platform, type AssociationId, type Instant } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
@@ -34,7 +34,7 @@ export class ForecastReplay {
     const asOf = latest(replayed?.asOf ?? event.recordedAt, event.recordedAt);
     const facts = replayed?.facts ?? new Map<string, DatedObligationFact[]>();
     this.associations.set(place.association, { asOf, sequence, facts });
-    for (const fact of factsIn(before, currentEvent, after))
+    for (const fact of translateToStoredFacts(before, currentEvent, after))
       if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });
   }
 
@@ -44,7 +44,7 @@ export class ForecastReplay {
       const { rules } = this.history.at(associationStream(association)).state as Partial<ActiveAssociation>;
       if (!rules) return [];
       const members = sortBy([...facts], [([enterpriseId]) => enterpriseId]);
-      const byMember = members.map(([, memberFacts]) => forecastsOf(memberFacts, asOf, reliabilityRules(rules)));
+      const byMember = members.map(([, memberFacts]) => replayForecasts(memberFacts, asOf, reliabilityRules(rules)));
       return [{ association, sequence, ...forecastCheck(byMember, asOf) }];
     });
   }

@@ -1,6 +1,6 @@
 // Derives from each event the facts that count for a period's savings, participation and kept commitments. Only the
 // streams that these facts follow from are folded.
-import { duesKind, factsIn, resultFactsIn } from '@jointly/domain';
+import { duesKind, translateToStoredFacts, translateToResultFacts } from '@jointly/domain';
 import { parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import type { History } from '../history';
@@ -31,13 +31,14 @@ const isCounted = (fact: Fact): fact is FactOfMember =>
 export function countEvent(entry: Required<Entry>, history: History): Counted {
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
-  if (category === 'dispute') return { event, facts: factsIn({}, event, {}).filter(isCounted), results: [] };
-  if (category === 'consortium') return { event, facts: [], results: resultFactsIn({}, event, {}) };
+  if (category === 'dispute')
+    return { event, facts: translateToStoredFacts({}, event, {}).filter(isCounted), results: [] };
+  if (category === 'consortium') return { event, facts: [], results: translateToResultFacts({}, event, {}) };
   if (category !== 'enterprise' && !carriedCategories.has(category)) return { event, facts: [], results: [] };
   history.admit(entry);
   const { before, after } = history.add(event);
-  const results = resultFactsIn(before, event, after).filter(({ action }) => action.kind !== duesKind);
-  return { event, before, after, facts: factsIn(before, event, after).filter(isCounted), results };
+  const results = translateToResultFacts(before, event, after).filter(({ action }) => action.kind !== duesKind);
+  return { event, before, after, facts: translateToStoredFacts(before, event, after).filter(isCounted), results };
 }
 
 /** Whether the export shows the event's content, and not only its place. */

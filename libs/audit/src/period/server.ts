@@ -3,7 +3,7 @@ import { balancesOfYear } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
 import { instant, later, latest } from '@jointly/kernel';
 import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
-import { entryOf, type Entry } from '../entry';
+import { parseLogEntry, type Entry } from '../entry';
 import { limitToScope, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import { CarryOver } from './carry-over';
@@ -39,7 +39,7 @@ const eventsAtOnce = 200;
 
 async function* entriesUpTo(last: number, { association, log }: PeriodSource, pause?: Pause): AsyncGenerator<Entry> {
   for (const { sequence, body } of log.rows(association, 1, last)) {
-    yield entryOf(sequence, body);
+    yield parseLogEntry(sequence, body);
     if (sequence % eventsAtOnce === 0) await pause?.();
   }
 }

@@ -1,6 +1,15 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { leafBody } from '@jointly/kernel';
-import { entryOf, exportLine, readCheckpoint, readKept, signCheckpoint, signNote, textOfNote, type Entry } from '..';
+import {
+  parseLogEntry,
+  exportLine,
+  readCheckpoint,
+  readKept,
+  signCheckpoint,
+  signNote,
+  textOfNote,
+  type Entry,
+} from '..';
 import { checkpointOf, entriesOf, exported, key, privateKey, purchase, verified } from '../testing/story-log';
 
 const entries = entriesOf(purchase().world.log);
@@ -14,7 +23,7 @@ const noteOf = (events: readonly Entry[], logId = 'moved', signer: KeyObject = p
 function rewritten(at: number): Entry[] {
   const event = entries[at]!.event!;
   const metadata = { ...event.metadata, salt: 'AQECAwQFBgcICQoLDA0ODw' };
-  return entries.with(at, entryOf(at + 1, leafBody({ ...event, metadata })));
+  return entries.with(at, parseLogEntry(at + 1, leafBody({ ...event, metadata })));
 }
 
 /** An export of these events from the log with the id that the note names. */

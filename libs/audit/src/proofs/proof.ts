@@ -6,13 +6,13 @@ import {
   inclusionSpans,
   isConsistent,
   provenRoot,
-  rootOf,
+  calculateTreeRoot,
   type Frontier,
   type Span,
 } from '@jointly/merkle';
 import { NamedError } from '@jointly/kernel';
 import { readCheckpoint, type Checkpoint } from './checkpoint';
-import { entryOf, type Entry } from '../entry';
+import { parseLogEntry, type Entry } from '../entry';
 import type { NoteKey } from './note';
 
 /** The text is no proof, or the proof is not valid. */
@@ -45,7 +45,7 @@ abstract class Prover {
   }
 
   protected text(...head: readonly string[]): string {
-    const hashes = this.trees.map((tree) => Buffer.from(rootOf(tree)).toString('base64'));
+    const hashes = this.trees.map((tree) => Buffer.from(calculateTreeRoot(tree)).toString('base64'));
     return [...head, ...hashes, '', this.note].join('\n');
   }
 }
@@ -122,7 +122,7 @@ export function checkEvent(proof: string, key: NoteKey): { readonly entry: Entry
   const index = /^index (\d+)$/.exec(place)?.[1];
   if (!extra.startsWith('extra ') || index === undefined)
     throw new InvalidProof('it does not have the format of a proof');
-  const entry = entryOf(Number(index) + 1, fromBase64(extra.slice('extra '.length)).toString());
+  const entry = parseLogEntry(Number(index) + 1, fromBase64(extra.slice('extra '.length)).toString());
   const root = provenRoot(entry.leaf, Number(index), checkpoint.size, hashes.map(fromBase64));
   if (!root || !Buffer.from(root).equals(checkpoint.root))
     throw new InvalidProof('the event is not in the tree that was signed');

@@ -1,6 +1,6 @@
 // Compares the events of a log with checkpoints.
 import { LogRestored, type AssociationId } from '@jointly/kernel';
-import { emptyFrontier, withLeaf, rootOf, type Frontier } from '@jointly/merkle';
+import { emptyFrontier, withLeaf, calculateTreeRoot, type Frontier } from '@jointly/merkle';
 import type { Kept } from './checkpoint';
 import type { Entry } from '../entry';
 
@@ -38,14 +38,14 @@ export class Roots {
     for (const kept of this.unmatched) {
       if (kept.size !== tree.size || !isAbout(kept, association)) continue;
       // The short form on paper has only the beginning of the root.
-      if (!base64(rootOf(tree)).startsWith(kept.root)) continue;
+      if (!base64(calculateTreeRoot(tree)).startsWith(kept.root)) continue;
       this.unmatched.delete(kept);
       this.confirmed.set(association, Math.max(tree.size, this.confirmed.get(association) ?? 0));
     }
   }
 
   root(association: AssociationId): Uint8Array {
-    return rootOf(this.trees.get(association) ?? emptyFrontier);
+    return calculateTreeRoot(this.trees.get(association) ?? emptyFrontier);
   }
 
   /**
@@ -58,7 +58,7 @@ export class Roots {
     if (tree.size !== size)
       return { from: tree.size, says: `there are ${tree.size} events here, and ${size} in the checkpoint` };
     this.compared.set(association, size);
-    if (this.changed.has(association) || base64(rootOf(tree)) === base64(root)) return undefined;
+    if (this.changed.has(association) || base64(calculateTreeRoot(tree)) === base64(root)) return undefined;
     this.changed.add(association);
     const says = `one of the events ${from} to ${size} was changed after the checkpoint was made, so later checkpoints can’t be compared`;
     return { from, says };

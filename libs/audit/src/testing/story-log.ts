@@ -10,12 +10,12 @@ import {
 } from '@jointly/kernel';
 import { allEvents } from '@jointly/domain';
 import { PurchaseStory, testAssociation } from '@jointly/domain/testing';
-import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
+import { emptyFrontier, withLeaf, calculateTreeRoot } from '@jointly/merkle';
 import { createSealer, deriveSecrets } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
 import {
   checkpointKey,
-  entryOf,
+  parseLogEntry,
   allChecks,
   exportLine,
   openName,
@@ -48,7 +48,7 @@ export function entriesOf(story: readonly RecordedEvent[]): Entry[] {
     const named = { ...event, eventId: id ? eventId(id, indexInCommand) : event.eventId };
     const definition = definitions.get(event.type)!;
     const data = sealer.seal(definition, event.data, named);
-    return entryOf(index + 1, leafBody({ ...named, data, schemaVersion: definition.version }));
+    return parseLogEntry(index + 1, leafBody({ ...named, data, schemaVersion: definition.version }));
   });
 }
 
@@ -59,7 +59,10 @@ export const purchase = (wants?: readonly string[]): PurchaseStory =>
 /** A signed checkpoint of these events. */
 export const checkpointOf = (entries: readonly Entry[], signer: KeyObject = privateKey): string => {
   const tree = entries.map(({ leaf }) => leaf).reduce(withLeaf, emptyFrontier);
-  return signCheckpoint({ ...log, association: testAssociation, size: tree.size, root: rootOf(tree) }, signer);
+  return signCheckpoint(
+    { ...log, association: testAssociation, size: tree.size, root: calculateTreeRoot(tree) },
+    signer,
+  );
 };
 
 const checkpointed = (note: string) => ({ is: 'checkpoint', note, checkpoint: readCheckpoint(note) }) as const;

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { BucketClient } from '@jointly/papers';
 import type { Bytes } from '../archive';
 import { BackupFailed } from '../failure';
-import { objectsAt, queryOf, readXml, splitAddress, type Ask } from './listing';
+import { listBucketObjects, encodeBucketQuery, readXml, splitAddress, type Ask } from './listing';
 import type { Place, StoredFile } from './place';
 
 /** A file is sent and fetched in parts of this size. Stores take 10,000 parts, which are 160 GB. */
@@ -40,7 +40,7 @@ export class BackupBucket implements Place {
 
   async list(): Promise<StoredFile[]> {
     const files: StoredFile[] = [];
-    for await (const file of objectsAt(this.ask, this.client.address, 'jointly-')) files.push(file);
+    for await (const file of listBucketObjects(this.ask, this.client.address, 'jointly-')) files.push(file);
     return files;
   }
 
@@ -56,7 +56,7 @@ export class BackupBucket implements Place {
 
   async write(name: string, bytes: Bytes): Promise<number> {
     const startedUpload = readXml((await this.ask('POST', `${name}?uploads=`)).bytes).InitiateMultipartUploadResult;
-    const upload = `${name}?${queryOf({ uploadId: startedUpload?.UploadId ?? '' })}`;
+    const upload = `${name}?${encodeBucketQuery({ uploadId: startedUpload?.UploadId ?? '' })}`;
     try {
       const size = await this.sendParts(upload, bytes);
       // The store may answer 200 and fail all the same.
@@ -76,10 +76,10 @@ export class BackupBucket implements Place {
   async removeDrafts(isOwn: (name: string) => boolean): Promise<void> {
     const expected = [400, 403, 404, 405, 501];
     const { root, prefix } = await splitAddress(this.ask, this.client.address);
-    const { bytes } = await this.ask('GET', `${root}?${queryOf({ uploads: '', prefix })}`, { expected });
+    const { bytes } = await this.ask('GET', `${root}?${encodeBucketQuery({ uploads: '', prefix })}`, { expected });
     for (const { Key, UploadId: uploadId } of readXml(bytes).ListMultipartUploadsResult?.Upload ?? []) {
       const name = Key.slice(prefix.length);
-      if (isOwn(name)) await this.ask('DELETE', `${name}?${queryOf({ uploadId })}`, { expected });
+      if (isOwn(name)) await this.ask('DELETE', `${name}?${encodeBucketQuery({ uploadId })}`, { expected });
     }
   }
 

@@ -6,7 +6,7 @@ import { days, withEncodedLogin } from '@jointly/kernel';
 import { BackupFailed } from '../failure';
 import { BackupBucket } from './bucket';
 import { BackupFolder } from './folder';
-import { backupsIn, type Place } from './place';
+import { listStoredBackups, type Place } from './place';
 
 export interface FoundBackup {
   readonly place: Place;
@@ -73,7 +73,7 @@ async function findInBucket(address: URL): Promise<FoundBackup> {
 }
 
 async function findNewest(place: Place): Promise<FoundBackup> {
-  const backups = await backupsIn(place);
+  const backups = await listStoredBackups(place);
   const newest = backups.at(-1);
   if (!newest)
     throw new BackupFailed(

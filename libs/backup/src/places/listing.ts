@@ -22,7 +22,7 @@ interface Xml {
 export const readXml = (bytes: Buffer): Xml =>
   new XMLParser({ parseTagValue: false, isArray: (tag) => tag === 'Contents' || tag === 'Upload' }).parse(bytes) as Xml;
 
-export const queryOf = (values: Readonly<Record<string, string>>): string =>
+export const encodeBucketQuery = (values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
     .join('&');
@@ -43,11 +43,15 @@ export async function splitAddress(ask: Ask, { pathname }: URL): Promise<{ root:
  * Lists the objects whose names begin with `start`. Names are relative to the address.
  * @throws BackupFailed if an answer is not a whole list, since a backup would then lack files
  */
-export async function* objectsAt(ask: Ask, address: URL, start: string): AsyncIterable<StoredFile> {
+export async function* listBucketObjects(ask: Ask, address: URL, start: string): AsyncIterable<StoredFile> {
   const { root, prefix } = await splitAddress(ask, address);
   let token: string | undefined;
   do {
-    const query = queryOf({ 'list-type': '2', prefix: prefix + start, ...(token && { 'continuation-token': token }) });
+    const query = encodeBucketQuery({
+      'list-type': '2',
+      prefix: prefix + start,
+      ...(token && { 'continuation-token': token }),
+    });
     const page = readXml((await ask('GET', `${root}?${query}`)).bytes).ListBucketResult;
     const isTruncated = page?.IsTruncated === 'true';
     token = isTruncated ? page.NextContinuationToken : undefined;

@@ -34,16 +34,16 @@ const backupNamePattern = /^jointly-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-(\w{8})\
 const installationOf = (logId: string): string => logId.slice(0, 8);
 
 /** A time in UTC as a part of a file's name. */
-export const stampOf = (time: Date): string => time.toISOString().replaceAll(/:|\.\d+/g, '');
+export const formatFileTime = (time: Date): string => time.toISOString().replaceAll(/:|\.\d+/g, '');
 
 export const backupName = (time: Date, logId: string): string =>
-  `jointly-${stampOf(time)}-${installationOf(logId)}.tar.gz.age`;
+  `jointly-${formatFileTime(time)}-${installationOf(logId)}.tar.gz.age`;
 
 export const isBackupOf = (logId: string, name: string): boolean =>
   backupNamePattern.exec(name)?.[4] === installationOf(logId);
 
 /** The files that are named like backups, the oldest first. */
-export async function backupsIn(place: Place): Promise<StoredBackup[]> {
+export async function listStoredBackups(place: Place): Promise<StoredBackup[]> {
   const files = sortBy(await place.list(), ['name']);
   return files.flatMap((file) => {
     const [, hour, minute, second, installation] = backupNamePattern.exec(file.name) ?? [];

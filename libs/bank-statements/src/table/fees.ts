@@ -14,7 +14,8 @@ const readings = ['BESIDE_AMOUNT', 'IN_AMOUNT', 'OWN_ROW'] as const;
 type FeeReading = (typeof readings)[number];
 
 /** What the payer paid, or the payee got, with its sign. */
-export const grossOf = ({ amount, sign = 1, fee, charged }: Entry): number => amount * sign + fee - charged;
+export const calculateSignedGross = ({ amount, sign = 1, fee, charged }: Entry): number =>
+  amount * sign + fee - charged;
 
 /** Sets the fees of a table as the person says. @param entriesByCurrency its lines, by their currency */
 export function setFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
@@ -91,6 +92,6 @@ function describe(payment: Payment, { decimals }: Books) {
     heading: (line.table.columns.fee ?? []).map((column) => line.table.headingOf(column)).join(' + '),
     amount: write(amount),
     fee: write(fee),
-    gross: write(grossOf({ ...payment, charged: 0 })),
+    gross: write(calculateSignedGross({ ...payment, charged: 0 })),
   };
 }

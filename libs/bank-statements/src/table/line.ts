@@ -50,12 +50,12 @@ export interface NoPayment {
   readonly at?: Meaning | number | undefined;
 }
 
-export const textOf = (line: BankLine): string =>
+export const joinTextCells = (line: BankLine): string =>
   (line.table.columns.text ?? []).flatMap((column) => line.text(column) || []).join(' ');
 
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
   const day = format.readDay(line.cell('day'));
-  const text = textOf(line);
+  const text = joinTextCells(line);
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
   // Among "Credit" and "Debit", "Memo" marks a row that moves no money.
@@ -106,7 +106,7 @@ function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> 
   const column = filledColumn ?? grossColumns[0] ?? 'net';
   const amount = requireAmount(column);
   const foreignFee = feeColumns.find((at) =>
-    isOtherCurrency(requireAmount(at), amount.currency ?? currencyOf(line, format)),
+    isOtherCurrency(requireAmount(at), amount.currency ?? findLineCurrency(line, format)),
   );
   if (foreignFee !== undefined) return { remark: 'NO_AMOUNT', at: foreignFee };
   const net = column === 'net' || isBlank(line.cell('net')) ? undefined : requireAmount('net').minor;
@@ -117,7 +117,7 @@ const isOtherCurrency = (fee: Amount, currency: string): boolean =>
   fee.minor !== 0 && (fee.currency ?? currency) !== currency;
 
 /** The currency of a line whose amount names none. */
-export const currencyOf = (line: BankLine, format: TableFormat): string =>
+export const findLineCurrency = (line: BankLine, format: TableFormat): string =>
   findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
 
 /** An empty cell is zero. Undefined if the cell has something else than an amount. */

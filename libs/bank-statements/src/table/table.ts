@@ -7,15 +7,15 @@ import { findBreaks, findLastBalance } from './balance';
 import { findCurrency, findCurrencyInTitle, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
-import { grossOf, setFees } from './fees';
-import { currencyOf, readBalance, readLine, textOf, type TableFormat } from './line';
+import { calculateSignedGross, setFees } from './fees';
+import { findLineCurrency, readBalance, readLine, joinTextCells, type TableFormat } from './line';
 import { askAboutPlainAmounts } from './plain-amounts';
 import type { BankLine, BankTable } from './meanings';
-import { findDisowned } from './same-texts';
+import { askWhichAreNoPayments } from './same-texts';
 
 export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
   const format = findFormat(table, books);
-  const linesWithoutPayment = findDisowned(table);
+  const linesWithoutPayment = askWhichAreNoPayments(table);
   // The running balance also counts the lines that are left out.
   const entries = sortBy([...table.lines, ...table.leftOut], ['row']).map((line) =>
     toEntry(line, format, linesWithoutPayment.has(line)),
@@ -57,8 +57,8 @@ const minorUnits = /\b(cents?|centimes|centavos|centimos|centesimi|pence|kobo|pa
 function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Entry {
   const written: Entry['written'] = isNoPayment ? { remark: 'NO_PAYMENT' } : readLine(line, format);
   const balance = readBalance(line, format);
-  const currency = currencyOf(line, format);
-  const entry = { line, written, balance, currency, text: textOf(line), fee: 0, charged: 0, doubts: [] };
+  const currency = findLineCurrency(line, format);
+  const entry = { line, written, balance, currency, text: joinTextCells(line), fee: 0, charged: 0, doubts: [] };
   if ('remark' in written) {
     const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.remark);
     return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
@@ -117,7 +117,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
       ? line.skip(written.remark, written.at)
       : line.refuse(written.remark, written.at);
   }
-  const gross = grossOf(entry);
+  const gross = calculateSignedGross(entry);
   const toText = (minor: number) => `${minor / 10 ** books.decimals}`;
   const amount = toText(Math.abs(gross));
   const fee = toText(entry.fee);

@@ -1,5 +1,5 @@
 // What the figures of trust say about the first member, for specs that compare two histories.
-import { noteObligation, reliabilityOf, reliabilityRules, type ObligationFact } from '@jointly/indicators';
+import { noteObligation, calculateReliability, reliabilityRules, type ObligationFact } from '@jointly/indicators';
 import { daysAfter } from '@jointly/kernel';
 import { accountStream, associationStream } from '../framework/streams';
 import type { ActiveAssociation } from '../party-states/association/state';
@@ -26,7 +26,7 @@ export function trustIn({ world }: { readonly world: World }) {
     ({ unpaid, discharges }) => unpaid > 0 || discharges.some(({ paidAt }) => paidAt),
   );
   return {
-    ...reliabilityOf({ [member]: obligations }, member, world.now, reliabilityRules(rules)),
+    ...calculateReliability({ [member]: obligations }, member, world.now, reliabilityRules(rules)),
     byAccount: computePaymentReliability(world.state(stream), member, world.now, rules),
     dueDates: counted.map(({ dueAt }) => dueAt).sort(),
   };

@@ -30,7 +30,7 @@ import {
 } from '../testing';
 import {
   ConsentWithoutGround,
-  consentOf,
+  determineConsent,
   isNotClusterAgent,
   requiresMandate,
   requiresMembership,
@@ -79,7 +79,10 @@ describe('a mandate to commit', () => {
 
   it('lets its delegate act', () => {
     expect(answer(commit, asking(hawi), delegated)).toBeUndefined();
-    expect(consentOf(asking(hawi), delegated, 'COMMIT')).toEqual({ how: 'DELEGATE', mandateId: `mandate_${hawi}` });
+    expect(determineConsent(asking(hawi), delegated, 'COMMIT')).toEqual({
+      how: 'DELEGATE',
+      mandateId: `mandate_${hawi}`,
+    });
   });
 
   it('lets nobody else act', () => {
@@ -108,7 +111,7 @@ describe('a mandate to commit', () => {
   it('is not needed by a coordinator who records the enterprise’s signed paper', () => {
     expect(answer(commit, asking(coordinator), delegated)).toBe('EVIDENCE_NEEDED');
     expect(answer(commit, asking(coordinator, { evidence: paper }), delegated)).toBeUndefined();
-    expect(consentOf(asking(coordinator, { evidence: paper }), delegated, 'COMMIT')).toEqual({
+    expect(determineConsent(asking(coordinator, { evidence: paper }), delegated, 'COMMIT')).toEqual({
       how: 'RECORDED_ON_BEHALF',
       evidence: paper,
     });
@@ -144,7 +147,7 @@ describe('a mandate to commit', () => {
   });
 
   it('is needed to record a consent without a signed paper, which throws otherwise', () => {
-    expect(() => consentOf(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
+    expect(() => determineConsent(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });
 

@@ -13,7 +13,7 @@ import {
   type PersonLookups,
   type PolicyOn,
 } from './parties';
-import { officeIn, placeOf, type ActorAndTime } from './roles';
+import { officeIn, determinePlace, type ActorAndTime } from './roles';
 
 /** All roles except those that only allow reading. */
 export const offices: readonly Role[] = [
@@ -51,7 +51,7 @@ export const officerOrDelegateRefusal = (
 
 /** The actor must have one of these roles, or an office in the consortium that owns the book. */
 export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { association, owner }) =>
-  holdsOffice(association.state, command, placeOf(state, command.data)) || officeIn(owner, command.actor)
+  holdsOffice(association.state, command, determinePlace(state, command.data)) || officeIn(owner, command.actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association' });
 

@@ -7,8 +7,8 @@ import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
 import type { MandateScope } from '../party-states/enterprise/events';
 import { enterpriseRefusal, type EnterpriseLookups, type MemberLookups } from './parties';
-import { hasOfficeFor, isClusterAgent, placeOf, roleRefusal } from './roles';
-import { consentIn, type UnconfirmedCommand } from './unconfirmed-commands';
+import { hasOfficeFor, isClusterAgent, determinePlace, roleRefusal } from './roles';
+import { toConfirmedConsent, type UnconfirmedCommand } from './unconfirmed-commands';
 
 /** The input of a command that may be recorded on an enterprise's behalf. */
 export interface OnBehalf {
@@ -36,7 +36,7 @@ export const requiresMandate =
     const { actor, now, data } = command;
     const mandateOrConfirmation = data.confirmed ?? mandateFor(requireExisting(enterprise.state), actor, scope, now);
     const isCoordinator =
-      holdsRole(association.state.grants, actor, ['COORDINATOR'], now, placeOf(state, data)) ||
+      holdsRole(association.state.grants, actor, ['COORDINATOR'], now, determinePlace(state, data)) ||
       hasOfficeFor(known, command, ['COORDINATOR']);
     if (!mandateOrConfirmation && !isCoordinator) return noMandate(scope);
     if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');
@@ -54,7 +54,7 @@ export const witnessedBy =
     const { actor, data } = command;
     // The confirming command has checked this person: see `mayConfirmRecorded`.
     if (data.confirmed) return undefined;
-    const place = placeOf(state, data);
+    const place = determinePlace(state, data);
     const lacksRole = hasOfficeFor(known, command, roles)
       ? undefined
       : roleRefusal(association.state, command, roles, undefined, place);
@@ -89,13 +89,13 @@ export class ConsentWithoutGround extends NamedError {
  * How the consent that `requiresMandate` accepted was given. A delegate needs no paper.
  * @throws ConsentWithoutGround when the rule was not checked first
  */
-export function consentOf(
+export function determineConsent(
   command: Pick<Command<OnBehalf>, 'actor' | 'now' | 'data'>,
   { enterprise }: EnterpriseLookups,
   scope: MandateScope,
 ): Consent {
   const { evidence, confirmed } = command.data;
-  if (confirmed) return consentIn(confirmed);
+  if (confirmed) return toConfirmedConsent(confirmed);
   const mandate = mandateFor(requireExisting(enterprise.state), command.actor, scope, command.now);
   if (mandate) return { how: 'DELEGATE', mandateId: mandate.mandateId };
   if (!evidence) throw new ConsentWithoutGround();

@@ -103,7 +103,7 @@ interface Located {
  * Returns the ids of the joint action and the cluster that a command is about, since a role can be limited to these.
  * The ids come from the state. If the state does not exist yet, they come from the input of the command.
  */
-export function placeOf(state: unknown, data: unknown): Place {
+export function determinePlace(state: unknown, data: unknown): Place {
   // A member has a cluster, but belongs to the whole association.
   const isEnterprise = typeof state === 'object' && state !== null && 'mandates' in state;
   if (isEnterprise) return [];
@@ -123,7 +123,7 @@ export function placeOf(state: unknown, data: unknown): Place {
 export const requiresRole =
   (...roles: readonly Role[]): PolicyOn<AssociationLookups> =>
   (command, state, known) => {
-    const place = placeOf(state, command.data);
+    const place = determinePlace(state, command.data);
     if (!known.owner) return roleRefusal(known.association.state, command, roles, undefined, place);
     return hasRoleOrOffice(known, command, roles, place)
       ? undefined

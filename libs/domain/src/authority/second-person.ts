@@ -5,7 +5,7 @@ import {
   accept,
   firstRefusal,
   ifSet,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   recordAs,
@@ -101,7 +101,13 @@ function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Deci
   }));
   return accept<DomainEvent>(...rejections, {
     type: 'ChangeProposed',
-    data: { changeId: newIdOf('change')(id), command, said: plainInput, ...ifSet({ subjectId }), ...personalFields },
+    data: {
+      changeId: defineIdKind('change')(id),
+      command,
+      said: plainInput,
+      ...ifSet({ subjectId }),
+      ...personalFields,
+    },
   });
 }
 

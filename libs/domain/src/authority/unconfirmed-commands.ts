@@ -5,7 +5,7 @@ import { Type, type TProperties } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import {
   defineEvent,
-  newIdOf,
+  defineIdKind,
   personal,
   type Command,
   type CommandId,
@@ -50,7 +50,7 @@ export const paperEvents = [WordRecorded, WordTurnedDown];
 export type PaperEvent = EventOf<typeof paperEvents>;
 
 /** The id of the record that this command creates. */
-export const newWordId = newIdOf('word');
+export const newWordId = defineIdKind('word');
 
 /** Makes the event that records a command from a signed paper. `said` is the command's input, with `enterpriseId`. */
 export const paperRecordedEvent = (
@@ -151,7 +151,10 @@ export const rejectOutdatedPapers = (
 export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
 
 /** How a member agreed to a command that was recorded from its signed paper. */
-export const consentIn = ({ wordId, recordedBy }: Pick<UnconfirmedCommand, 'wordId' | 'recordedBy'>): Consent => ({
+export const toConfirmedConsent = ({
+  wordId,
+  recordedBy,
+}: Pick<UnconfirmedCommand, 'wordId' | 'recordedBy'>): Consent => ({
   how: 'CONFIRMED_ON_BEHALF',
   wordId,
   recordedBy,

@@ -5,7 +5,7 @@ import { refusal } from '../framework/refusals';
 import { coveredByBudgets, leftOfBudget } from './budget';
 import type { Subject } from './schemas';
 import type { BookOwner, OwnerLookups } from './state';
-import { amountIn, ruleOn } from './statutes';
+import { calculateRuleAmount, ruleOn } from './statutes';
 
 interface Spending {
   /** The id of the joint action or the own expense that the money is for; absent if there is none. */
@@ -47,7 +47,7 @@ const isLoan = (on = ''): boolean => on.startsWith('consortium_');
 function limitByStatutes(consortium: BookOwner, on?: string): number {
   const limitOn = (subject?: Subject): number => {
     const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subject);
-    return limit ? amountIn(limit, consortium).minor : 0;
+    return limit ? calculateRuleAmount(limit, consortium).minor : 0;
   };
   return Math.min(limitOn(findDecisionSubject(on)), isLoan(on) ? limitOn() : Infinity);
 }

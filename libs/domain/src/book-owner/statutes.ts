@@ -37,5 +37,5 @@ export const inMajor = (rule: Rule, { law, currency, exchange }: Priced): Decima
 };
 
 /** The amount in a rule, in the books' currency. */
-export const amountIn = (rule: Rule, statutes: Priced): Money =>
+export const calculateRuleAmount = (rule: Rule, statutes: Priced): Money =>
   roundMoney(Decimal.min(inMajor(rule, statutes), largestAmount), statutes.currency);

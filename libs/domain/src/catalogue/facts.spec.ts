@@ -1,7 +1,7 @@
 import { inputRefusals, LogRestored, type DomainEvent, type RecordedEvent } from '@jointly/kernel';
 import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import { allAggregates, allCommands, allEvents } from './catalogue';
-import { factsOf, factTable, UntranslatedEvent } from './facts';
+import { translateToFacts, factTable, UntranslatedEvent } from './facts';
 import { evolveEnterprise, noEnterprise } from '../party-states/enterprise/state';
 import { enterpriseStream } from '../framework/streams';
 import { enterpriseRegistered, happened, memberAdmitted, press, testAssociation } from '../testing';
@@ -22,17 +22,17 @@ describe('the facts derived from events', () => {
       const registered = happened(stream, 0, { type, data: { ...data, kind } }) as RecordedEvent<EnterpriseEvent>;
       const before = evolveEnterprise(noEnterprise, registered);
       const next = happened(stream, 1, event);
-      return factsOf(before, next, evolveEnterprise(before, next as RecordedEvent<EnterpriseEvent>));
+      return translateToFacts(before, next, evolveEnterprise(before, next as RecordedEvent<EnterpriseEvent>));
     };
     expect(factsFrom('FIRM', memberAdmitted())).toEqual([{ ...membership, active: true }]);
     expect(factsFrom('FIRM', ended)).toEqual([{ ...membership, active: false }]);
     // It counts through its own members.
     expect(factsFrom('CONSORTIUM', memberAdmitted())).toEqual([]);
-    expect(factsOf(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
+    expect(translateToFacts(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
   });
 
   it('can’t be derived from an unknown event type, which throws an error', () => {
-    expect(() => factsOf(undefined, happened(stream, 0, { type: 'Rumour', data: {} }), undefined)).toThrow(
+    expect(() => translateToFacts(undefined, happened(stream, 0, { type: 'Rumour', data: {} }), undefined)).toThrow(
       UntranslatedEvent,
     );
   });

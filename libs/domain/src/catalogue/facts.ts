@@ -147,15 +147,15 @@ export class UntranslatedEvent extends NamedError {
  * The facts that follow from an event, given the states of its stream before and after it.
  * @throws UntranslatedEvent
  */
-export function factsOf(stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): readonly NewFact[] {
+export function translateToFacts(stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): readonly NewFact[] {
   const translate = factTable[event.type];
   if (!translate) throw new UntranslatedEvent(event.type);
   return translate(stateBefore as never, event as never, stateAfter as never);
 }
 
 /** The same facts as they are stored, each with its id and its event's time. */
-export const factsIn = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): Fact[] =>
-  factsOf(stateBefore, event, stateAfter).map((fact, index) => {
+export const translateToStoredFacts = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): Fact[] =>
+  translateToFacts(stateBefore, event, stateAfter).map((fact, index) => {
     const { association, occurredAt, eventId } = event;
     return { id: `${eventId}.${index}`, ...fact, association, occurredAt };
   });
@@ -163,5 +163,9 @@ export const factsIn = (stateBefore: unknown, event: RecordedEvent, stateAfter: 
 const resultTable = new Map(kinds.flatMap(({ results = {} }) => Object.entries(results)));
 
 /** What an event says about results, given the states of its stream before and after it. */
-export const resultFactsIn = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): readonly ResultFact[] =>
+export const translateToResultFacts = (
+  stateBefore: unknown,
+  event: RecordedEvent,
+  stateAfter: unknown,
+): readonly ResultFact[] =>
   resultTable.get(event.type)?.(stateBefore as never, event as never, stateAfter as never) ?? [];

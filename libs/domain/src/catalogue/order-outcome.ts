@@ -85,7 +85,7 @@ function roundOutcome(round: Round, promise: OrderOutcome['of']): OrderOutcome {
  * The outcome that an event decides. Most events decide none.
  * @param after the state of the event's stream after the event
  */
-export function orderOutcomeIn({ type }: Pick<RecordedEvent, 'type'>, after: unknown): OrderOutcome | undefined {
+export function findOrderOutcome({ type }: Pick<RecordedEvent, 'type'>, after: unknown): OrderOutcome | undefined {
   if (type === 'MemberCostAllocated') return purchaseOutcome(after as Purchase, 'pricesHeld');
   if (type === 'DeliveryCompleted') return purchaseOutcome(after as Purchase, 'delivered');
   if (type === 'RoundBillingFinished') return roundOutcome(after as Round, 'pricesHeld');

@@ -1,5 +1,5 @@
 // Ways in which a member could lift its figures of trust without paying.
-import { foldFacts, folds, recordOf, reliabilityOf } from '@jointly/indicators';
+import { foldFacts, folds, buildMemberRecord, calculateReliability } from '@jointly/indicators';
 import { days, instant, later, systemActor, type Fact } from '@jointly/kernel';
 import { PostObligation } from '../accounts';
 import { WriteOff } from '../accounts/commands/correcting';
@@ -28,7 +28,7 @@ type Story = AssetStory | PurchaseStory;
 const member = memberId(1);
 const rules = { version: 1, halfLifeDays: 365, minimumObservations: 1 };
 const stateOf = ({ world }: Story) => foldFacts(folds.reliability, world.facts() as Fact[]);
-const figureOf = (story: Story) => reliabilityOf(stateOf(story), member, story.world.now, rules);
+const figureOf = (story: Story) => calculateReliability(stateOf(story), member, story.world.now, rules);
 const lenderFigures = (story: Story, isStrict = true) =>
   computeAccountFigures(story.account(member), 'ETB', story.world.now, isStrict);
 
@@ -57,7 +57,7 @@ describe.each([
     const story = neverPaid();
     expect(figureOf(story)).toEqual(byPaymentsAlone(story));
     expect(figureOf(story)).toMatchObject({ expected, commitments: { k: 0, n: 3 } });
-    expect(recordOf(stateOf(story)[member]!, story.world.now, rules).kept).toMatchObject({ k: 0, n: 3 });
+    expect(buildMemberRecord(stateOf(story)[member]!, story.world.now, rules).kept).toMatchObject({ k: 0, n: 3 });
   });
 
   it('earns nothing by a return that is a little late, and still has it on its record', () => {
@@ -179,7 +179,7 @@ describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
     expect(counted()).toEqual([1, 1, '9000.00']);
     // Logs of early releases have no such event.
     const oldFacts = story.world.facts(story.world.log.filter(({ type }) => type !== 'PrepaymentBilled'));
-    const old = reliabilityOf(foldFacts(folds.reliability, oldFacts as Fact[]), member, story.world.now, rules);
+    const old = calculateReliability(foldFacts(folds.reliability, oldFacts as Fact[]), member, story.world.now, rules);
     expect(old).toEqual(figureOf(story));
   });
 });
@@ -208,7 +208,7 @@ describe('The record for a lender', () => {
   it('counts as overdue only what is not written off, but a write-off still rules out a good record', () => {
     const { story } = overdue();
     const writeOff = { party: { kind: 'MEMBER', id: member }, itemId: 'bill', reason: 'It has closed.' } as const;
-    const recordNow = () => recordOf(stateOf(story)[member]!, story.world.now, rules);
+    const recordNow = () => buildMemberRecord(stateOf(story)[member]!, story.world.now, rules);
     story.confirm(story.does(WriteOff, { ...writeOff, amount: etb(600) }, treasurer));
     expect(figureOf(story)).toMatchObject({ overdue: 1, writtenOff: 0 });
     expect(recordNow().outlook.overdueAmount).toEqual(etb(300));

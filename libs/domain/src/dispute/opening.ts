@@ -30,7 +30,7 @@ import {
   reasonSchema,
   objectSchema,
 } from '../framework/schemas';
-import { accountStream, bookOf, disputeIdOf, disputeStream } from '../framework/streams';
+import { accountStream, bookOf, buildDisputeId, disputeStream } from '../framework/streams';
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
 import { mandateScopeSchema, type MandateScope } from '../party-states/enterprise/events';
 import { evidenceSchema } from '../parts/evidence';
@@ -119,7 +119,7 @@ const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
 
 /** Without a `line`, the item does not exist. `lineExists` then refuses the command, so a wrong id does no harm. */
 const deriveDisputeId = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' | 'lineId' | 'line'>): string =>
-  disputeIdOf(enterpriseId, lineId, line?.action.id ?? '');
+  buildDisputeId(enterpriseId, lineId, line?.action.id ?? '');
 
 export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, DisputeEvent>({
   type: 'OpenDispute',

@@ -1,7 +1,7 @@
 import type { Refusal } from '@jointly/kernel';
 
 /** The first refusal among the items. Later items are not checked. */
-export function firstRefusalIn<Item>(
+export function findFirstRefusal<Item>(
   items: readonly Item[],
   check: (item: Item, index: number) => Refusal | undefined,
 ): Refusal | undefined {

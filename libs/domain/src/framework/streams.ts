@@ -72,7 +72,7 @@ export const newOwnedIdOf =
 export const bookOf = (actionId: string): string => /(?:^|_)(consortium_\w+)$/.exec(actionId)?.[1] ?? associationBook;
 
 /** The id of the dispute about a line of a member's account. There is only one for each line. */
-export const disputeIdOf = (enterpriseId: string, lineId: string, actionId: string): string =>
+export const buildDisputeId = (enterpriseId: string, lineId: string, actionId: string): string =>
   ownedId(partId('dispute', lineId, enterpriseId), bookOf(actionId));
 
 /** A party's account in a book. */

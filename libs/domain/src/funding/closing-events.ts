@@ -1,10 +1,10 @@
 // The events by which a funding closes, and by which its money goes back.
 import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
-import { isWithdrawal, consentIn, rejectLapsedPapers, type PaperEvent } from '../authority';
+import { isWithdrawal, toConfirmedConsent, rejectLapsedPapers, type PaperEvent } from '../authority';
 import type { UnconfirmedCommand } from '../authority/unconfirmed-commands';
 import type { ByEnterprise } from '../framework/lookups';
 import type { FundingEvent } from './events';
-import { currentFunding, isReached, amountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
+import { currentFunding, isReached, calculateAmountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
 import type { Funding, FundingHistory } from './state';
 
 /** Sorts the contributions by the members' ids, so that their order reveals nothing about them. */
@@ -33,7 +33,7 @@ export function closingEvents(
   return [
     ...withdrawals.map(({ enterpriseId, ...record }): FundingEvent => ({
       type: 'PledgeWithdrawn',
-      data: { ...ids, enterpriseId, consent: consentIn(record) },
+      data: { ...ids, enterpriseId, consent: toConfirmedConsent(record) },
     })),
     {
       type: 'FundingClosed',
@@ -48,7 +48,7 @@ export function closingEvents(
 
 /** Asks each member whose pledge is needed to pay its part. */
 function callEvents(history: FundingHistory, funding: Funding, dueAt: Instant): FundingEvent[] {
-  const amounts = amountsToCall(funding);
+  const amounts = calculateAmountsToCall(funding);
   const ids = fundingIds(history, funding);
   const events: FundingEvent[] = [];
   for (const [enterpriseId, { pledgeId }] of sortedContributions(funding)) {

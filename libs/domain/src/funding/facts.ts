@@ -6,7 +6,7 @@ import { getOrThrow } from '../framework/get-or-throw';
 import { requireExisting } from '../framework/existing';
 import { withoutFacts, type FactTable } from '../framework/fact-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
-import { amountsToCall, partOfAction, type OfFunding } from './rules';
+import { calculateAmountsToCall, partOfAction, type OfFunding } from './rules';
 import { withCorrectedPledge, type Funding, type FundingState } from './state';
 
 /** The facts of a funding: who commits to how much, and who raises money together. */
@@ -27,7 +27,10 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     // Owning a consortium together is not counted as acting together.
     const isActingTogether = data.reached && parties.length > 1 && data.action.kind !== 'consortium';
     const tie = { fact: 'tie', parties, action: partOfAction(data) } as const;
-    return [...newCommitmentFacts(data, funding, amountsToCall(funding), eventId), ...(isActingTogether ? [tie] : [])];
+    return [
+      ...newCommitmentFacts(data, funding, calculateAmountsToCall(funding), eventId),
+      ...(isActingTogether ? [tie] : []),
+    ];
   },
   /** Changes to amounts that were already called follow from the events that return money. */
   FundingCancelled: (before, { data, eventId }) => {

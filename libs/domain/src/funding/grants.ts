@@ -9,7 +9,7 @@ import {
   ifSet,
   money,
   newId,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   subtractMoney,
@@ -44,7 +44,7 @@ import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 import { withNewGrant, type FundingHistory } from './state';
 
-export const newGrantId = newIdOf('grant');
+export const newGrantId = defineIdKind('grant');
 
 /** The status of `supplier` is ABSENT if the command names none. */
 type GrantorLookups = AssociationLookups & { readonly supplier: StreamState<{ readonly status: string }> };

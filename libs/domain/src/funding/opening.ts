@@ -3,7 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
-  newIdOf,
+  defineIdKind,
   described,
   systemActor,
   type Policy,
@@ -22,7 +22,14 @@ import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
 import { idSchema, objectSchema } from '../framework/schemas';
 import { fundingStream } from '../framework/streams';
-import { actionIn, actionOf, canBeFunded, isFundedByMotion, withActions, type ActionsLookups } from '../parts/kinds';
+import {
+  findFundableAction,
+  requireActionReference,
+  canBeFunded,
+  isFundedByMotion,
+  withActions,
+  type ActionsLookups,
+} from '../parts/kinds';
 import { closingEvents } from './closing-events';
 import { FundingOpened, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
@@ -30,7 +37,7 @@ import { refusal } from './refusals';
 import { currentFunding, isReached, fundingIds } from './rules';
 import type { FundingState } from './state';
 
-export const newFundingId = newIdOf('funding');
+export const newFundingId = defineIdKind('funding');
 
 const { target, closesAt } = FundingOpened.schema.properties;
 const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target, closesAt });
@@ -55,7 +62,7 @@ const isNotUnderWay: Rule = (_command, state, known) => {
   const { outcome, contributions } = currentFunding(state);
   if (!outcome) return refusal('FUNDING_OPEN');
   const isPaid =
-    actionIn(known)?.kind === 'consortium' ||
+    findFundableAction(known)?.kind === 'consortium' ||
     outcome !== 'REACHED' ||
     contributions.every(({ called, settled }) => !called || settled);
   return isPaid ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
@@ -82,7 +89,7 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
     // The meeting that called for capital may also have dissolved the consortium.
     if (!canBeFunded(known)) return accept();
     const { paymentDueDays } = getRules(known.association);
-    const ids = { action: actionOf(known, actionId), fundingId: newFundingId(commandId) };
+    const ids = { action: requireActionReference(known, actionId), fundingId: newFundingId(commandId) };
     return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays } });
   },
 });

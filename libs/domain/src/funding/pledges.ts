@@ -1,6 +1,6 @@
 // Members pledge contributions, and withdraw their pledges.
 import { omit } from 'es-toolkit';
-import { newIdOf, described, Decimal, accept, money } from '@jointly/kernel';
+import { defineIdKind, described, Decimal, accept, money } from '@jointly/kernel';
 import { requiresMembership, type MemberLookups } from '../authority';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -12,7 +12,7 @@ import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 
 /** The id of the pledge that this command makes. */
-export const newPledgeId = newIdOf('pledge');
+export const newPledgeId = defineIdKind('pledge');
 
 const hasRoomForPledge: FundRule<ByEnterprise> = (fund, { data }) => {
   const { contributions } = currentFunding(fund);

@@ -9,7 +9,7 @@ import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
 import { hasGoneBack } from './recalculation';
-import { amountsAfterCorrection, currentFunding, totalRaised, withGranted } from './rules';
+import { calculateCorrectedContributions, currentFunding, totalRaised, withGranted } from './rules';
 import { withCorrectedPledge, withNewGrant, type Funding, type FundingHistory, type Grant } from './state';
 
 type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
@@ -43,7 +43,7 @@ function pledgeChanges(fund: FundingHistory, input: JsonObject): Record<'before'
   if (!funding?.isRaised) return { before: presentPledge(input, fund), after: {} };
   const { pledged, called } = funding.contributions.get(enterpriseId) ?? {};
   const correction = { pledgeId: '', enterpriseId, amount, ...ifSet({ inPlaceOf }) };
-  const amounts = amountsAfterCorrection(withCorrectedPledge(funding, correction));
+  const amounts = calculateCorrectedContributions(withCorrectedPledge(funding, correction));
   const contribution = amounts.get(enterpriseId) ?? money(0, fund.currency);
   return {
     before: { amount: pledged, contribution: called, allContributions: sumContributions(calledAmounts(funding), fund) },
@@ -80,7 +80,10 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       effects: (input, fund) => {
         const grant = { ...(input as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
         const funding = withNewGrant(currentFunding(fund), grant);
-        return { allContributions: sumContributions(amountsAfterCorrection(funding), fund), ...returnNote(funding) };
+        return {
+          allContributions: sumContributions(calculateCorrectedContributions(funding), fund),
+          ...returnNote(funding),
+        };
       },
       before: (_, fund) => ({ allContributions: sumContributions(calledAmounts(currentFunding(fund)), fund) }),
     },
@@ -88,7 +91,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       effects: (input, fund) => {
         const { grantId, amount } = input as unknown as { grantId: string; amount: Money };
         const funding = findGrant(fund, grantId)?.funding;
-        const amounts = funding && amountsAfterCorrection(withGranted(funding, grantId, { amount }));
+        const amounts = funding && calculateCorrectedContributions(withGranted(funding, grantId, { amount }));
         return {
           grantId: undefined,
           allContributions: amounts && sumContributions(amounts, fund),

@@ -4,7 +4,7 @@ import type { Consent } from '../parts/evidence';
 import { returnEvents } from './closing-events';
 import type { FundingEvent } from './events';
 import { refusal } from './refusals';
-import { amountsAfterCorrection, fundingIds, shareLoss } from './rules';
+import { calculateCorrectedContributions, fundingIds, shareLoss } from './rules';
 import { withCorrectedPledge, type Funding, type FundingHistory, type PledgeCorrection } from './state';
 
 type SentCommand = Pick<Command, 'id' | 'now'>;
@@ -27,7 +27,7 @@ export const returnMark = (funding: Funding) => hasGoneBack(funding) && { isAfte
  */
 export function recalculationEvents(command: SentCommand, fund: FundingHistory, corrected: Funding): FundingEvent[] {
   if (!corrected.outcome) return [];
-  const amounts = amountsAfterCorrection(corrected);
+  const amounts = calculateCorrectedContributions(corrected);
   const nothing = money(0, fund.currency);
   const dueAt = daysAfter(command.now, corrected.paymentDueDays);
   const contributions = corrected.contributions.sortBy((_contribution, enterpriseId) => enterpriseId);
@@ -50,7 +50,7 @@ export function recalculationEvents(command: SentCommand, fund: FundingHistory, 
  */
 function lossSharedAgainEvents({ id, now }: SentCommand, fund: FundingHistory, corrected: Funding): FundingEvent[] {
   if (!corrected.lost || fund.action.kind === 'campaign') return [];
-  const amounts = amountsAfterCorrection(corrected);
+  const amounts = calculateCorrectedContributions(corrected);
   const nothing = money(0, fund.currency);
   const contributions = corrected.contributions.map((contribution, enterpriseId) => ({
     ...contribution,

@@ -69,7 +69,7 @@ function shareInProportion<Id extends string>(
  * The amount that each member would have to pay if the target is reached. Together they are at most the target minus
  * its grants.
  */
-export function amountsToCall(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
+export function calculateAmountsToCall(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
   if (!isReached(funding)) return new Map();
   const neededFromMembers = funding.target.minor - totalGranted(funding).minor;
   const pledges = funding.contributions.map((contribution) => contribution.pledged);
@@ -136,8 +136,8 @@ export function lossesAlreadyCovered(state: FundingState, except?: string): numb
  * more than was called, and what is missing can be raised again. A pledge that was added after the call is then owed in
  * full.
  */
-export function amountsAfterCorrection(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
-  if (isReached(funding)) return amountsToCall(funding);
+export function calculateCorrectedContributions(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
+  if (isReached(funding)) return calculateAmountsToCall(funding);
   const amounts = funding.contributions.map(({ pledged, called, isLate }) => {
     if (isLate) return pledged;
     return money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency);

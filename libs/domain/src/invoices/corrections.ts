@@ -16,9 +16,9 @@ import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { idSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
-import { billedAmounts, decisionContent, type TaxedAction } from './decision-lines';
+import { billedAmounts, buildDecisionContent, type TaxedAction } from './decision-lines';
 import { ofMember, type InvoiceBookEvent } from './events';
-import { numbering, withLog, numbersCommand, type InvoiceNumbers, type LogLookups } from './numbers';
+import { buildNumberingEvent, withLog, numbersCommand, type InvoiceNumbers, type LogLookups } from './numbers';
 
 export const invoiceRefusals = {
   INVOICE_REPLACED: ['This invoice was replaced already. Open the new one.', 'invoiceId', 'REFRESH'],
@@ -44,7 +44,7 @@ export const ReplaceMemberInvoice = numbersCommand({
     return accept<InvoiceBookEvent>(
       { type: 'MemberInvoiceReplaced', data: { ...data, billingId } },
       // The credit note and the new invoice each get a number.
-      numbering({ action: data.action, billingId, count: 2 }, numbers, known),
+      buildNumberingEvent({ action: data.action, billingId, count: 2 }, numbers, known),
     );
   },
 });
@@ -70,10 +70,10 @@ export const InvoiceDecision = numbersCommand({
     const rules = getRules(known.association);
     const billed = numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules);
     const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;
-    const memberInvoice = { billingId, deliveredAt: now, dueAt, ...decisionContent(total, billed), total };
+    const memberInvoice = { billingId, deliveredAt: now, dueAt, ...buildDecisionContent(total, billed), total };
     return accept<InvoiceBookEvent>(
       { type: 'DecisionInvoiced', data: { ...data, memberInvoice } },
-      numbering({ action: data.action, billingId, count: 1 }, numbers, known),
+      buildNumberingEvent({ action: data.action, billingId, count: 1 }, numbers, known),
     );
   },
 });

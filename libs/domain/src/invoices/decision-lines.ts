@@ -11,7 +11,7 @@ import type { MemberInvoice, TaxedAmount } from './content';
 /** What a document charges or credits at each rate, with tax and without sign. */
 export type GrossAmounts = readonly TaxedAmount[];
 
-export function grossAmountsOf({ taxes, total }: Pick<MemberInvoice, 'taxes' | 'total'>): GrossAmounts {
+export function calculateGrossAmounts({ taxes, total }: Pick<MemberInvoice, 'taxes' | 'total'>): GrossAmounts {
   const taxed = taxes.map(({ rate, net, tax }) => ({ taxRate: rate, minor: net + tax }));
   const untaxed = { minor: total.minor - sumMinor(taxed) };
   return [...taxed, untaxed]
@@ -55,7 +55,7 @@ function splitOffTax(gross: number, rate: string) {
 }
 
 /** Builds the lines and taxes of a document for this total, which is shared among the rates as the bill was. */
-export function decisionContent(total: Money, billed: GrossAmounts): Pick<MemberInvoice, 'lines' | 'taxes'> {
+export function buildDecisionContent(total: Money, billed: GrossAmounts): Pick<MemberInvoice, 'lines' | 'taxes'> {
   if (sumBy(billed, ({ minor }) => minor) === 0)
     return { lines: [{ kind: 'DECISION', minor: total.minor }], taxes: [] };
   const shares = billed.map(({ minor, taxRate = '' }) => ({ id: taxRate, weight: new Decimal(minor) }));

@@ -12,7 +12,7 @@ import { defineProcessManager, type Reaction } from '../framework/process-manage
 import { billingDetails, BillingDetailsSet } from './billing-details';
 import { billingCategories, findMemberInvoice } from './content';
 import { InvoiceDecision, invoiceRefusals, ReplaceMemberInvoice } from './corrections';
-import { grossAmountsOf } from './decision-lines';
+import { calculateGrossAmounts } from './decision-lines';
 import { DecisionInvoiced, InvoicesNumbered, MemberInvoiceReplaced, type InvoiceBookEvent } from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
 import { restores } from '../parts/restores';
@@ -23,7 +23,7 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   evolve: (numbers, event) => {
     if (event.type === 'DecisionInvoiced') {
       const { itemId, memberInvoice } = event.data;
-      return { ...numbers, decisions: numbers.decisions.set(itemId, grossAmountsOf(memberInvoice)) };
+      return { ...numbers, decisions: numbers.decisions.set(itemId, calculateGrossAmounts(memberInvoice)) };
     }
     if (event.type !== 'InvoicesNumbered') return numbers;
     const { series, first, count, billingId, action } = event.data;

@@ -41,7 +41,11 @@ const currentSeries = ({ epoch }: Restores): string | undefined =>
   epoch === 0 ? undefined : epoch.toString(36).toUpperCase();
 
 /** The event that gives a billing the next numbers. */
-export function numbering(billing: Billing, numbers: InvoiceNumbers, { log }: LogLookups): InvoicesNumberedEvent {
+export function buildNumberingEvent(
+  billing: Billing,
+  numbers: InvoiceNumbers,
+  { log }: LogLookups,
+): InvoicesNumberedEvent {
   const series = currentSeries(log.state);
   const first = series === numbers.series ? numbers.next : 1;
   return { type: 'InvoicesNumbered', data: { ...billing, ...ifSet({ series }), first } };
@@ -64,5 +68,5 @@ export const NumberInvoices = numbersCommand({
   fields: billingFields,
   rules: [systemOnly],
   decide: ({ data }, numbers, known) =>
-    numbers.billings.has(data.billingId) ? accept() : accept(numbering(data, numbers, known)),
+    numbers.billings.has(data.billingId) ? accept() : accept(buildNumberingEvent(data, numbers, known)),
 });

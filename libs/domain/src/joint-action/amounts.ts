@@ -1,7 +1,7 @@
 // Checks amounts: their currency, and that they are not too large to be added up exactly.
 import { currencyDigits, Decimal, type Currency, type Money, type Refusal } from '@jointly/kernel';
 import type { ActionRule } from '../joint-action/commands-on';
-import { firstRefusalIn } from '../framework/first-refusal';
+import { findFirstRefusal } from '../framework/first-refusal';
 import { priceTimes, type UnitPrice } from '../framework/price';
 import { refusal } from '../framework/refusals';
 
@@ -40,7 +40,7 @@ export const areValidAmounts =
     ...names: readonly Name[]
   ): ActionRule<InCurrency, { readonly [Each in Name]?: UnitPrice | Money }> =>
   (action, { data }) =>
-    firstRefusalIn(names, (name) => moneyRefusal(action, data[name], name));
+    findFirstRefusal(names, (name) => moneyRefusal(action, data[name], name));
 
 /** The refusal for an amount, in minor units, that is above the largest one. */
 export const amountRefusal = (amount: Decimal, field: string): Refusal | undefined =>

@@ -1,7 +1,7 @@
 // What the baselines of purchases and shared assets have in common. A baseline is what members would pay alone.
 import type { Static } from '@sinclair/typebox';
 import type { Map } from 'immutable';
-import { enumSchema, newIdOf, type Instant, type PersonId } from '@jointly/kernel';
+import { enumSchema, defineIdKind, type Instant, type PersonId } from '@jointly/kernel';
 import type { Delegates } from '../authority/delegates';
 import { secondPersonRefusal } from '../framework/approval';
 import { refusal, noSuch } from '../framework/refusals';
@@ -34,7 +34,7 @@ export const oldestDays: Readonly<Partial<Record<BaselineBasis, number>>> = {
 };
 
 /** The id of the baseline that this command declares. */
-export const newBaselineId = newIdOf('baseline');
+export const newBaselineId = defineIdKind('baseline');
 
 /** The time in this field must be in the past. */
 export const isPast =

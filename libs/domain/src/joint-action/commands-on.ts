@@ -21,7 +21,7 @@ import {
   type CommandDescription,
 } from '@jointly/kernel';
 import {
-  consentOf,
+  determineConsent,
   isSameMatter,
   isWithinMandate,
   requiresMandate,
@@ -268,7 +268,7 @@ function withConsent<Action, E extends DomainEvent, Lookups extends MemberLookup
   const isBinding = (action: Action) => (typeof binds === 'function' ? binds(action) : binds);
   return (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
-    const consent = consentOf(command, known, mandate);
+    const consent = determineConsent(command, known, mandate);
     const isReplaced = (paper: UnconfirmedCommand) =>
       paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
     const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];

@@ -13,7 +13,7 @@ import {
   type OnBehalf,
   type UnconfirmedCommands,
 } from '../authority';
-import { consentIn } from '../authority/unconfirmed-commands';
+import { toConfirmedConsent } from '../authority/unconfirmed-commands';
 import { refusal } from '../framework/refusals';
 import { enterpriseIdSchema, type FieldValues } from '../framework/schemas';
 import { enterpriseStream } from '../framework/streams';
@@ -56,7 +56,7 @@ export const mayMove: readonly MovePolicy[] = [isImpartialOfficer, isNotClusterA
 
 /** The right member's consent, once another person confirms the move. */
 export function findConsent({ confirmed }: OnBehalf): Consent | undefined {
-  return confirmed && consentIn(confirmed);
+  return confirmed && toConfirmedConsent(confirmed);
 }
 
 /** A move takes the place of an earlier one of the same entry that still waits. */

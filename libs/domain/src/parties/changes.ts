@@ -7,7 +7,7 @@ import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { presentContacts, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
 import type { Cluster, ClusterEvent } from '../programme/state';
 import { isInForce } from '../party-states/association/roles';
-import { statedRulesOf } from '../party-states/association/rules';
+import { flattenRuleSettings } from '../party-states/association/rules';
 import type { ActiveAssociation } from '../party-states/association/state';
 import { fieldOfDetail, asNamedId } from '../party-states/entry/corrections';
 import type { Network } from './network/state';
@@ -35,7 +35,7 @@ const associationChanges: ChangesByEvent<AssociationEvent, ActiveAssociation> = 
   RulesProposed: {
     leftOut: ['rules'],
     adds: ({ rules }) => rules,
-    before: ({ rules }, association) => presentValues(rules, statedRulesOf(association.rules)),
+    before: ({ rules }, association) => presentValues(rules, flattenRuleSettings(association.rules)),
   },
   PaymentAccountProposed: { before: (_, { paymentAccount }) => ({ ...paymentAccount }) },
 };

@@ -4,7 +4,7 @@ import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { toTerms, type ProposalsOf } from '../framework/proposals';
 import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
-import { contactIn, type Contact } from '../party-states/contact/state';
+import { determineContactKind, type Contact } from '../party-states/contact/state';
 import { joinProposalId } from './duplicates/kind';
 import { correctedDetails, asNamedId } from '../party-states/entry/corrections';
 import type { AssociationEvent } from '../party-states/association/events';
@@ -53,7 +53,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     },
     ContactProposed: (data) => {
       const { personId, contactId } = data;
-      const contact = contactIn(data);
+      const contact = determineContactKind(data);
       return {
         id: contactProposalId({ personId, contact }),
         kind: 'CONTACT',

@@ -4,7 +4,7 @@ import {
   Decimal,
   named,
   optional,
-  quantityOf,
+  quantityFromDecimal,
   quantityToDecimal,
   described,
   type Quantity,
@@ -53,4 +53,4 @@ const largestShare = 10 ** 11 / 2_000;
 export const largeQuantityRefusal = (quantity: Quantity | undefined, field: string): Refusal | undefined =>
   !quantity || Number(quantity.value) <= largestShare
     ? undefined
-    : refusal('QUANTITY_TOO_LARGE', { most: quantityOf(new Decimal(largestShare), quantity.unit), field });
+    : refusal('QUANTITY_TOO_LARGE', { most: quantityFromDecimal(new Decimal(largestShare), quantity.unit), field });

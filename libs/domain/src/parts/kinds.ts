@@ -31,13 +31,13 @@ export const withActions = (association: AssociationId, id: string): Record<Kind
   Object.fromEntries(kinds.map((kind) => [kind, streamId(kind, association, id)])) as Record<Kind, StreamId>;
 
 /** The state of the joint action among the streams of `withActions`. Undefined if none exists. */
-export function actionIn(known: ActionsLookups): (ActionState & { readonly kind: Kind }) | undefined {
+export function findFundableAction(known: ActionsLookups): (ActionState & { readonly kind: Kind }) | undefined {
   const kind = kinds.find((candidate) => known[candidate].state.status !== 'ABSENT');
   return kind && { ...known[kind].state, kind };
 }
 
 export function canBeFunded(known: ActionsLookups): boolean {
-  const action = actionIn(known);
+  const action = findFundableAction(known);
   return action !== undefined && (fundedWhile[action.kind] as readonly string[]).includes(action.status);
 }
 
@@ -49,7 +49,7 @@ export const isFundedByMotion = (actionId: string): boolean =>
   bookOf(actionId) !== associationBook && !actionId.startsWith('campaign_');
 
 /** The joint action in the form that events use. */
-export function actionOf(known: ActionsLookups, id: string) {
-  const { kind } = orThrow(actionIn(known), 'the joint action');
+export function requireActionReference(known: ActionsLookups, id: string) {
+  const { kind } = orThrow(findFundableAction(known), 'the joint action');
   return { kind, id };
 }

@@ -85,7 +85,7 @@ const steps = [800, 400, 200, 100, 75, 50, 25];
  * an event id which no member knows. So several members who act together can't find out exactly how much the others
  * take.
  */
-export function stepOf(pool: Decimal, target: Decimal, secret: EventId): number {
+export function calculateProgressStep(pool: Decimal, target: Decimal, secret: EventId): number {
   // Eight hexadecimal digits are a number below 2 ** 32, so the shift is between 1 and 1.05.
   const secretNumber = Number.parseInt(secret.slice(0, 8), 16);
   const shift = 1 + (0.05 * secretNumber) / 2 ** 32;
@@ -110,7 +110,7 @@ export const progressPublished = (
   secret: EventId,
 ): EventOf<typeof PoolProgressTold> => ({
   type: 'PoolProgressTold',
-  data: { progress: stepOf(pool, quantityToDecimal(target), secret) },
+  data: { progress: calculateProgressStep(pool, quantityToDecimal(target), secret) },
 });
 
 /** Folds `PoolProgressTold`. Changes are counted anew from then on. */

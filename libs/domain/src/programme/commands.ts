@@ -1,6 +1,6 @@
 // Clusters: enterprises of one trade in one territory.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, optional } from '@jointly/kernel';
+import { accept, defineCommand, defineIdKind, described, optional } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../authority';
 import { commandsOn } from '../joint-action/commands-on';
 import { withAssociation } from '../framework/lookups';
@@ -18,7 +18,7 @@ const createClusterInput = objectSchema({
 });
 
 /** The id of the cluster that this command creates. */
-export const newClusterId = newIdOf('cluster');
+export const newClusterId = defineIdKind('cluster');
 
 export const CreateCluster = defineCommand<
   Static<typeof createClusterInput>,

@@ -12,7 +12,7 @@ export type PeopleLookups = AssociationLookups & Readonly<Record<string, StreamS
  * For a command that names people, returns the `lookups` that load them and the rule `areKnown`, that they all exist.
  * @param listPeople returns the people that the command's input names
  */
-export function naming<Data>(listPeople: (data: Data) => readonly (PersonId | undefined)[]) {
+export function definePeopleCheck<Data>(listPeople: (data: Data) => readonly (PersonId | undefined)[]) {
   // When a form is checked before it is filled in, reading a field of `data` throws. A copy of it has no such fields,
   // so it names nobody.
   const namedPeople = (data: Data) => listPeople({ ...data }).filter((id) => id !== undefined);

@@ -1,5 +1,5 @@
 // Changes a cluster's stage. With evidence, a change waits for a second person.
-import { accept, described, newIdOf, optional, orThrow, recordAs } from '@jointly/kernel';
+import { accept, described, defineIdKind, optional, orThrow, recordAs } from '@jointly/kernel';
 import { requiresOffice, requiresRole } from '../authority';
 import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
@@ -25,7 +25,7 @@ export const ChangeClusterStage = clusterCommand({
   ],
   decide: ({ id, data: { clusterId, stage: to, evidence } }, { stage: from }) =>
     evidence
-      ? accept({ type: 'ClusterStageProposed', data: { clusterId, stageId: newIdOf('stage')(id), to, evidence } })
+      ? accept({ type: 'ClusterStageProposed', data: { clusterId, stageId: defineIdKind('stage')(id), to, evidence } })
       : accept({ type: 'ClusterStageChanged', data: { clusterId, from, to } }),
 });
 

@@ -55,7 +55,7 @@ interface Readiness {
   readonly activity: string;
 }
 /** The entry of `ready` which says that this member would take part in this activity. */
-export const readinessOf = ({ enterpriseId, activity }: Readiness): string => `${enterpriseId} ${activity}`;
+export const toReadinessKey = ({ enterpriseId, activity }: Readiness): string => `${enterpriseId} ${activity}`;
 
 /** The entry of `records` which says that the totals of this year are published. */
 export const publishedYear = (year: number): string => `year_${year}`;
@@ -94,9 +94,9 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
     const reportersField = (reporters.length > 0 || cluster.reporters) && { reporters };
     return { ...cluster, plans, activities: activities.map(({ name }) => name), ...reportersField };
   },
-  ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(readinessOf(data)) }),
-  ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),
-  ClusterReadinessLapsed: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),
+  ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(toReadinessKey(data)) }),
+  ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(toReadinessKey(data)) }),
+  ClusterReadinessLapsed: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(toReadinessKey(data)) }),
   ClusterDutyAgreed: (cluster, { data }) => withRecord(cluster, data.dutyId),
   ClusterDutySettled: unchanged,
   ClusterFigureReported: (cluster, { data }) => withRecord(cluster, data.figureId),

@@ -5,7 +5,7 @@ import { requiresRole, isNotClusterAgent, type AssociationLookups, type PolicyOn
 import { withAssociation } from '../framework/lookups';
 import { objectSchema, idSchema } from '../framework/schemas';
 import { sharingOutStream } from '../framework/streams';
-import { actionIn, withActions, actionOf, type ActionsLookups } from '../parts/kinds';
+import { findFundableAction, withActions, requireActionReference, type ActionsLookups } from '../parts/kinds';
 import { sharingTerms, type SharingOutEvent } from './events';
 import { refusal } from './refusals';
 import type { SharingOutState } from './state';
@@ -23,7 +23,7 @@ export const isNotOfConsortium: PolicyOn<AssociationLookups> = (_command, _state
   owner ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 
 const actionExists: AgreementRule = (_command, _state, known) =>
-  actionIn(known) ? undefined : refusal('NOTHING_TO_SHARE_OF');
+  findFundableAction(known) ? undefined : refusal('NOTHING_TO_SHARE_OF');
 
 const reservesGetAtMostAll: AgreementRule = ({ data: { reserves } }) =>
   sumDecimalsBy(reserves, ({ share }) => share).gt(1) ? refusal('TOO_MUCH_PUT_ASIDE') : undefined;
@@ -45,5 +45,5 @@ export const AgreeOnSharing = defineCommand<
   input: agreement,
   policies: [requiresRole('COORDINATOR'), isNotClusterAgent, isNotOfConsortium, actionExists, reservesGetAtMostAll],
   decide: ({ data: { actionId, ...terms } }, _state, known) =>
-    accept({ type: 'SharingAgreed', data: { action: actionOf(known, actionId), ...terms } }),
+    accept({ type: 'SharingAgreed', data: { action: requireActionReference(known, actionId), ...terms } }),
 });

@@ -3,7 +3,7 @@ import { uniqBy, sumBy } from 'es-toolkit';
 import { described, moneySchema, money, accept, type StreamState } from '@jointly/kernel';
 import { wholeActionSchema, partySchema, takingSchema, type WholeAction } from '../accounts/events/schemas';
 import type { AccountState } from '../accounts/state/account';
-import { netReceived } from '../accounts/state/takings';
+import { calculateNetReceived } from '../accounts/state/takings';
 import { commandsIn } from '../framework/commands-in';
 import { objectSchema } from '../framework/schemas';
 import { bookOf, accountStream, associationBook, sharingOutStream } from '../framework/streams';
@@ -46,7 +46,7 @@ export const CountTakings = systemCommand({
   },
   decide: ({ data }, state, accounts) => {
     const { action, party, of: kind } = data;
-    const minor = sumBy(Object.values(accounts), (account) => netReceived(account.state, action, kind));
+    const minor = sumBy(Object.values(accounts), (account) => calculateNetReceived(account.state, action, kind));
     const amount = money(minor, data.amount.currency);
     const pool = state.status === 'OPEN' ? state : undefined;
     const countedBefore = pool?.takings.get(takingKey(kind, party))?.minor ?? 0;

@@ -3,7 +3,7 @@ import {
   accept,
   described,
   ifSet,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   partId,
@@ -19,7 +19,7 @@ import { fundingStream, sharingOutStream } from '../framework/streams';
 import { lossesAlreadyCovered } from '../funding/rules';
 import type { FundingLookups } from '../funding/state';
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
-import { actionIn, withActions, type ActionsLookups } from '../parts/kinds';
+import { findFundableAction, withActions, type ActionsLookups } from '../parts/kinds';
 import { actionIdDescription, isNotOfConsortium } from './agreeing';
 import { mostParts, type SharingMethod, type SharingOutEvent } from './events';
 import { refusal } from './refusals';
@@ -44,7 +44,7 @@ const { command: poolCommand, approval: poolApproval } = commandsOn<Pool, Sharin
 });
 
 /** The id of the distribution that this command proposes. */
-export const newDistributionId = newIdOf('distribution');
+export const newDistributionId = defineIdKind('distribution');
 
 interface Proposing {
   readonly undoes?: string;
@@ -64,7 +64,7 @@ const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes 
  * surplus.
  */
 const calculatePresentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
-  const { shares } = actionIn(known) ?? {};
+  const { shares } = findFundableAction(known) ?? {};
   // Before any money came in, a pool has no currency of its own.
   const { currency } = requireExisting(known.association.state);
   return computeDistribution(

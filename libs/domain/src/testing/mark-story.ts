@@ -31,7 +31,7 @@ export class MarkStory extends Story<'markId'> {
   }
 
   holder(member: number): MarkHolder {
-    return marks.holderIn(this.world.state(this.stream), memberId(member));
+    return marks.getMarkHolder(this.world.state(this.stream), memberId(member));
   }
 
   /** The status of a member's licence now, or in some days. */

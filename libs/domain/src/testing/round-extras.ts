@@ -26,6 +26,6 @@ export const billAccepting = (story: RoundStory, by: PersonId = treasurer) =>
   story.tries(rounds.BillRound, { isBeforeInvoice: true, accepts: keysToAccept(story) }, by);
 
 export function answerTaking(story: RoundStory, enterpriseId: EnterpriseId, isAccepted: boolean) {
-  const total = rounds.costOfTaking(story.round, story.articles, rounds.askedOf(story.round, enterpriseId));
+  const total = rounds.costOfTaking(story.round, story.articles, rounds.listLinesToConfirm(story.round, enterpriseId));
   return story.tries(rounds.AnswerRoundTaking, { enterpriseId, isAccepted, total }, delegateOf(enterpriseId));
 }

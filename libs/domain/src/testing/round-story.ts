@@ -5,7 +5,7 @@ import {
   agreedInvoice,
   ApproveSupplyTerms,
   BillRound,
-  grossAmountOf,
+  calculateInvoiceGross,
   ImportPriceList,
   OpenOrderRound,
   PlaceRoundOrder,
@@ -148,7 +148,7 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
 
   /** The treasurer records an invoice, by default as it was agreed. The command may be refused. */
   invoice(input: Partial<InvoiceInput> = {}): Answer {
-    const total = money(grossAmountOf(this.round, agreedInvoice(this.round, this.articles)), this.currency);
+    const total = money(calculateInvoiceGross(this.round, agreedInvoice(this.round, this.articles)), this.currency);
     const usual = { number: `${this.round.reference}/1`, lines: [], total, evidence: this.paper };
     return this.tries(RecordRoundInvoice, { ...usual, ...input }, treasurer);
   }

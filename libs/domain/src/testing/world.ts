@@ -7,7 +7,7 @@ import type { AnyAggregate, AnyCommandDefinition, AssociationId, Command, Comman
 import type { DomainEvent, EventMetadata, Instant, JsonObject, JsonValue, KeyedHash, NewFact } from '@jointly/kernel';
 import type { PersonId, RecordedEvent, Refusal, StreamId, StreamState } from '@jointly/kernel';
 import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
-import { factsOf } from '../catalogue/facts';
+import { translateToFacts } from '../catalogue/facts';
 import { LinkIdentity } from '../parties/identity/commands';
 import { decideOn } from './deciding';
 import { printGolden } from './golden';
@@ -77,7 +77,7 @@ export class World {
   facts(events: readonly RecordedEvent[] = this.log): NewFact[] {
     return events.flatMap((event) => {
       const [before, after] = this.states.get(event)!;
-      return factsOf(before, event, after);
+      return translateToFacts(before, event, after);
     });
   }
 

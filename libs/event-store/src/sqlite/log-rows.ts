@@ -1,6 +1,6 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
 import { orThrow } from '@jointly/kernel/without-schemas';
-import { hashLeaf, rootOf, unpackRoots } from '@jointly/merkle';
+import { hashLeaf, calculateTreeRoot, unpackRoots } from '@jointly/merkle';
 import type { Database, Statement } from '@jointly/sqlite';
 import type { LogIdentity, Position } from '../port';
 import { EventCounter } from './event-counter';
@@ -31,7 +31,7 @@ export interface LogTree {
  * wrong.
  * @param leaf the hash of its text, if the caller knows it
  */
-export function faultIn(association: AssociationId, row: LogRow, leaf = hashLeaf(row.body)): string | undefined {
+export function findFaultInRow(association: AssociationId, row: LogRow, leaf = hashLeaf(row.body)): string | undefined {
   const { stream, revision, eventId, body } = row;
   if (!leaf.equals(row.leaf)) return 'its content was changed: it has another hash';
   // Parts of the event's canonical JSON that repeat the columns.
@@ -64,7 +64,7 @@ export class EventRows {
       .map(({ association, size, frontier }) => ({
         association,
         size,
-        root: rootOf({ size, roots: unpackRoots(frontier) }),
+        root: calculateTreeRoot({ size, roots: unpackRoots(frontier) }),
       }));
   }
 
@@ -82,7 +82,7 @@ export class EventRows {
 /** Reads the file of a log, or of a copy, to check or export it. A server may write to it meanwhile. */
 export class LogRows extends EventRows {
   readonly identity: LogIdentity;
-  readonly faultIn = faultIn;
+  readonly faultIn = findFaultInRow;
   private size: Statement<[string], number> | undefined;
   private bodies: Statement<[string, string], Pick<LogRow, 'sequence' | 'body'>> | undefined;
   private counter: EventCounter | undefined;

@@ -1,11 +1,11 @@
 // Checks an embedded log for damage.
 import type { StreamId } from '@jointly/kernel';
 import { orThrow } from '@jointly/kernel/without-schemas';
-import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
+import { emptyFrontier, withLeaf, calculateTreeRoot } from '@jointly/merkle';
 import type { Database } from '@jointly/sqlite';
 import { LogDamaged } from '../errors';
 import { withAdvice, logPath, openForReading } from './log-file';
-import { EventRows, faultIn, type LogRow, type LogTree } from './log-rows';
+import { EventRows, findFaultInRow, type LogRow, type LogTree } from './log-rows';
 
 /** Called with the number of events that were read and the number of all events. */
 type OnEvents = (done: number, total: number) => void;
@@ -48,13 +48,13 @@ function verifyTree(
   let tree = emptyFrontier;
   for (const row of rows.rows(association)) {
     const expectedRevision = (revisions.get(row.stream) ?? -1) + 1;
-    const why = faultIn(association, row) ?? findMisplacement(row, tree.size + 1, expectedRevision);
+    const why = findFaultInRow(association, row) ?? findMisplacement(row, tree.size + 1, expectedRevision);
     if (why) throw new LogDamaged(path, `event ${row.sequence} of ${association}, ${row.eventId}: ${why}`);
     tree = withLeaf(tree, row.leaf);
     revisions.set(row.stream, row.revision);
     onEventRead();
   }
-  if (tree.size !== size || !Buffer.from(root).equals(rootOf(tree)))
+  if (tree.size !== size || !Buffer.from(root).equals(calculateTreeRoot(tree)))
     throw new LogDamaged(path, `the events of ${association} do not come to the tree that was kept`);
 }
 

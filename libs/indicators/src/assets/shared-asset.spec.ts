@@ -1,7 +1,7 @@
 import { neutral, quantity, type ActionRef, type Fact } from '@jointly/kernel';
 import { participation } from '../participation/participation';
-import { participantsIn } from '../participation/participation-rate';
-import { reliability, reliabilityOf } from '../reliability/reliability';
+import { findPeriodParticipants } from '../participation/participation-rate';
+import { reliability, calculateReliability } from '../reliability/reliability';
 import { savings } from '../savings/savings';
 import { mergeStates } from '../scope';
 import { day, fact, firm, fold, owes, saves, shows } from '../testing/facts';
@@ -60,8 +60,8 @@ describe('The participation funnel of a shared asset', () => {
     const released = [...books('abebe', 'a'), ends('abebe', 'a', '1'), letsGo('abebe', 'a')];
     expect(funnel(...released)).toEqual([0, 0]);
     const period = { from: day(-1), until: day(1) };
-    expect(participantsIn(fold(participation, released), period).size).toBe(0);
-    expect(participantsIn(fold(participation, released.slice(0, 3)), period).size).toBe(1);
+    expect(findPeriodParticipants(fold(participation, released), period).size).toBe(0);
+    expect(findPeriodParticipants(fold(participation, released.slice(0, 3)), period).size).toBe(1);
   });
 
   test.each([
@@ -71,7 +71,7 @@ describe('The participation funnel of a shared asset', () => {
     const [commitment, due] = books('abebe', 'a');
     const paid = [owes('abebe', 'fee', {}, booking('a')), shows('abebe', 'fee', { outcome: '1' }, booking('a'))];
     const facts = [commitment!, { ...due, of: 'BOOKING' } as Fact, ends('abebe', 'a', outcome), ...paid];
-    expect(participantsIn(fold(participation, facts), { from: day(-1), until: day(1) }).size).toBe(count);
+    expect(findPeriodParticipants(fold(participation, facts), { from: day(-1), until: day(1) }).size).toBe(count);
     expect(view(facts).members).toMatchObject([{ tookPart: count }]);
   });
 
@@ -126,7 +126,7 @@ describe('The savings of a shared asset', () => {
 describe('Reliability for a shared asset', () => {
   const rules = { halfLifeDays: 365, version: 1, minimumObservations: 1 };
   const of = (facts: readonly Fact[], enterprise = firm('abebe')) =>
-    reliabilityOf(fold(reliability, facts), enterprise, day(0), rules);
+    calculateReliability(fold(reliability, facts), enterprise, day(0), rules);
 
   test('counts each booking, its return and its bill', () => {
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];

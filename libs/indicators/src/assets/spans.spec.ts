@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
-import { intersection, hoursOf, mergePeriods, difference, type Spans } from './spans';
+import { intersection, countHours, mergePeriods, difference, type Spans } from './spans';
 
 /** Hours of one day. */
 const spans = (...hours: (readonly [number, number])[]): Period[] =>
@@ -32,9 +32,9 @@ test('each hour of a span is in either the intersection or the difference', () =
       expect(within(intersection(a, b))).toBe(within(a) && within(b));
       expect(within(difference(a, b))).toBe(within(a) && !within(b));
       expect(
-        hoursOf(intersection(a, b))
-          .plus(hoursOf(difference(a, b)))
-          .eq(hoursOf(a)),
+        countHours(intersection(a, b))
+          .plus(countHours(difference(a, b)))
+          .eq(countHours(a)),
       ).toBe(true);
     }),
   );

@@ -55,5 +55,5 @@ const firstInstant = '0000-01-01T00:00:00.000Z' as Instant;
 const lastInstant = '9999-12-31T23:59:59.999Z' as Instant;
 
 /** The exact number of hours. */
-export const hoursOf = (spans: Spans): Decimal =>
+export const countHours = (spans: Spans): Decimal =>
   new Decimal(sumBy(spans, ({ from, until }) => millisecondsBetween(from, until))).div(millisecondsPerHour);

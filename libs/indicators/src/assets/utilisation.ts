@@ -2,7 +2,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { named, nullable, described } from '@jointly/kernel';
 import { computed, decimal, quotient, ratio, ratioShape, sixDigits } from '../figure';
 import type { Period } from '../participation/membership';
-import { intersection, hoursOf, mergePeriods, difference } from './spans';
+import { intersection, countHours, mergePeriods, difference } from './spans';
 
 /** How the time of a shared asset was used. */
 export interface TimeOfAsset {
@@ -60,20 +60,20 @@ export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
   const within = (periods: readonly Period[]) => intersection(mergePeriods(periods), [period]);
   const openTimes = within(time.open);
   const scheduledTimes = difference(openTimes, mergePeriods(time.maintenance));
-  const scheduledHours = hoursOf(scheduledTimes);
-  const downtimeHours = hoursOf(intersection(scheduledTimes, mergePeriods(time.downtime)));
+  const scheduledHours = countHours(scheduledTimes);
+  const downtimeHours = countHours(intersection(scheduledTimes, mergePeriods(time.downtime)));
   const availableHours = scheduledHours.minus(downtimeHours);
-  const countUsedHours = (uses: readonly Period[]) => hoursOf(difference(within(uses), mergePeriods(time.downtime)));
+  const countUsedHours = (uses: readonly Period[]) => countHours(difference(within(uses), mergePeriods(time.downtime)));
   const byMembers = countUsedHours(time.uses.filter((use) => use.member));
   const byOthers = countUsedHours(time.uses.filter((use) => !use.member));
-  const byRuns = hoursOf(within(time.runs));
+  const byRuns = countHours(within(time.runs));
   const usedHours = byMembers.plus(byOthers).plus(byRuns);
   return {
-    openHours: sixDigits(hoursOf(openTimes)),
+    openHours: sixDigits(countHours(openTimes)),
     scheduledHours: sixDigits(scheduledHours),
     downtimeHours: sixDigits(downtimeHours),
     availableHours: sixDigits(availableHours),
-    bookedHours: sixDigits(hoursOf(within(time.booked))),
+    bookedHours: sixDigits(countHours(within(time.booked))),
     usedHours: sixDigits(usedHours),
     usedByMembers: sixDigits(byMembers),
     usedByOthers: sixDigits(byOthers),

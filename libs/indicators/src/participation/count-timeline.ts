@@ -20,7 +20,10 @@ const emptyTimeline = () => Object.create(null) as Record<Instant, Counts>;
  * Builds the timeline of counts that change only at these moments, which must be in order. The first moment holds the
  * whole counts, and each later one the difference from the moment before.
  */
-export function timelineOf(moments: Iterable<Instant>, calculateCounts: (asOf: Instant) => Counts): CountTimeline {
+export function buildCountTimeline(
+  moments: Iterable<Instant>,
+  calculateCounts: (asOf: Instant) => Counts,
+): CountTimeline {
   const timeline = emptyTimeline();
   let previous: Counts | undefined;
   for (const moment of moments) {

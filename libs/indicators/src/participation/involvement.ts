@@ -88,7 +88,7 @@ export const isMistaken = ({ isDuplicate = false, isMoved = false, wasInvited }:
  * Lists the obligations that make an enterprise a participant once it has met one of them. There are none if it
  * withdrew. Nor are there any if it stayed away, such as from a booking: what it pays then is a fee for not coming.
  */
-export function dutiesOfTakingPart({ withdrawn, obligations }: Involvement): Duty[] {
+export function listQualifyingDuties({ withdrawn, obligations }: Involvement): Duty[] {
   if (withdrawn) return [];
   const duties = Object.values(obligations);
   const nonPayments = duties.filter((duty) => duty.of !== 'PAYMENT');

@@ -48,7 +48,7 @@ export function membersBefore(state: MembershipState, end: Instant): EnterpriseI
 }
 
 /** Lists the enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
-export function eligibleIn(state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] {
+export function listEligibleMembers(state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] {
   const eligible: EnterpriseId[] = [];
   for (const [enterprise, spans] of Object.entries(state)) {
     const memberMs = sumBy(spans, (span) => overlapMs(span, period));

@@ -1,7 +1,7 @@
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
-import { eligibleIn, type MembershipState, type Period } from './membership';
-import { type Involvement, type ParticipationState, dutiesOfTakingPart } from './involvement';
+import { listEligibleMembers, type MembershipState, type Period } from './membership';
+import { type Involvement, type ParticipationState, listQualifyingDuties } from './involvement';
 
 /** An enterprise met one of its obligations at this time. */
 interface Fulfilment {
@@ -10,10 +10,10 @@ interface Fulfilment {
 }
 
 /** Lists who met an obligation within a period, and when. An invitation, a promise or a fee does not count. */
-export function takingPartIn(involvements: readonly Involvement[], { from, until }: Period): Fulfilment[] {
+export function listFulfilments(involvements: readonly Involvement[], { from, until }: Period): Fulfilment[] {
   const fulfilments: Fulfilment[] = [];
   for (const involvement of involvements) {
-    for (const { metAt } of dutiesOfTakingPart(involvement)) {
+    for (const { metAt } of listQualifyingDuties(involvement)) {
       const isMetInPeriod = metAt !== null && metAt >= from && metAt < until;
       if (isMetInPeriod) fulfilments.push({ enterprise: involvement.enterprise, metAt });
     }
@@ -21,8 +21,8 @@ export function takingPartIn(involvements: readonly Involvement[], { from, until
   return fulfilments;
 }
 
-export const participantsIn = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
-  new Set(takingPartIn(Object.values(state), period).map(({ enterprise }) => enterprise));
+export const findPeriodParticipants = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
+  new Set(listFulfilments(Object.values(state), period).map(({ enterprise }) => enterprise));
 
 /**
  * The share of participants among the enterprises that were members for at least `minimumMembershipShare` of the period
@@ -36,6 +36,6 @@ export function participationRate(
   period: Period,
   rules: { readonly minimumMembershipShare: string },
 ): Ratio {
-  const eligible = eligibleIn(memberships, period, rules.minimumMembershipShare);
+  const eligible = listEligibleMembers(memberships, period, rules.minimumMembershipShare);
   return ratio(eligible.filter((enterprise) => participants.has(enterprise)).length, eligible.length);
 }

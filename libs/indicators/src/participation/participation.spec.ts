@@ -1,7 +1,7 @@
 import { money, neutral, type Fact } from '@jointly/kernel';
 import { noteMembership, type MembershipState } from './membership';
 import { participation } from './participation';
-import { participantsIn, participationRate } from './participation-rate';
+import { findPeriodParticipants, participationRate } from './participation-rate';
 import { mergeStates } from '../scope';
 import { day, fact, firm, fold, owes, purchase, shows } from '../testing/facts';
 
@@ -206,7 +206,7 @@ describe('The participation rate', () => {
   const pays = (who: string, on: number) => [owes(who, `${who}${on}`), shows(who, `${who}${on}`, { on })];
   const half = { minimumMembershipShare: '0.5' };
   const rate = (state: MembershipState, facts: readonly Fact[], rules = half) =>
-    participationRate(participantsIn(fold(participation, facts), period), state, period, rules);
+    participationRate(findPeriodParticipants(fold(participation, facts), period), state, period, rules);
 
   test('is the share that fulfilled an obligation among those who were members for half of the period', () => {
     const state = members(

@@ -5,7 +5,7 @@ import { computed, count, enterpriseId, ratio, ratioShape, type FigureOf } from 
 import type { Indicator } from '../indicator';
 import { addCounts, type Counts } from './count-timeline';
 import { noteInvolvement, type Involvement, type ParticipationState } from './involvement';
-import { countsOf, stepsOf } from './steps';
+import { countInvolvement, deriveSteps } from './steps';
 
 /**
  * A later step implies the earlier ones: an enterprise that took part without an invitation counts as invited, and one
@@ -87,8 +87,8 @@ export const participation: Indicator<ParticipationState, void, Participation> =
   view(state, asOf) {
     const involvements = Object.values(state);
     const actions = new Set(involvements.map(({ action }) => action.id)).size;
-    const members = sumByMember(stepsOfParts(involvements, asOf));
-    return participationFigure({ actions, declined: declinesOf(involvements), members }, asOf);
+    const members = sumByMember(countStepsPerAction(involvements, asOf));
+    return buildParticipationFigure({ actions, declined: countDeclines(involvements), members }, asOf);
   },
 };
 
@@ -102,12 +102,12 @@ interface StepsInAction {
  * Counts the steps of each enterprise in each joint action. A shared asset has one involvement, or piece, for each
  * booking. All pieces of an enterprise count together, so ten bookings of one machine are one participation.
  */
-export function stepsOfParts(involvements: readonly Involvement[], asOf: Instant): StepsInAction[] {
+export function countStepsPerAction(involvements: readonly Involvement[], asOf: Instant): StepsInAction[] {
   const piecesByParty = groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`);
   return [...piecesByParty.values()].map((pieces) => {
     const { enterprise } = orThrow(pieces[0], 'the first piece of a group');
-    const sums = pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, counts) => addCounts(sum, counts));
-    return { enterprise, steps: stepsOf(sums) };
+    const sums = pieces.map((piece) => countInvolvement(piece, asOf)).reduce((sum, counts) => addCounts(sum, counts));
+    return { enterprise, steps: deriveSteps(sums) };
   });
 }
 
@@ -121,16 +121,16 @@ export function sumByMember(stepsInActions: readonly StepsInAction[]): Map<Enter
 }
 
 /** Counts how often invitations were declined for each reason. The reasons are in the order of their first use. */
-export function declinesOf(involvements: Iterable<Involvement>): Participation['declined'] {
+export function countDeclines(involvements: Iterable<Involvement>): Participation['declined'] {
   const notDeclined = '';
-  const byReason = groupBy(involvements, (involvement) => reasonOf(involvement) ?? notDeclined);
+  const byReason = groupBy(involvements, (involvement) => declineReasonOf(involvement) ?? notDeclined);
   return [...byReason]
     .filter(([reason]) => reason !== notDeclined)
     .map(([reason, declines]) => ({ reason, count: declines.length }));
 }
 
 /** Why the invitation was declined; null if it was not. An empty reason means that none was given. */
-export const reasonOf = ({ declineReason }: Involvement): string | null =>
+export const declineReasonOf = ({ declineReason }: Involvement): string | null =>
   declineReason === '' ? 'NONE_GIVEN' : declineReason;
 
 /** What the figure is computed from. `members` has the steps of each enterprise, added up over its joint actions. */
@@ -138,7 +138,7 @@ export interface ParticipationTotals extends Pick<Participation, 'actions' | 'de
   readonly members: ReadonlyMap<EnterpriseId, Counts>;
 }
 
-export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
+export function buildParticipationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
   const memberFigures = buildMemberFigures(members);
   const met = sumBy(memberFigures, ({ obligations }) => obligations.k);
   const due = sumBy(memberFigures, ({ obligations }) => obligations.n);

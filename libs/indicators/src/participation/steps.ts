@@ -1,15 +1,15 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
 import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
-import { addCounts, getChange, momentsOf, timelineOf, type Counts, type CountTimeline } from './count-timeline';
+import { addCounts, getChange, momentsOf, buildCountTimeline, type Counts, type CountTimeline } from './count-timeline';
 import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
-import { type Involvement, dutiesOfTakingPart, isMistaken } from './involvement';
+import { type Involvement, listQualifyingDuties, isMistaken } from './involvement';
 
 /**
  * Counts what one involvement contributes at a moment. A shared asset has one involvement, or piece, for each booking,
  * and their counts are added up.
  */
-export function countsOf(involvement: Involvement, asOf: Instant): Counts {
+export function countInvolvement(involvement: Involvement, asOf: Instant): Counts {
   const { response, intended, committed } = involvement;
   const countedDuties = Object.values(involvement.obligations).filter((duty) => isCounted(duty, asOf));
   const payments = countedDuties.filter((duty) => duty.of === 'PAYMENT');
@@ -21,7 +21,7 @@ export function countsOf(involvement: Involvement, asOf: Instant): Counts {
     due: countedDuties.length,
     fulfilled: countedDuties.filter((duty) => isMet(duty, asOf)).length,
     // These are the met obligations that make the enterprise a participant. A fee for staying away is not one of them.
-    kept: dutiesOfTakingPart(involvement).filter((duty) => isMet(duty, asOf)).length,
+    kept: listQualifyingDuties(involvement).filter((duty) => isMet(duty, asOf)).length,
     payments: payments.length,
     onTime: payments.filter((payment) => isOnTime(payment, asOf)).length,
   };
@@ -38,7 +38,7 @@ function isCounted(duty: Duty, asOf: Instant): boolean {
  * step implies the earlier ones, so an enterprise that came uninvited counts as invited.
  * @param sums the counts of all pieces, added up
  */
-export function stepsOf(sums: Counts): Counts {
+export function deriveSteps(sums: Counts): Counts {
   const { pieces = 0, responded = 0, committed = 0, due = 0, fulfilled = 0, kept = 0, payments = 0, onTime = 0 } = sums;
   const hasFulfilled = kept > 0 && fulfilled === due;
   const hasCommitted = hasFulfilled || committed > 0;
@@ -57,14 +57,16 @@ export function stepsOf(sums: Counts): Counts {
 
 /** The counts of an involvement from `asOf` on, if no further fact is recorded. */
 export const timelineOfPiece = (involvement: Involvement, asOf: Instant): CountTimeline =>
-  timelineOf([asOf, ...listMomentsOfChange(involvement, asOf)], (moment) => countsOf(involvement, moment));
+  buildCountTimeline([asOf, ...listMomentsOfChange(involvement, asOf)], (moment) =>
+    countInvolvement(involvement, moment),
+  );
 
 /** The steps of an enterprise in an action over time, from the counts of all pieces. */
 export function timelineOfSteps(sums: CountTimeline): CountTimeline {
   let counts: Counts = {};
-  return timelineOf(momentsOf(sums).sort(), (moment) => {
+  return buildCountTimeline(momentsOf(sums).sort(), (moment) => {
     counts = addCounts(counts, getChange(sums, moment));
-    return stepsOf(counts);
+    return deriveSteps(counts);
   });
 }
 

@@ -1,5 +1,5 @@
 import type { Fact } from '@jointly/kernel';
-import { forecastCheck, forecastsOf, type Forecast } from './forecasts';
+import { forecastCheck, replayForecasts, type Forecast } from './forecasts';
 import type { DatedObligationFact } from './obligations-over-time';
 import { bill, fifteenth, figureOf, firstOfMay, rules, type Bill } from '../testing/bills';
 
@@ -16,7 +16,7 @@ describe('The forecasts of a member’s reliability', () => {
     const facts = recorded(...punctual, { month: 2, minor: 100_00, late: 15 }, { month: 3, minor: 100_00 });
     const before = (months: number, day: string) =>
       Number(figureOf(facts.slice(0, 2 * months), day as typeof firstOfMay).expected);
-    expect(forecastsOf(facts, firstOfMay, rules)).toEqual([
+    expect(replayForecasts(facts, firstOfMay, rules)).toEqual([
       { expected: before(3, '2026-02-01T00:00:00.000Z'), outcome: 0.5 },
       { expected: before(4, '2026-03-01T00:00:00.000Z'), outcome: 1 },
     ]);
@@ -31,7 +31,9 @@ describe('The forecasts of a member’s reliability', () => {
       ...fact,
       recordedAt: fifteenth(3),
     }));
-    expect(forecastsOf([...facts, ...bounced], firstOfMay, rules)).toEqual(forecastsOf(facts, firstOfMay, rules));
+    expect(replayForecasts([...facts, ...bounced], firstOfMay, rules)).toEqual(
+      replayForecasts(facts, firstOfMay, rules),
+    );
   });
 
   test('leave out the present month, and a month with a bill that may still be paid', () => {
@@ -39,7 +41,9 @@ describe('The forecasts of a member’s reliability', () => {
       { month: 4, minor: 1_00 },
       { month: 4, minor: 100_00, late: 'open' as const },
     ];
-    expect(forecastsOf(recorded(...punctual, ...april, { month: 5, minor: 1_00 }), fifteenth(5), rules)).toEqual([]);
+    expect(replayForecasts(recorded(...punctual, ...april, { month: 5, minor: 1_00 }), fifteenth(5), rules)).toEqual(
+      [],
+    );
   });
 });
 

@@ -6,7 +6,7 @@ import { described, instant, named, nullable, orThrow, type Instant } from '@joi
 import { computed, count, decimal, ratio, ratioShape, sixDigits, type FigureOf } from '../figure';
 import { hasWeight, type Obligation } from './obligations';
 import { obligationsAt, type DatedObligationFact } from './obligations-over-time';
-import { publishedFigure, reliability, type ReliabilityRules } from './reliability';
+import { calculatePublishedFigure, reliability, type ReliabilityRules } from './reliability';
 import { monthNumber, observe, startOfMonth } from './reliability-months';
 
 /** One member's figure at the start of one month, and the share of that month's obligations that it kept. */
@@ -77,7 +77,11 @@ function isUndecided(obligation: Obligation): boolean {
  * Returns a forecast for each finished month whose outcome is known and which began with a published figure.
  * @param facts the facts of one enterprise, in the order of their recording
  */
-export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant, rules: ReliabilityRules): Forecast[] {
+export function replayForecasts(
+  facts: readonly DatedObligationFact[],
+  asOf: Instant,
+  rules: ReliabilityRules,
+): Forecast[] {
   const [knownNow = {}] = obligationsAt(facts, [asOf]);
   const obligations = Object.values(knownNow);
   const undecided = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
@@ -92,7 +96,7 @@ export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant
   for (const [index, { month, kept, value }] of decided.entries()) {
     const knownThen = orThrow(knownAtCutOffs[index], 'the obligations before a month');
     const observed = observe(Object.values(knownThen), cutOffBefore(month));
-    const expected = publishedFigure(observed, startOfMonth(month), rules);
+    const expected = calculatePublishedFigure(observed, startOfMonth(month), rules);
     if (expected) forecasts.push({ expected: Number(expected), outcome: kept / value });
   }
   return forecasts;

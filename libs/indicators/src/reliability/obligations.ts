@@ -133,7 +133,7 @@ export const observedParts = (
 export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
 
 /** The minor units that the enterprise still has to pay after the due date. */
-export const overdueOf = ({ unpaid, writtenOff = 0, dueAt }: Obligation, asOf: Instant): number =>
+export const calculateOverdueMinor = ({ unpaid, writtenOff = 0, dueAt }: Obligation, asOf: Instant): number =>
   dueAt < asOf ? unpaid - writtenOff : 0;
 
 /** An obligation that can enter the reliability figure, and so has a value. */

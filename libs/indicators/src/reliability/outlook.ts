@@ -3,8 +3,8 @@ import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, orThrow, paymentOutcome, type Instant } from '@jointly/kernel';
 import { count, decimal } from '../figure';
-import { isUnpaid, overdueOf, type Obligation } from './obligations';
-import { isHighEnough, publishedFigure, type ReliabilityRules } from './reliability';
+import { isUnpaid, calculateOverdueMinor, type Obligation } from './obligations';
+import { isHighEnough, calculatePublishedFigure, type ReliabilityRules } from './reliability';
 import { monthNumber, observe, startOfMonth, usualAmount, type Observed } from './reliability-months';
 
 /** The outlook looks at most this many months into the future. */
@@ -51,28 +51,28 @@ function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
  */
 function projectFigures(observed: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
   const months = [...observed.months];
-  const figures = [publishedFigure(observed, Date.parse(asOf), rules)];
+  const figures = [calculatePublishedFigure(observed, Date.parse(asOf), rules)];
   for (let ahead = 1; ahead <= monthsAhead; ahead++) {
     const month = monthNumber(asOf) + ahead;
     const value = usualAmount(months, month) ?? 1;
     months.push({ month, value, kept: value, missed: 0, unpaid: 0 });
-    figures.push(publishedFigure({ months, n: observed.n + ahead }, startOfMonth(month + 1), rules));
+    figures.push(calculatePublishedFigure({ months, n: observed.n + ahead }, startOfMonth(month + 1), rules));
     // This is checked last, since `afterNextMonth` needs one further month even if the figure is high enough now.
     if (figures.some(isHighEnough)) break;
   }
   return figures;
 }
 
-export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
-  const overdue = obligations.filter((obligation) => overdueOf(obligation, asOf) > 0);
+export function calculateOutlook(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
+  const overdue = obligations.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0);
   const settled = obligations.map((obligation) =>
-    overdueOf(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
+    calculateOverdueMinor(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
   );
   const figures = projectFigures(observe(settled, asOf), asOf, rules);
   const [ifPaidNow = null, afterNextMonth = null] = figures;
   const [firstOverdue] = overdue;
   const monthsNeeded = figures.findIndex(isHighEnough);
-  const minor = sumBy(overdue, (obligation) => overdueOf(obligation, asOf));
+  const minor = sumBy(overdue, (obligation) => calculateOverdueMinor(obligation, asOf));
   const hasWriteOff = obligations.some((obligation) => obligation.writtenOff && isUnpaid(obligation, asOf));
   return {
     overdueAmount: firstOverdue ? money(minor, requireValue(firstOverdue).currency) : null,

@@ -1,5 +1,5 @@
 import { instant, money, type Fact } from '@jointly/kernel';
-import { recordOf } from './record';
+import { buildMemberRecord } from './record';
 import {
   abebe,
   bill,
@@ -14,7 +14,7 @@ import {
 } from '../testing/bills';
 import { fact } from '../testing/facts';
 
-const recordFrom = (facts: readonly Fact[]) => recordOf(obligationsFrom(facts), firstOfMay, rules);
+const recordFrom = (facts: readonly Fact[]) => buildMemberRecord(obligationsFrom(facts), firstOfMay, rules);
 
 /** A commitment of February whose value is not known. */
 function promise(of: 'BOOKING' | 'RETURN' | 'QUANTITY', outcome: string): Fact[] {

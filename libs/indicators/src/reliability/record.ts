@@ -15,10 +15,17 @@ import {
   type Instant,
 } from '@jointly/kernel';
 import { count, id, ratioShape } from '../figure';
-import { hasWeight, isUnpaid, overdueOf, type Obligation, type Obligations } from './obligations';
-import { outlookOf, outlookShape } from './outlook';
+import { hasWeight, isUnpaid, calculateOverdueMinor, type Obligation, type Obligations } from './obligations';
+import { calculateOutlook, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
-import { type Counted, countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
+import {
+  type Counted,
+  countedResults,
+  calculateKeptRatio,
+  classifyCommitment,
+  resultSchema,
+  type Result,
+} from './results';
 import { withoutUnearned } from './unearned';
 
 const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
@@ -85,7 +92,7 @@ export type MemberRecord = Static<typeof recordShape>;
 /** The days from the due date to the last payment, or to `asOf` if it is overdue. A day that has begun counts. */
 function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
   const paymentTimes = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
-  const until = overdueOf(obligation, asOf) > 0 ? asOf : paymentTimes.sort().at(-1);
+  const until = calculateOverdueMinor(obligation, asOf) > 0 ? asOf : paymentTimes.sort().at(-1);
   if (!until) return null;
   const daysLate = countDaysLate(obligation.dueAt, until);
   return daysLate === 0 ? null : daysLate;
@@ -113,7 +120,9 @@ function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf
 export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] {
   const resultsByKind = groupBy(counted, ({ kind }) => kind);
   const kinds = Object.keys(kindSchema.words) as RecordEntry['kind'][];
-  return kinds.map((kind) => ({ kind, kept: keptOf(resultsByKind.get(kind) ?? []) })).filter(({ kept }) => kept.n > 0);
+  return kinds
+    .map((kind) => ({ kind, kept: calculateKeptRatio(resultsByKind.get(kind) ?? []) }))
+    .filter(({ kept }) => kept.n > 0);
 }
 
 /** The commitments with a result, the latest first. */
@@ -127,18 +136,18 @@ function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
   for (const [index, [lineId]] of latestFirst.entries()) {
     // `withoutUnearned` returns one obligation for each that it gets, in the same order.
     const obligation = orThrow(earned[index], 'an obligation of the record');
-    const result = resultOf(obligation, asOf);
+    const result = classifyCommitment(obligation, asOf);
     if (result) entries.push(buildEntry(lineId, obligation, result, asOf));
   }
   return entries;
 }
 
 /** Builds a member's record. A list of members asks only for `kept`, so the other fields are computed when read. */
-export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
+export function buildMemberRecord(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
   const results = countedResults(withoutUnearned(Object.values(obligations), asOf), asOf);
   const entries = once(() => listEntries(obligations, asOf));
   return {
-    kept: keptOf(results),
+    kept: calculateKeptRatio(results),
     get keptInARow() {
       const lastBroken = orderBy(results, ['dueAt'], ['desc']).findIndex(({ result }) => result !== 'KEPT');
       return lastBroken < 0 ? results.length : lastBroken;
@@ -155,7 +164,7 @@ export function recordOf(obligations: Obligations, asOf: Instant, rules: Reliabi
         .slice(0, maxEntries);
     },
     get outlook() {
-      return outlookOf(Object.values(obligations), asOf, rules);
+      return calculateOutlook(Object.values(obligations), asOf, rules);
     },
   };
 }

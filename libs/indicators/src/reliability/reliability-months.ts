@@ -113,7 +113,7 @@ export function usualAmount(earlier: readonly Month[], month: number): number | 
  * Weighs what was kept and broken in each month against the enterprise's usual amount, and by the month's age.
  * @param now in milliseconds since 1970
  */
-export function evidenceOf(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
+export function weighEvidence(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
   const weights: Evidence[] = [];
   let arrears = 0;
   for (const [index, current] of months.entries()) {
@@ -157,5 +157,5 @@ function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, de
  * E: the share of its obligations that the enterprise is expected to meet on time. With weights of 8 kept and 0 broken,
  * it is (8 + 1.7) / (8 + 0 + 1.7 + 0.3) = 0.97.
  */
-export const expectationOf = ({ kept, broken }: Evidence): number =>
+export const calculateExpectation = ({ kept, broken }: Evidence): number =>
   (kept + prior.kept) / (kept + broken + prior.kept + prior.broken);

@@ -3,9 +3,9 @@ import { named, nullable, described, enumSchema, type EnterpriseId, type Fact, t
 import { betaQuantile } from './beta';
 import { computed, count, decimal, enterpriseId, ratioShape, sixDigits, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
-import { isUnpaid, noteObligation, overdueOf, type Obligations } from './obligations';
-import { evidenceOf, expectationOf, observe, prior, type Observed } from './reliability-months';
-import { countedResults, keptOf } from './results';
+import { isUnpaid, noteObligation, calculateOverdueMinor, type Obligations } from './obligations';
+import { weighEvidence, calculateExpectation, observe, prior, type Observed } from './reliability-months';
+import { countedResults, calculateKeptRatio } from './results';
 import { withoutUnearned } from './unearned';
 
 /** The association's settings for this figure, with their version. */
@@ -98,11 +98,13 @@ export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly
   },
 
   view: (state, asOf, rules) =>
-    (Object.keys(state) as EnterpriseId[]).sort().map((enterprise) => reliabilityOf(state, enterprise, asOf, rules)),
+    (Object.keys(state) as EnterpriseId[])
+      .sort()
+      .map((enterprise) => calculateReliability(state, enterprise, asOf, rules)),
 };
 
 /** The figure of one enterprise, even if nothing was observed yet. */
-export function reliabilityOf(
+export function calculateReliability(
   state: ReliabilityState,
   enterprise: EnterpriseId,
   asOf: Instant,
@@ -110,8 +112,8 @@ export function reliabilityOf(
 ): Reliability {
   const obligations = Object.values(state[enterprise] ?? {});
   const { months, n } = observe(obligations, asOf);
-  const { kept, broken } = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
-  const expected = publishedFigure({ months, n }, Date.parse(asOf), rules);
+  const { kept, broken } = weighEvidence(months, Date.parse(asOf), rules.halfLifeDays);
+  const expected = calculatePublishedFigure({ months, n }, Date.parse(asOf), rules);
   // The 90 % interval runs from the 5 % quantile to the 95 % quantile. It is published only with the figure.
   const calculateBound = (probability: number): string | null => {
     if (expected === null) return null;
@@ -119,7 +121,7 @@ export function reliabilityOf(
   };
   // An unpaid debt is either still owed, and so overdue, or written off.
   const unpaid = obligations.filter((obligation) => isUnpaid(obligation, asOf));
-  const overdue = unpaid.filter((obligation) => overdueOf(obligation, asOf) > 0).length;
+  const overdue = unpaid.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0).length;
   return {
     enterpriseId: enterprise,
     status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',
@@ -128,7 +130,7 @@ export function reliabilityOf(
     high: calculateBound(0.95),
     n,
     months: months.length,
-    commitments: keptOf(countedResults(withoutUnearned(obligations, asOf), asOf)),
+    commitments: calculateKeptRatio(countedResults(withoutUnearned(obligations, asOf), asOf)),
     overdue,
     writtenOff: unpaid.length - overdue,
     disputed: obligations.filter(({ disputed }) => disputed).length,
@@ -143,15 +145,18 @@ export function reliabilityOf(
 }
 
 /** Calculates only the field `expected` of an enterprise's reliability, which is enough for lists of all members. */
-export const expectedOf = (obligations: Obligations, asOf: Instant, rules: ReliabilityRules): string | null =>
-  publishedFigure(observe(Object.values(obligations), asOf), Date.parse(asOf), rules);
+export const calculateExpectedShare = (
+  obligations: Obligations,
+  asOf: Instant,
+  rules: ReliabilityRules,
+): string | null => calculatePublishedFigure(observe(Object.values(obligations), asOf), Date.parse(asOf), rules);
 
 /**
  * Returns the expected share of kept obligations with 6 digits, or null while too little was observed.
  * @param now in milliseconds since 1970
  */
-export function publishedFigure({ months, n }: Observed, now: number, rules: ReliabilityRules): string | null {
+export function calculatePublishedFigure({ months, n }: Observed, now: number, rules: ReliabilityRules): string | null {
   const { minimumObservations, minimumMonths = 1, halfLifeDays } = rules;
   const isEnough = n >= minimumObservations && months.length >= minimumMonths;
-  return isEnough ? sixDigits(expectationOf(evidenceOf(months, now, halfLifeDays))) : null;
+  return isEnough ? sixDigits(calculateExpectation(weighEvidence(months, now, halfLifeDays))) : null;
 }

@@ -19,7 +19,7 @@ export type Result = Static<typeof resultSchema>;
  * Says what came of an obligation. There is no result while it is open, if it was cancelled without the member's fault,
  * and for dues that are not overdue.
  */
-export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {
+export function classifyCommitment(obligation: Obligation, asOf: Instant): Result | undefined {
   const { of: kind, aside: isExcused, unpaid, discharges } = obligation;
   // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
   const parts = observedParts({ discharges }, asOf);
@@ -45,15 +45,15 @@ export interface Counted {
 }
 
 /** Returns undefined if the obligation counts neither way: it has no result, was excused, or is another debt. */
-export function countedResultOf(obligation: Obligation, asOf: Instant): Counted | undefined {
+export function findCountedResult(obligation: Obligation, asOf: Instant): Counted | undefined {
   if (obligation.of === 'OTHER_DEBT') return undefined;
-  const result = resultOf(obligation, asOf);
+  const result = classifyCommitment(obligation, asOf);
   if (result === undefined || result === 'EXCUSED') return undefined;
   return { kind: obligation.of, dueAt: obligation.dueAt, result };
 }
 
 export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Counted[] =>
-  compact(obligations.map((obligation) => countedResultOf(obligation, asOf)));
+  compact(obligations.map((obligation) => findCountedResult(obligation, asOf)));
 
-export const keptOf = (counted: readonly Counted[]): Ratio =>
+export const calculateKeptRatio = (counted: readonly Counted[]): Ratio =>
   ratio(counted.filter(({ result }) => result === 'KEPT').length, counted.length);

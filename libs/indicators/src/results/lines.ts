@@ -3,7 +3,7 @@
 import { sortBy, sumBy } from 'es-toolkit';
 import { earliest, groupBy, latest, orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
-import { countedResultOf } from '../reliability/results';
+import { findCountedResult } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
 import type { ResultLine } from './line';
 import { savingLines } from './saving-lines';
@@ -119,7 +119,7 @@ export function commitmentLines(state: ReliabilityState, now: Instant): ResultLi
   const lines: ResultLine[] = [];
   for (const obligations of Object.values(state))
     for (const obligation of withoutUnearned(Object.values(obligations), now)) {
-      const counted = countedResultOf(obligation, now);
+      const counted = findCountedResult(obligation, now);
       if (!counted) continue;
       const amounts = { due: 1, kept: counted.result === 'KEPT' ? 1 : 0 };
       lines.push({

@@ -15,7 +15,7 @@ export const kindOfAction = ({ kind }: Pick<ActionRef, 'kind'>): JointActionKind
 
 const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
 
-export const participantsOf = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
+export const collectParticipants = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
   new ResultSums().add(lines).participants;
 
 /** @param members those that could have taken part */

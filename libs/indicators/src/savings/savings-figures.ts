@@ -136,5 +136,5 @@ function buildLeakage(sums: GroupSums, currency: Currency): Leakage | null {
 }
 
 /** The saving. For a sale, it is the income above that of selling alone. */
-export const savingOf = (line: Parameters<typeof savedMinor>[0]): Money =>
+export const calculateSaving = (line: Parameters<typeof savedMinor>[0]): Money =>
   money(savedMinor(line), line.baselineCost.currency);

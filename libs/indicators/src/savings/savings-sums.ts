@@ -43,7 +43,7 @@ const partKey = ({ action, enterprise }: SavingLine): string => `${actionKey(act
 type GroupSums = SavingsSums[string];
 
 /** Adds up savings for each basis, class and currency. */
-export function sumsOf(lines: readonly SavingLine[]): SavingsSums {
+export function sumSavingLines(lines: readonly SavingLine[]): SavingsSums {
   const sums: Record<string, GroupSums> = {};
   for (const [group, groupLines] of groupBy(lines, groupKey)) sums[group] = sumGroup(groupLines);
   return sums;

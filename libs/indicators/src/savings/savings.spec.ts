@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { campaignSales, formatMoney, gatePrice, money, type Fact } from '@jointly/kernel';
 import { savings } from './savings';
-import { changedSums, sumsOf } from './savings-sums';
+import { changedSums, sumSavingLines } from './savings-sums';
 import { mergeStates } from '../scope';
 import { day, fold, purchase, saves } from '../testing/facts';
 
@@ -152,7 +152,7 @@ describe('Savings', () => {
 
   test('a savings total stays exact after amounts beyond the safe integers are added and removed', () => {
     const sums = (baselineCost: number) =>
-      sumsOf(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
+      sumSavingLines(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
     const small = sums(7);
     const large = [0.25, 0.5].map((birr) => sums(9e13 - birr));
     const grandTotal = large.reduce((total, part) => changedSums(total, {}, part), small);

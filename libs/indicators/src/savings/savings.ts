@@ -3,7 +3,7 @@ import { ifSet, quantityToDecimal, type Fact } from '@jointly/kernel';
 import type { Indicator } from '../indicator';
 import type { SavingLine } from './saving-line';
 import { savingsFigures, type SavingsFigure } from './savings-figures';
-import { sumsOf } from './savings-sums';
+import { sumSavingLines } from './savings-sums';
 import { actionKey, type ByParty } from '../scope';
 
 /** The latest savings, by joint action (or part of it), enterprise, stage and basis. */
@@ -43,7 +43,7 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
     return { ...remainingLines, [key]: newLine };
   },
 
-  view: (state) => savingsFigures(sumsOf(Object.values(state))),
+  view: (state) => savingsFigures(sumSavingLines(Object.values(state))),
 };
 
 /**

@@ -1,6 +1,6 @@
 // Bills and what came of them, as accounts state them.
 import { days, instant, later, money, observedAt, paymentOutcome, type Fact, type Instant } from '@jointly/kernel';
-import { reliability, reliabilityOf, type ReliabilityRules } from '../reliability/reliability';
+import { reliability, calculateReliability, type ReliabilityRules } from '../reliability/reliability';
 import { fact, firm, fold } from './facts';
 
 export const rules: ReliabilityRules = { halfLifeDays: 365, minimumObservations: 3, minimumMonths: 3, version: 4 };
@@ -45,4 +45,4 @@ export const excuses = (obligation: string, aside = true): Fact =>
 export const obligationsFrom = (facts: readonly Fact[]) => fold(reliability, facts)[abebe] ?? {};
 
 export const figureOf = (facts: readonly Fact[], asOf = firstOfMay, changed: Partial<ReliabilityRules> = {}) =>
-  reliabilityOf(fold(reliability, facts), abebe, asOf, { ...rules, ...changed });
+  calculateReliability(fold(reliability, facts), abebe, asOf, { ...rules, ...changed });

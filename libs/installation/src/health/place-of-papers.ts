@@ -21,7 +21,7 @@ const error =
  * Logs if papers are in another place, and returns this for the health page. A server starts all the same, also if it
  * can't find this out.
  */
-export async function otherPlace({
+export async function reportOtherPlaceOfPapers({
   log,
   ...place
 }: Place & { readonly log: Logger }): Promise<NamedHealth | undefined> {

@@ -1,5 +1,5 @@
 import { upToHead, type EventFeed } from '@jointly/event-store';
-import { keysIn, type KeyStore } from '@jointly/privacy';
+import { collectKeyIds, type KeyStore } from '@jointly/privacy';
 
 /**
  * Checks that the keys belong to the log, by the key of the log's first sealed field. With other keys nobody could sign
@@ -10,7 +10,7 @@ export async function requireOwnKeys(log: EventFeed, keys: KeyStore): Promise<vo
   try {
     for await (const { events } of upToHead(log, 0n)) {
       // The first batch is enough: people are entered before an association is founded, and their names are sealed.
-      const [first] = events.flatMap(({ data }) => keysIn(data));
+      const [first] = events.flatMap(({ data }) => collectKeyIds(data));
       if (first !== undefined) keys.find(first);
       return;
     }

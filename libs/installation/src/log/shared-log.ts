@@ -8,7 +8,7 @@ import {
   type EventStoreDbOptions,
 } from '@jointly/event-store';
 import type { StoredEvent } from '@jointly/kernel';
-import { keysIn, openSharedKeys, type Keys, type SharedKeys } from '@jointly/privacy';
+import { collectKeyIds, openSharedKeys, type Keys, type SharedKeys } from '@jointly/privacy';
 import { ownFirst } from '@jointly/processes';
 import { requireOwnKeys } from './own-keys';
 
@@ -47,7 +47,7 @@ export async function openSharedLog(options: Options, place: KeyPlace) {
   return { keys, clockAhead, markOfPapers, ...storeAndFeed };
 }
 
-const listKeyIds = (events: readonly StoredEvent[]): string[] => events.flatMap(({ data }) => keysIn(data));
+const listKeyIds = (events: readonly StoredEvent[]): string[] => events.flatMap(({ data }) => collectKeyIds(data));
 
 /** Events are written after their keys, and read only once their keys are known here. */
 const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({

@@ -1,6 +1,6 @@
 import { money } from '../values/money';
 import { quantity } from '../values/quantity';
-import { refusals, sentencesOf } from './refusals';
+import { refusals, listRefusalSentences } from './refusals';
 
 const table = {
   CLOSED: 'It is closed.',
@@ -49,7 +49,7 @@ describe('A table of refusals', () => {
   });
 
   it('can be listed as pairs of code and message', () => {
-    expect(sentencesOf(table)).toEqual([
+    expect(listRefusalSentences(table)).toEqual([
       ['CLOSED', 'It is closed.'],
       ['TOO_MANY', 'At most {most}, and {left} are left.'],
       ['NOT_YET', 'It has not begun.'],

@@ -77,7 +77,7 @@ export function formatFigure(figure: Figure | UnitPrice): string {
 }
 
 /** Each code with its sentence, for the catalogue of errors. */
-export const sentencesOf = (table: RefusalTable): [code: string, sentence: string][] =>
+export const listRefusalSentences = (table: RefusalTable): [code: string, sentence: string][] =>
   Object.entries(table).map(([code, entry]) => [code, readEntry(entry).sentence]);
 
 /** The refusals that any command can get before its own rules are asked. */

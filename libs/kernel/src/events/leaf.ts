@@ -38,14 +38,14 @@ export type EventContent = Omit<StoredEvent, keyof EventPlace>;
 export function readLeafBody(body: string): StoredEvent {
   const [place, rest] = JSON.parse(body) as [EventPlace & { v: number }, EventContent];
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
-  return eventOf(place, rest);
+  return joinEventParts(place, rest);
 }
 
 /**
  * Joins the two halves of a leaf body. It sets the fields one by one, so that all event objects have the same hidden
  * class. V8 reads such objects much faster than ones made by spreading.
  */
-export function eventOf(
+export function joinEventParts(
   { association, stream, revision, recordedAt }: EventPlace,
   { eventId, type, schemaVersion, occurredAt, data, metadata }: EventContent,
 ): StoredEvent {

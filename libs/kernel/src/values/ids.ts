@@ -100,7 +100,7 @@ export const newId = (prefix: string, command: CommandId, part = ''): string =>
   `${prefix}_${derive('entity', command, prefix, part).replaceAll('-', '')}`;
 
 /** Returns the function that gives new things of one kind their ids. */
-export const newIdOf =
+export const defineIdKind =
   (prefix: string) =>
   (command: CommandId): string =>
     newId(prefix, command);

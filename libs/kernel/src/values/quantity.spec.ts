@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { Value } from '@sinclair/typebox/value';
 import { Decimal } from './decimal';
-import { InvalidQuantity, quantity, quantityOf, quantitySchema, quantityToDecimal } from './quantity';
+import { InvalidQuantity, quantity, quantityFromDecimal, quantitySchema, quantityToDecimal } from './quantity';
 
 describe('A quantity', () => {
   test.each([
@@ -22,7 +22,7 @@ describe('A quantity', () => {
   );
 
   test.each(['-1', '0.0000001', '1e12', 'NaN'])('a result of %s is refused', (result) => {
-    expect(() => quantityOf(new Decimal(result), 'kg')).toThrow(InvalidQuantity);
+    expect(() => quantityFromDecimal(new Decimal(result), 'kg')).toThrow(InvalidQuantity);
   });
 
   test('is canonical, exact and valid by its schema', () => {

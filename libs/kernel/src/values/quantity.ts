@@ -33,11 +33,11 @@ export class InvalidQuantity extends NamedError {}
 export function quantity(value: string, unit: string): Quantity {
   if (!/^\d{1,12}(\.\d{1,6})?$/.test(value))
     throw new InvalidQuantity(`"${value.slice(0, 40)}" is not a quantity, such as "1200.5".`);
-  return quantityOf(new Decimal(value), unit);
+  return quantityFromDecimal(new Decimal(value), unit);
 }
 
 /** @throws InvalidQuantity when the result is negative or has more than 6 decimals */
-export function quantityOf(value: Decimal, unit: string): Quantity {
+export function quantityFromDecimal(value: Decimal, unit: string): Quantity {
   const text = value.toFixed();
   if (!canonicalDecimal.test(text)) throw new InvalidQuantity(`${text} ${unit} can't be kept as a quantity.`);
   return { value: text, unit };

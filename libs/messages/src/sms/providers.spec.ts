@@ -3,7 +3,7 @@ import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { AddressRefused, type Channel } from '../channel';
-import { apiOf, textsBy, type SmsProvider, type SmsSettings } from './providers';
+import { chooseSmsApiUrl, createSmsChannel, type SmsProvider, type SmsSettings } from './providers';
 
 type Reply = readonly [status: number, body?: unknown] | 'hang up';
 
@@ -26,7 +26,7 @@ afterAll(() => once(standIn.close(), 'close'));
 function channel(provider: SmsProvider, given: Reply[], settings: SmsSettings = {}): Channel {
   [replies, requests] = [given, []];
   const smsUrl = `http://127.0.0.1:${(standIn.address() as AddressInfo).port}`;
-  return textsBy(provider, { smsAccount: 'AC1', smsSecret: 'sesame', smsFrom: 'Mill', smsUrl, ...settings });
+  return createSmsChannel(provider, { smsAccount: 'AC1', smsSecret: 'sesame', smsFrom: 'Mill', smsUrl, ...settings });
 }
 
 const to = '+251911000001';
@@ -48,9 +48,9 @@ const recipient = (statusCode: number): Reply => [
 
 test('The provider’s own API address is used by default', () => {
   expect([
-    apiOf('twilio', {}),
-    apiOf('africastalking', {}),
-    apiOf('africastalking', { smsAccount: 'sandbox' }),
+    chooseSmsApiUrl('twilio', {}),
+    chooseSmsApiUrl('africastalking', {}),
+    chooseSmsApiUrl('africastalking', { smsAccount: 'sandbox' }),
   ]).toEqual(['https://api.twilio.com', 'https://api.africastalking.com', 'https://api.sandbox.africastalking.com']);
 });
 

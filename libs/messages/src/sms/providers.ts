@@ -19,15 +19,15 @@ export interface SmsSettings {
 }
 
 /** Where the provider's API is. */
-export function apiOf(provider: SmsProvider, { smsUrl, smsAccount }: SmsSettings): string {
+export function chooseSmsApiUrl(provider: SmsProvider, { smsUrl, smsAccount }: SmsSettings): string {
   if (smsUrl) return smsUrl;
   if (provider === 'twilio') return 'https://api.twilio.com';
   return smsAccount === 'sandbox' ? 'https://api.sandbox.africastalking.com' : 'https://api.africastalking.com';
 }
 
-export function textsBy(name: SmsProvider, settings: SmsSettings): Channel {
+export function createSmsChannel(name: SmsProvider, settings: SmsSettings): Channel {
   const { smsAccount = '', smsSecret: secret = '', smsFrom: from } = settings;
-  const account = { url: apiOf(name, settings), name: smsAccount, secret, from };
+  const account = { url: chooseSmsApiUrl(name, settings), name: smsAccount, secret, from };
   const provider = name === 'twilio' ? new Twilio(account) : new AfricasTalking(account);
   // Neither provider recognises a repeated message, such as the copy of a warning whose mail is tried again.
   const receipts = new LRUCache<string, Receipt>(upToEntries(10_000));

@@ -17,7 +17,7 @@ export interface Keys {
   settled(): Promise<void>;
 }
 
-export const databaseIn = (directory: string): string => join(directory, 'keys.db');
+export const keyDatabasePath = (directory: string): string => join(directory, 'keys.db');
 export const masterKeyPath = (directory: string): string => join(directory, 'master.key');
 const nextMasterKeyPath = (directory: string): string => join(directory, 'master.key.next');
 
@@ -30,7 +30,7 @@ const nextMasterKeyPath = (directory: string): string => join(directory, 'master
 export function openKeys(directory: string, masterKey?: Uint8Array, logSecret?: Uint8Array): Keys {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   chmodSync(directory, 0o700);
-  const store = openStore(directory, masterKey ?? masterKeyIn(directory), logSecret && { logSecret });
+  const store = openStore(directory, masterKey ?? readOrCreateMasterKey(directory), logSecret && { logSecret });
   // Changes in this directory can be found at once, so `settled` has nothing to wait for.
   return { store, secrets: deriveSecrets(store.logSecret), unused: store.isEmpty, settled: () => Promise.resolve() };
 }
@@ -45,7 +45,7 @@ export function rotateMasterKey(
   directory: string,
   keysFromSettings?: { readonly from: Uint8Array; readonly to: Uint8Array },
 ): void {
-  const store = openStore(directory, keysFromSettings?.from ?? masterKeyIn(directory), { alone: true });
+  const store = openStore(directory, keysFromSettings?.from ?? readOrCreateMasterKey(directory), { alone: true });
   try {
     if (keysFromSettings) return store.rewrap(wrappingKey(keysFromSettings.to));
     createMasterKey(nextMasterKeyPath(directory));
@@ -57,7 +57,7 @@ export function rotateMasterKey(
 }
 
 export const openStore = (directory: string, masterKey: Uint8Array, options?: KeyStoreOptions): SqliteKeyStore =>
-  new SqliteKeyStore(databaseIn(directory), wrappingKey(masterKey), options);
+  new SqliteKeyStore(keyDatabasePath(directory), wrappingKey(masterKey), options);
 
 export function wrappingKey(masterKey: Uint8Array) {
   if (masterKey.length !== masterKeyBytes)
@@ -66,11 +66,11 @@ export function wrappingKey(masterKey: Uint8Array) {
 }
 
 /** Reads the master key of a key directory, or creates it with the directory. @throws UnusableMasterKey */
-export function masterKeyIn(directory: string): Buffer {
+export function readOrCreateMasterKey(directory: string): Buffer {
   const path = masterKeyPath(directory);
   if (existsSync(nextMasterKeyPath(directory))) finishRotation(directory);
   // Creating a new key beside an existing store would hide the mistake and lose everything that was sealed.
-  if (existsSync(databaseIn(directory)) && !existsSync(path))
+  if (existsSync(keyDatabasePath(directory)) && !existsSync(path))
     throw new UnusableMasterKey(
       path,
       'it is missing while keys.db is there; put it back from the safe, or set JOINTLY_MASTER_KEY if the server has it in its settings',

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { NamedError, type KeyPage, type KeyRecord, type KeyRecords } from '@jointly/kernel';
 import { keyIdOf } from './key-store';
-import { databaseIn, masterKeyIn, masterKeyPath, openStore, wrappingKey, type Keys } from './keys';
+import { keyDatabasePath, readOrCreateMasterKey, masterKeyPath, openStore, wrappingKey, type Keys } from './keys';
 import { isLogSecret, logSecretRecord, openLogSecret } from './log-secret';
 import { deriveSecrets, type Secrets } from './secrets';
 import { WrongMasterKey, type SqliteKeyStore } from './sqlite-key-store';
@@ -154,11 +154,11 @@ export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedK
   const existing = await readFrom(sharedRecords, 0);
   const { records } = existing;
   const secret = records.findLast(isLogSecret);
-  const hasLocalKeys = existsSync(databaseIn(directory));
+  const hasLocalKeys = existsSync(keyDatabasePath(directory));
   if (secret && !options.masterKey && !existsSync(masterKeyPath(directory))) throw new MasterKeyMissing();
   if (!secret && !hasLocalKeys && !isNew) throw new KeysMissing();
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const masterKey = options.masterKey ?? masterKeyIn(directory);
+  const masterKey = options.masterKey ?? readOrCreateMasterKey(directory);
   const masterKeyId = keyIdOf(wrappingKey(masterKey));
 
   // Usually the keys beside the log are wrapped by this server's master key.
@@ -190,7 +190,7 @@ function adoptLocalKeys(
   // A key that was missing here when the master key was changed is still wrapped by the old master key.
   if (page.records.every((record) => isLogSecret(record) || store.has(record.id))) return keys;
   store.close();
-  throw new OtherKeys(databaseIn(directory));
+  throw new OtherKeys(keyDatabasePath(directory));
 }
 
 /**
@@ -207,5 +207,5 @@ function openCopy(directory: string, masterKey: Uint8Array, secret: KeyRecord): 
   } catch (error) {
     if (!(error instanceof WrongMasterKey)) throw error;
   }
-  throw new OtherKeys(databaseIn(directory));
+  throw new OtherKeys(keyDatabasePath(directory));
 }

@@ -66,7 +66,7 @@ export function createSealer(
     hash: secrets.hash,
     // A fingerprint depends on the keys of the recorded data. Once one is destroyed, nobody can guess the input from it.
     fingerprint(input, recordedData) {
-      const keys = uniq(recordedData.flatMap(keysIn)).sort().map(findKey);
+      const keys = uniq(recordedData.flatMap(collectKeyIds)).sort().map(findKey);
       let digest = secrets.fingerprint(input);
       for (const key of keys) {
         if (key === 'destroyed') return undefined;
@@ -112,7 +112,7 @@ function createOpener(findKey: FindKey): Opener {
 }
 
 /** The ids of all keys that parts of the value are sealed with. */
-export function keysIn(value: JsonValue): string[] {
+export function collectKeyIds(value: JsonValue): string[] {
   if (typeof value !== 'object' || value === null) return [];
-  return isSealed(value) ? [value.keyId] : Object.values(value).flatMap(keysIn);
+  return isSealed(value) ? [value.keyId] : Object.values(value).flatMap(collectKeyIds);
 }

@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { leafOf, type SnapshotReader } from '@jointly/event-store';
+import { hashEventLeaf, type SnapshotReader } from '@jointly/event-store';
 import { Preparation } from './incoming';
 import { counter, FixtureLog, numbers, registry, type Counted } from '../testing/fixture-log';
 import { counterAggregate } from '../testing/fixture-projections';
@@ -10,7 +10,7 @@ const stream = counter('long');
 function longStream(revision: number, sum: number) {
   const log = new FixtureLog();
   const events = numbers(10).map((amount) => log.count(stream, amount));
-  const leaf = leafOf(events[revision]!);
+  const leaf = hashEventLeaf(events[revision]!);
   const snapshots: SnapshotReader = {
     read: () => ({ version: 1, revision, leaf, state: sum, commands: Buffer.alloc(0), refusals: {} }),
     report: () => undefined,

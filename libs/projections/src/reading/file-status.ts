@@ -19,7 +19,7 @@ export interface FileStatus {
 }
 
 /** Reads the state from the projection's file without changing it. A projector may run meanwhile. */
-export function fileStatusOf(directory: string, projection: AnyProjection): FileStatus {
+export function readFileStatus(directory: string, projection: AnyProjection): FileStatus {
   const path = projectionPath(directory, projection);
   const emptyStatus = { projection: projection.name, position: 0n };
   if (!existsSync(path)) return emptyStatus;
@@ -49,7 +49,7 @@ export async function requireWholeLog(
 ): Promise<void> {
   const { logId, restoreEpoch } = feed.identity;
   const head = await feed.head();
-  const statuses = projections.map((projection) => fileStatusOf(directory, projection));
+  const statuses = projections.map((projection) => readFileStatus(directory, projection));
   for (const { position, foldedFrom } of statuses)
     if (foldedFrom === `${logId} ${restoreEpoch}` && position > head) throw new LogShortened(Number(position - head));
 }

@@ -3,14 +3,14 @@ import {
   committedPool,
   demandPool,
   inWholePacks,
-  packSizeOf,
-  phaseOf,
+  calculatePackSize,
+  derivePurchasePhase,
   type BulkPurchasePhase,
   type BulkPurchaseState,
   type Pool,
   type Purchase,
 } from '@jointly/domain';
-import { Decimal, quantityOf, type AssociationId } from '@jointly/kernel';
+import { Decimal, quantityFromDecimal, type AssociationId } from '@jointly/kernel';
 import { bookIdOf } from '../document';
 import type { ActionDocument, PurchaseDocument, Volume } from './documents';
 
@@ -25,14 +25,17 @@ export function toAction(
   const { terms, item, progress } = purchase;
 
   const committed = committedPool(purchase);
-  const toVolume = ({ quantity, members }: Pool): Volume => ({ quantity: quantityOf(quantity, item.unit), members });
+  const toVolume = ({ quantity, members }: Pool): Volume => ({
+    quantity: quantityFromDecimal(quantity, item.unit),
+    members,
+  });
   return {
     kind: 'bulkPurchase',
     association,
     id: purchase.purchaseId,
     clusterId: purchase.clusterId,
     title: purchase.title,
-    phase: phaseOf(state) as BulkPurchasePhase,
+    phase: derivePurchasePhase(state) as BulkPurchasePhase,
     item,
     bookId: bookIdOf(purchase.purchaseId),
     currency: purchase.currency,
@@ -45,7 +48,7 @@ export function toAction(
     openedBy,
     phaseSince,
     threshold: { quantity: terms.minimumQuantity, members: terms.minimumMembers },
-    packSize: packSizeOf(purchase) ?? null,
+    packSize: calculatePackSize(purchase) ?? null,
     collection: purchase.collection ?? null,
     deliveryAt: purchase.deliveryAt ?? null,
     demanded: toVolume(demandPool(purchase)),

@@ -3,7 +3,7 @@ import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@j
 import { money, type EnterpriseId, type EventMetadata, ifSet } from '@jointly/kernel';
 import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
-import { consentFieldsOf } from '../consent';
+import { toConsentFields } from '../consent';
 import type { ParticipantDocument } from './participant-documents';
 import type { BulkPurchaseTables } from './tables';
 
@@ -49,7 +49,7 @@ const withConsent = <Declared extends { readonly consent: Consent }>({
 }: {
   data: Declared;
   metadata: EventMetadata;
-}) => ({ ...data, ...consentFieldsOf(data.consent, metadata) });
+}) => ({ ...data, ...toConsentFields(data.consent, metadata) });
 
 const joinedFields = { response: 'JOINED', declineReason: null } as const;
 

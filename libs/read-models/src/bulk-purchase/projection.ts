@@ -5,7 +5,7 @@
 import {
   bulkPurchase,
   isAboutConfirmation,
-  phaseOf,
+  derivePurchasePhase,
   type BulkPurchaseEvent,
   type BulkPurchaseState,
 } from '@jointly/domain';
@@ -65,8 +65,9 @@ export const bulkPurchases = defineProjection({
     if (isAboutConfirmation(event)) return;
     applyFold(folds, event, tables);
     const key = parseStreamId(event.stream).id;
-    if (phaseOf(before) !== phaseOf(after)) tables.purchases.update(key, { phaseSince: event.occurredAt });
-    if (event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION' && phaseOf(after) !== 'DRAFT')
+    if (derivePurchasePhase(before) !== derivePurchasePhase(after))
+      tables.purchases.update(key, { phaseSince: event.occurredAt });
+    if (event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION' && derivePurchasePhase(after) !== 'DRAFT')
       tables.purchases.update(key, { qualityEditedAt: event.occurredAt });
     const purchase = tables.purchases.getOrThrow(key);
     tables.actions.putLazily(key, () => toAction(event.association, after, purchase));

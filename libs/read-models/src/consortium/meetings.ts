@@ -1,6 +1,6 @@
 // Keeps the documents of a consortium's meetings up to date. Most fields come from the consortium's state. The papers
 // and the times of changes are not in the state, so they are kept from the stored document.
-import { ballotsOn, isCounted, turnoutOf, type Consortium, type ConsortiumEvent } from '@jointly/domain';
+import { listBallotsOnItem, isCounted, calculateTurnout, type Consortium, type ConsortiumEvent } from '@jointly/domain';
 import type { Documents, Recorded, RecordedOfType } from '@jointly/projections';
 import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
@@ -90,15 +90,15 @@ function toMeeting(consortium: Consortium, id: string, signedLists: ReturnType<t
       result: item.result ?? null,
       reportId: isCounted(item) ? null : (item.report?.reportId ?? null),
       signedList: item.report ? (signedLists.get(itemId) ?? null) : null,
-      ballots: opened ? ballotsOn(consortium, meeting, item).map(toBallot) : [],
+      ballots: opened ? listBallotsOnItem(consortium, meeting, item).map(toBallot) : [],
       // `standing` tells who is present. It is shown only while voting is open.
-      standing: opened && !isCounted(item) ? turnoutOf(consortium, meeting, item) : null,
+      standing: opened && !isCounted(item) ? calculateTurnout(consortium, meeting, item) : null,
     })),
     proxies: [...proxies].map(([enterpriseId, proxyId]) => ({ enterpriseId, proxyId })),
   };
 }
 
-const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[number]) => ({
+const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof listBallotsOnItem>[number]) => ({
   ...ballot,
   choice: choice ?? null,
   hasVoted: choice !== undefined,

@@ -1,9 +1,9 @@
 // Computes figures as they were at moments in the past.
 import {
   countsAt,
-  declinesOf,
+  countDeclines,
   folds,
-  participationFigure,
+  buildParticipationFigure,
   savingsFigures,
   type Participation,
   type ParticipationState,
@@ -42,7 +42,10 @@ export const figuresFrom = (totals: FigureTotals, asOf: Instant): Omit<FiguresAt
   const { actions, declined, sums } = totals;
   // A `course` holds a member's counts and how they change as time passes.
   const members = new Map([...totals.members].map(({ enterprise, course }) => [enterprise, countsAt(course, asOf)]));
-  return { participation: participationFigure({ actions, declined, members }, asOf), savings: savingsFigures(sums) };
+  return {
+    participation: buildParticipationFigure({ actions, declined, members }, asOf),
+    savings: savingsFigures(sums),
+  };
 };
 
 /** A table of documents in memory, with the functions that folds use. */
@@ -99,7 +102,7 @@ export class PastFigures {
       members: totals.memberTotals.values(),
       sums: totals.savingsTotals.get(wholeAssociation)?.sums ?? {},
       actions: new Set([...participation.values()].map(({ actionId }) => actionId)).size,
-      declined: declinesOf([...participation.values()].flatMap(({ state }) => Object.values(state))),
+      declined: countDeclines([...participation.values()].flatMap(({ state }) => Object.values(state))),
     };
     return { ...figuresFrom(figureTotals, asOf), sequence, asOf };
   }

@@ -1,10 +1,10 @@
 // Queries on the results of a period. They read nothing of joint actions that had ended before the period began.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
-  actionResults,
+  calculateActionResults,
   folds,
   hardShare,
-  periodParticipation,
+  calculatePeriodParticipation,
   periodSavings,
   savingsByBaseline,
 } from '@jointly/indicators';
@@ -14,7 +14,7 @@ import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import type { ActionTimes, PartDocument } from './documents';
 import { InMemory } from './past';
-import { notePart, obligationsIn, type facts } from './projection';
+import { notePart, listPartObligations, type facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
 import { cacheVersion } from './result-tables';
 import { ResultQueries } from './results';
@@ -61,7 +61,7 @@ export class PeriodQueries {
       for (const action of await this.reader.find('actions', { actionId: scope.action }, within))
         results.push(await this.readActionResults(action, scope, { period, knownUntil, now }));
       const savings = await this.savings(scope, period, request);
-      return { ...periodParticipation(results, request.monthEnds, request.members), ...savings };
+      return { ...calculatePeriodParticipation(results, request.monthEnds, request.members), ...savings };
     });
   }
 
@@ -105,7 +105,13 @@ export class PeriodQueries {
       const involvements = participation
         .filter(({ asOf }) => asOf >= period.from)
         .flatMap(({ state }) => Object.values(state));
-      return actionResults(involvements, reliability.flatMap(obligationsIn), period, now, earliest(now, until));
+      return calculateActionResults(
+        involvements,
+        reliability.flatMap(listPartObligations),
+        period,
+        now,
+        earliest(now, until),
+      );
     };
     const read = async () => {
       const results = await resultsKnownUntil(knownUntil);

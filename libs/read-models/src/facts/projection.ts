@@ -2,7 +2,7 @@
 import {
   folds,
   idOfPart,
-  reasonOf,
+  declineReasonOf,
   savingChanges,
   spreadOverInvitations,
   type Fold,
@@ -13,9 +13,9 @@ import {
 import {
   actingCategories,
   allAggregates,
-  factsIn,
-  orderOutcomeIn,
-  resultFactsIn,
+  translateToStoredFacts,
+  findOrderOutcome,
+  translateToResultFacts,
   type AssociationEvent,
 } from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
@@ -59,7 +59,7 @@ const definePartsTable = <State>(lastAt = ({ asOf }: PartDocument<State>) => asO
     ],
   });
 
-export const obligationsIn = ({ state, enterprise }: PartDocument<IndicatorStates['reliability']>) =>
+export const listPartObligations = ({ state, enterprise }: PartDocument<IndicatorStates['reliability']>) =>
   Object.values(state[enterprise] ?? {});
 
 const factTables = {
@@ -85,7 +85,7 @@ const factTables = {
   ),
   savings: definePartsTable<IndicatorStates['savings']>(),
   reliability: definePartsTable<IndicatorStates['reliability']>((part) =>
-    obligationsIn(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
+    listPartObligations(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
   ),
   /** Each body is a `SavingChange`. */
   savingChanges: rows<FactRow>({
@@ -125,9 +125,11 @@ export const facts = defineProjection({
     const asOf = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
-    for (const fact of resultFactsIn(before, event, after)) storeResultFact(fact, time, tables);
+    for (const fact of translateToResultFacts(before, event, after)) storeResultFact(fact, time, tables);
     const changedParts: ChangedParts = new Map();
-    const eventFacts = factsIn(before, event, after).flatMap((fact) => spreadOverInvitations(fact, tables.invitations));
+    const eventFacts = translateToStoredFacts(before, event, after).flatMap((fact) =>
+      spreadOverInvitations(fact, tables.invitations),
+    );
     for (const fact of eventFacts) storeFact(fact, time, changedParts, tables);
     for (const [partId, changed] of changedParts)
       addUpParticipation(changed, documentKey(event.association, partId), tables);
@@ -192,7 +194,7 @@ export function notePart<State>(
 /** The state of a single part has only one entry. */
 function findDeclineReason(part: PartDocument<ParticipationState> | undefined): string | null {
   const [involvement] = Object.values(part?.state ?? {});
-  return involvement ? reasonOf(involvement) : null;
+  return involvement ? declineReasonOf(involvement) : null;
 }
 
 /**
@@ -248,7 +250,7 @@ const toRow = (fact: Fact, asOf: Instant): FactRow => ({
 });
 
 function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<OutcomeDocument>): void {
-  const outcome = orderOutcomeIn(event, after);
+  const outcome = findOrderOutcome(event, after);
   if (!outcome) return;
   outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }

@@ -1,13 +1,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
-  expectedOf,
+  calculateExpectedShare,
   foldFacts,
   folds,
-  participantsIn,
+  findPeriodParticipants,
   participation,
   participationRate,
   reliability,
-  reliabilityOf,
+  calculateReliability,
   reliabilityRules,
   savings,
   type FoldName,
@@ -121,7 +121,7 @@ export class IndicatorQueries {
       const notEnded = sql`AND "lastAt" >= ${period.from}`;
       for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
         for (const { state } of await this.reader.find('participation', { actionId }, notEnded))
-          for (const enterprise of participantsIn(state, period)) participants.add(enterprise);
+          for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
         await nextTurn();
       }
       return participants;
@@ -169,14 +169,14 @@ export class IndicatorQueries {
   async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
     const rules = reliabilityRules(time.rules);
-    return dated(time, reliabilityOf(state, enterprise, time.asOf, rules));
+    return dated(time, calculateReliability(state, enterprise, time.asOf, rules));
   }
 
   /** `Reliability.expected` of all enterprises that had an obligation. */
   async expectedOfAll(): Promise<Readonly<Record<string, string | null>>> {
     const { state, time } = await this.currentState({}, 'reliability');
     const rules = reliabilityRules(time.rules);
-    return mapValues(state, (obligations) => expectedOf(obligations, time.asOf, rules));
+    return mapValues(state, (obligations) => calculateExpectedShare(obligations, time.asOf, rules));
   }
 
   /** All figures of all members, to compare them with the log. */

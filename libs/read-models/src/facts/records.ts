@@ -2,10 +2,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   forecastCheck,
-  forecastsOf,
+  replayForecasts,
   obligationsAt,
-  recordOf,
-  reliabilityOf,
+  buildMemberRecord,
+  calculateReliability,
   reliabilityRules,
   type DatedObligationFact,
   type Forecast,
@@ -30,7 +30,7 @@ export class RecordQueries {
   async record(enterprise: EnterpriseId): Promise<MemberRecord> {
     const { asOf, rules } = await this.currentTimeAndRules();
     const state = await this.indicators.state('reliability', { enterprise });
-    return recordOf(state[enterprise] ?? {}, asOf, rules);
+    return buildMemberRecord(state[enterprise] ?? {}, asOf, rules);
   }
 
   /** The figure at each of these moments, which must be in order: by what had been recorded, and by today's rules. */
@@ -40,7 +40,7 @@ export class RecordQueries {
     return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
       const asOf = orThrow(moments[index], 'the moment of a figure');
       const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
-      return { ...reliabilityOf({ [enterprise]: obligations }, enterprise, asOf, rules), sequence };
+      return { ...calculateReliability({ [enterprise]: obligations }, enterprise, asOf, rules), sequence };
     });
   }
 
@@ -56,7 +56,7 @@ export class RecordQueries {
         .execute();
       const byMember: Forecast[][] = [];
       for (const { enterprise } of members) {
-        byMember.push(forecastsOf(await this.obligationFacts(enterprise as EnterpriseId, asOf), asOf, rules));
+        byMember.push(replayForecasts(await this.obligationFacts(enterprise as EnterpriseId, asOf), asOf, rules));
         await nextTurn();
       }
       return { ...forecastCheck(byMember, asOf), sequence };

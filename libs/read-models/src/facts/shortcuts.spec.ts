@@ -1,6 +1,6 @@
 import { DeclineInvitation } from '@jointly/domain';
 import { delegateOf, memberId, PurchaseStory, Story, testAssociation, type World } from '@jointly/domain/testing';
-import { participantsIn, savingsFigures } from '@jointly/indicators';
+import { findPeriodParticipants, savingsFigures } from '@jointly/indicators';
 import { days, later, type Instant } from '@jointly/kernel';
 import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
 import { uniq } from 'es-toolkit';
@@ -59,7 +59,7 @@ describe.each([
     lookAt(story, async ({ indicators }) => {
       const state = await indicators.state('participation', {});
       for (const period of moments.map((from) => ({ from, until: later(from, days(10)) })))
-        expect(await indicators.participants(period)).toEqual(participantsIn(state, period));
+        expect(await indicators.participants(period)).toEqual(findPeriodParticipants(state, period));
     }));
 
   it('the stored savings of the joint action equal those of its parts', () =>

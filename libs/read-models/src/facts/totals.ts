@@ -3,7 +3,7 @@ import {
   changedSums,
   timelineOfPiece,
   timelineOfSteps,
-  sumsOf,
+  sumSavingLines,
   type IndicatorStates,
 } from '@jointly/indicators';
 import { orThrow } from '@jointly/kernel';
@@ -51,8 +51,8 @@ export function totalParticipation(
 }
 
 function withSavingsChange(total: SavingsTotals | undefined, { before, after }: ChangedPart<'savings'>): SavingsTotals {
-  const earlier = sumsOf(Object.values(before?.state ?? {}));
-  return { sums: changedSums(total?.sums ?? {}, earlier, sumsOf(Object.values(after.state))) };
+  const earlier = sumSavingLines(Object.values(before?.state ?? {}));
+  return { sums: changedSums(total?.sums ?? {}, earlier, sumSavingLines(Object.values(after.state))) };
 }
 
 /** Updates the association's totals when the savings of a part have changed, and returns them. */

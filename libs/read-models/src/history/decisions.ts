@@ -9,7 +9,7 @@ interface Paper {
 }
 
 /** The papers that the data of an event cites, at any depth. */
-export function papersIn(data: JsonValue | undefined): Paper[] {
+export function findCitedPapers(data: JsonValue | undefined): Paper[] {
   const papers: Paper[] = [];
   const search = (value: JsonValue | undefined): void => {
     if (typeof value !== 'object' || value === null || isSealed(value)) return;
@@ -27,7 +27,7 @@ const endings = [
 ] as const;
 
 /** Lists what the event does to proposals that need a second person: which it opens, checks, approves or ends. */
-export function decisionStepsOf(event: RecordedEvent): { readonly id: string; readonly as: DecisionStep }[] {
+export function listDecisionSteps(event: RecordedEvent): { readonly id: string; readonly as: DecisionStep }[] {
   const steps: { id: string; as: DecisionStep }[] = [];
   const add = (id: string | undefined, step: DecisionStep): void => {
     if (id !== undefined) steps.push({ id, as: step });

@@ -3,10 +3,10 @@ import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel'
 import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
 import { listed } from '../documents';
 import { isBookkeeping } from './bookkeeping';
-import { decisionStepsOf, papersIn } from './decisions';
+import { listDecisionSteps, findCitedPapers } from './decisions';
 import type { EventCount, EventRow, Mention, TitledDocument } from './documents';
-import { textsIn, type TextRow } from './texts';
-import { listedTopicOf, topicOf } from './topics';
+import { listTextVersions, type TextRow } from './texts';
+import { chooseListedTopic, topicOf } from './topics';
 
 /**
  * The read model of histories: an index of the events about each thing and each person. The events themselves stay in
@@ -42,14 +42,14 @@ export const history = defineProjection({
     // If no event led to the command, the command itself is the cause.
     if (metadata.causationId !== metadata.commandId) mentions.append({ id: metadata.causationId, as: 'CAUSE' });
     for (const id of findSubjects(event)) mentions.append({ id, as: 'THING' });
-    const papers = new Set(papersIn(event.data).map(({ sha256 }) => sha256));
+    const papers = new Set(findCitedPapers(event.data).map(({ sha256 }) => sha256));
     for (const id of papers) mentions.append({ id, as: 'PAPER' });
-    for (const step of decisionStepsOf(event)) mentions.append(step);
+    for (const step of listDecisionSteps(event)) mentions.append(step);
     const row = toRow(event, papers.size > 0);
     events.append(row);
     countEvent(row, eventCounts);
     noteTitle(event, titled);
-    for (const text of textsIn(event)) texts.append(text);
+    for (const text of listTextVersions(event)) texts.append(text);
   },
 });
 
@@ -59,7 +59,7 @@ function toRow(event: Recorded, hasPaper: boolean): EventRow {
   const enterprise = typeof enterpriseId === 'string' ? enterpriseId : null;
   return {
     type,
-    topic: listedTopicOf(event),
+    topic: chooseListedTopic(event),
     owner: parseStreamId(stream).id,
     actor: metadata.actor,
     enterprise,

@@ -3,7 +3,7 @@ import type { TSchema } from '@sinclair/typebox';
 import { pick, pickBy } from 'es-toolkit';
 import { allEvents, defaultRules, someRulesSchema, type ActiveAssociation } from '@jointly/domain';
 import { formatFigure, LogRestored, type JsonObject, type RecordedEvent } from '@jointly/kernel';
-import { textsOf, translatorFor } from '@jointly/languages';
+import { readLanguageFile, translatorFor } from '@jointly/languages';
 import { itemKindSchema } from '../accounts/documents';
 import { isBookkeeping } from './bookkeeping';
 import { describeEvent, eventSchemas, writeSentence, type Surroundings } from './sentences';
@@ -69,12 +69,12 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", a sentence', (language)
 
   it('exists for each kind of account item', () => {
     const kinds = Object.keys(itemKindSchema.words);
-    expect(kinds.filter((kind) => !textsOf(language)[`event.entry_${kind}`])).toEqual([]);
+    expect(kinds.filter((kind) => !readLanguageFile(language)[`event.entry_${kind}`])).toEqual([]);
   });
 });
 
 describe('The texts of events', () => {
-  const texts = pickBy(textsOf('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
+  const texts = pickBy(readLanguageFile('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
   const derived = /^(actor|item|isDebit|isReplaced|total|(income|expense)Category|former_\w+|said_\w+)$/;
 
   /** With those of the texts that it inserts. */

@@ -56,7 +56,7 @@ function findEnteredTexts(
   return { subjectId: owner, texts: isOpening ? openingTexts(data) : {} };
 }
 
-export function textsIn(event: Recorded): TextRow[] {
+export function listTextVersions(event: Recorded): TextRow[] {
   const { id, category } = parseStreamId(event.stream);
   const common = { owner: category === 'association' ? event.association : id, at: event.recordedAt };
   if (event.type === 'TitleCorrected' || event.type === 'TextEdited') {

@@ -54,5 +54,5 @@ export const isLinkFromCommandLine = ({ type, data }: RecordedEvent): boolean =>
   type === 'SignInLinkPrinted' && !data['isFirst'];
 
 /** The kind under which a history lists the event. */
-export const listedTopicOf = (event: RecordedEvent): EventTopic =>
+export const chooseListedTopic = (event: RecordedEvent): EventTopic =>
   isLinkFromCommandLine(event) ? 'PEOPLE' : topicOf(event.stream);

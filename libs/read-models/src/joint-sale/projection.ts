@@ -9,12 +9,12 @@ import {
   jointSale,
   poolValue,
   salePhase,
-  totalOf,
+  sumGradedQuantities,
   type JointSaleEvent,
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import { ifSet, orThrow, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { ifSet, orThrow, quantityFromDecimal, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
@@ -120,7 +120,7 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
 }
 
 const totalQuantity = ({ item }: Sale, entries: readonly { readonly quantity: Quantity }[]): Quantity =>
-  quantityOf(totalOf(entries), item.unit);
+  quantityFromDecimal(sumGradedQuantities(entries), item.unit);
 
 function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;

@@ -1,5 +1,5 @@
 // Keeps the directory's clusters up to date, with their plans, trainings, partners and the reports of their firms.
-import { readinessOf, type ClusterEvent, type FirmReportEvent } from '@jointly/domain';
+import { toReadinessKey, type ClusterEvent, type FirmReportEvent } from '@jointly/domain';
 import type { Recorded, Change } from '@jointly/projections';
 import { dataWithSealPlaces, withChangesWhere, changeFolds, type FoldsInto } from '../documents';
 import type { ClusterDocument } from './cluster-documents';
@@ -23,7 +23,7 @@ function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmR
 const withoutReadiness = (
   { data }: Extract<ClusterEvent, { type: `ClusterReadiness${string}` }>,
   { ready }: ClusterDocument,
-) => ({ ready: ready.filter((readiness) => readinessOf(readiness) !== readinessOf(data)) });
+) => ({ ready: ready.filter((readiness) => toReadinessKey(readiness) !== toReadinessKey(data)) });
 
 export const clusterFolds: FoldsInto<
   DirectoryTables,

@@ -3,7 +3,7 @@ import {
   withConfirmedRole,
   withRole,
   withoutRole,
-  statedRulesOf,
+  flattenRuleSettings,
   type AssociationEvent,
   type AssociationRules,
   type ClusterEvent,
@@ -20,7 +20,7 @@ import {
 import { orThrow, parseStreamId, type DataOfType, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
-import { consentFieldsOf } from '../consent';
+import { toConsentFields } from '../consent';
 import type { AssociationDocument } from './documents';
 import { clusterFolds } from './cluster-folds';
 import { peopleFolds } from './people-folds';
@@ -41,7 +41,7 @@ const updateAssociation = (
   change: Change<AssociationDocument>,
 ): void => associations.update(wholeAssociation, change);
 
-const toStatedRules = (rules: AssociationRules) => ({ version: rules.version, ...statedRulesOf(rules) });
+const toStatedRules = (rules: AssociationRules) => ({ version: rules.version, ...flattenRuleSettings(rules) });
 
 /**
  * Replaces the grants of roles. It also keeps the terms of office of development agents (CDA): a term begins when its
@@ -108,7 +108,7 @@ function addMandate(
     start,
     end,
   }: DataOfType<EnterpriseEvent, 'DelegateAppointed' | 'MandateMoved'>,
-  consent: ReturnType<typeof consentFieldsOf>,
+  consent: ReturnType<typeof toConsentFields>,
   { mandates }: DirectoryTables,
 ): void {
   mandates.put(id, { id, enterpriseId, personId, scopes, start, end: end ?? null, ...consent, endedAt: null });
@@ -137,10 +137,10 @@ const enterpriseFolds: FoldsInto<
       membership: 'FORMER',
       memberships: memberships.map((span) => (span.end === null ? { ...span, end: event.occurredAt } : span)),
     })),
-  DelegateAppointed: ({ data, metadata }, tables) => addMandate(data, consentFieldsOf(data.consent, metadata), tables),
+  DelegateAppointed: ({ data, metadata }, tables) => addMandate(data, toConsentFields(data.consent, metadata), tables),
   MandateMoved: ({ data, metadata }, tables) => {
     const consent = { how: 'CONFIRMED_ON_BEHALF', wordId: data.joinId, recordedBy: data.recordedBy } as const;
-    addMandate(data, { ...consentFieldsOf(consent, metadata), confirmedById: null }, tables);
+    addMandate(data, { ...toConsentFields(consent, metadata), confirmedById: null }, tables);
   },
   MandateConfirmed: ({ data, metadata }, { mandates }) =>
     mandates.update(data.mandateId, { given: 'CONFIRMED_ON_BEHALF', confirmedById: metadata.actor }),

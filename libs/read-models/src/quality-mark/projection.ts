@@ -1,7 +1,7 @@
 // Computes the read model of quality marks from their events.
 import {
   canWithdrawLicence,
-  holderIn,
+  getMarkHolder,
   isAboutChange,
   qualityMark,
   type QualityMark,
@@ -92,7 +92,7 @@ function putHolder(
   const { association, sequence } = event;
   const holderKey = [mark.markId, enterpriseId];
   const { since, audits: earlierAudits } = holders.get(holderKey) ?? { since: sequence, audits: [] };
-  const holder = holderIn(mark, enterpriseId);
+  const holder = getMarkHolder(mark, enterpriseId);
   const { code, licences, pending, openAudit, application: applied } = holder;
   const application = applied ? { ...applied, isChecked: pending.has('APPLICATION') } : null;
   const audits = applyToAudits(earlierAudits ?? [], event).map((audit) => ({

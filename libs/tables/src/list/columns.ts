@@ -54,12 +54,17 @@ export function withoutEqualCandidates<Meaning extends string>(kind: Kind<Meanin
 }
 
 /** The meanings that one column should have, and that several have. */
-export const unclearIn = <Meaning extends string>(kind: Kind<Meaning>, { columns }: ListTable<Meaning>): Meaning[] =>
-  singleMeanings(kind).filter((meaning) => (columns[meaning] ?? []).length > 1);
+export const findUnclearMeanings = <Meaning extends string>(
+  kind: Kind<Meaning>,
+  { columns }: ListTable<Meaning>,
+): Meaning[] => singleMeanings(kind).filter((meaning) => (columns[meaning] ?? []).length > 1);
 
 /** Asks which of several columns has a meaning. False if there is nothing to ask. */
-export function asksForColumns<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>): boolean {
-  const unclear = unclearIn(kind, table);
+export function askAboutUnclearColumns<Meaning extends string>(
+  kind: Kind<Meaning>,
+  table: ListTable<Meaning>,
+): boolean {
+  const unclear = findUnclearMeanings(kind, table);
   for (const meaning of unclear) {
     const indexes = (table.columns[meaning] ?? []).toSorted((left, right) => left - right);
     const text = indexes.map((index) => nameColumn(table, index)).join(', ');
@@ -71,12 +76,12 @@ export function asksForColumns<Meaning extends string>(kind: Kind<Meaning>, tabl
 const nameColumn = <Meaning extends string>(table: ListTable<Meaning>, index: number): string =>
   table.headingOf(index) || columnName(index);
 
-export const usedIn = <Meaning extends string>({ meanings }: Kind<Meaning>, { columns }: ListTable<Meaning>) =>
+export const listUsedColumns = <Meaning extends string>({ meanings }: Kind<Meaning>, { columns }: ListTable<Meaning>) =>
   uniq(meanings.flatMap((meaning) => columns[meaning] ?? []));
 
 /** The filled columns that are not read. A cell behind the last heading is named in its own row. */
 function listUnusedColumns<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>): string[] {
-  const used = usedIn(kind, table);
+  const used = listUsedColumns(kind, table);
   const width = table.lines.reduce((most, { cells }) => Math.max(most, cells.length), 0);
   const needsNoNote = (line: ListLine<Meaning>, index: number) => {
     const isDropped = line.status !== 'WAITING' && line.value === undefined;

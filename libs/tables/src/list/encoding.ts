@@ -1,7 +1,7 @@
 // A text file that is not in Unicode does not say which encoding it has. The person can, by an answer to `ENCODING`.
 import { decode } from 'iconv-lite';
 import type { Rows } from '../cell';
-import { encodingIn } from '../choices';
+import { findChosenEncoding } from '../choices';
 import { encodings, guessEncoding, type EncodingName } from '../decoded';
 import { limits } from '../sheets';
 import { rowsOfText } from '../text';
@@ -24,7 +24,7 @@ export function describeEncoding(list: ListToRead<unknown>, reshape: Reshape): E
   if (typeof content === 'string' || content.length > limits.bytes || isWorkbook(content)) return undefined;
   const guessed = guessEncoding(content);
   if (!guessed) return undefined;
-  const chosen = encodingIn(choices) ?? recallEncoding(content, list, reshape);
+  const chosen = findChosenEncoding(choices) ?? recallEncoding(content, list, reshape);
   const options = encodings.map((name) => ({ name, sample: extractSample(content, name) }));
   return { chosen, guessed, options };
 }
@@ -33,7 +33,7 @@ export function describeEncoding(list: ListToRead<unknown>, reshape: Reshape): E
 export function askAgainForEncoding({ choices = {} }: ListToRead<unknown>): Question[] {
   const report = new Report(choices.answers);
   const text = report.answerTo('ENCODING');
-  if (text && !encodingIn(choices)) report.askAgain('ENCODING', encodings, { text });
+  if (text && !findChosenEncoding(choices)) report.askAgain('ENCODING', encodings, { text });
   return report.questions;
 }
 
@@ -41,7 +41,7 @@ export function askAgainForEncoding({ choices = {} }: ListToRead<unknown>): Ques
 function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unknown>, reshape: Reshape) {
   const start = bytes.subarray(0, bytesSearched);
   for (const earlier of remembered) {
-    const encoding = encodingIn(earlier);
+    const encoding = findChosenEncoding(earlier);
     if (!encoding) continue;
     const rows = rowsOfText(decode(start, encoding));
     const hasHeadings = (table: Rows) => rowsByLayout({ name: '', rows: table }).has(earlier.layout);

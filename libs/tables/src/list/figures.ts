@@ -1,7 +1,7 @@
 // Reads the figures of a list. The whole column is examined first, since one cell alone can be ambiguous.
 import { once } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
-import { decimalsIn, intendedValue, writtenFigure, type Language, type WrittenFigure } from '../figure';
+import { countFigureDecimals, intendedValue, writtenFigure, type Language, type WrittenFigure } from '../figure';
 import type { Report } from './report';
 
 export interface Figure {
@@ -52,7 +52,7 @@ function inferDecimalMark({ values: [first, second] }: WrittenFigure, decimals: 
   // A figure with one meaning shows the decimal mark, or else the separator of thousands, which is the other one.
   if (!second) return first.mark ?? (first.groupedBy && oppositeMarks[first.groupedBy]);
   // 1.255 has more decimals than the currency, so the mark separates groups.
-  return second.mark && decimalsIn(second) > decimals ? oppositeMarks[second.mark] : undefined;
+  return second.mark && countFigureDecimals(second) > decimals ? oppositeMarks[second.mark] : undefined;
 }
 
 /** Finds the decimal mark of a list, if its figures show one and do not contradict each other. */

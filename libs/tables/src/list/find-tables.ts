@@ -2,7 +2,14 @@
 import { maxBy, memoize } from 'es-toolkit';
 import { isFilled, type Cell, type Line, type Rows } from '../cell';
 import { writtenDay } from '../day';
-import { columnsOf, countExactMeanings, countMeanings, headingMatcher, languageOf, type Match } from '../headings';
+import {
+  groupColumnsByMeaning,
+  countExactMeanings,
+  countMeanings,
+  headingMatcher,
+  findHeadingLanguage,
+  type Match,
+} from '../headings';
 import type { FoundTable } from './table';
 
 type MatchRow = (cells: readonly Cell[]) => readonly (Match | undefined)[];
@@ -34,9 +41,23 @@ export function tableFinder<Meaning extends string>(kind: string): TableFinder<M
       const lines = tableLines.slice(headingIndex + 1).filter((line) => hasOwnContent(line, heading));
       const matches = matchRow(heading.cells);
       const title = titles.slice(0, 200).join(' \n ');
-      const columns = columnsOf<Meaning>(matches.map((cellMatch) => (cellMatch?.isWhole ? cellMatch : undefined)));
-      const proposed = columnsOf<Meaning>(matches.map((cellMatch) => (cellMatch?.isWhole ? undefined : cellMatch)));
-      return { sheet, title, above, heading, isChosen, lines, language: languageOf(matches), columns, proposed };
+      const columns = groupColumnsByMeaning<Meaning>(
+        matches.map((cellMatch) => (cellMatch?.isWhole ? cellMatch : undefined)),
+      );
+      const proposed = groupColumnsByMeaning<Meaning>(
+        matches.map((cellMatch) => (cellMatch?.isWhole ? undefined : cellMatch)),
+      );
+      return {
+        sheet,
+        title,
+        above,
+        heading,
+        isChosen,
+        lines,
+        language: findHeadingLanguage(matches),
+        columns,
+        proposed,
+      };
     });
   };
 }

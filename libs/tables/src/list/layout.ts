@@ -6,7 +6,7 @@ export const layoutOfCells = (cells: readonly Cell[]): string | undefined =>
   cells.length > 0 ? hash('sha256', cells.join('\t').trimEnd()).slice(0, 16) : undefined;
 
 /** Identifies the headings of a table, and the columns in which they stand. */
-export const layoutOf = ({ heading }: FoundTable<string>): string | undefined => layoutOfCells(heading.cells);
+export const hashLayout = ({ heading }: FoundTable<string>): string | undefined => layoutOfCells(heading.cells);
 
 export const haveSameHeadings = (first: FoundTable<string>, second: FoundTable<string>): boolean =>
-  first === second || (layoutOf(first) !== undefined && layoutOf(first) === layoutOf(second));
+  first === second || (hashLayout(first) !== undefined && hashLayout(first) === hashLayout(second));

@@ -2,7 +2,7 @@
 import { sortBy } from 'es-toolkit';
 import { textIn, type Cell, type Merged } from '../cell';
 import { withCell } from '../with-cell';
-import { usedIn } from './columns';
+import { listUsedColumns } from './columns';
 import type { ListKind } from './kind';
 import type { ListLine, ListTable } from './table';
 
@@ -13,7 +13,7 @@ const isFigure = (cell: Cell): boolean => /^\P{L}?\s?[\d.,]+\s?\D{0,4}$/u.test(t
 /** Fills the rows below merged cells. A row without a used cell of its own only continues the one above. */
 export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>, merged: Merged) {
   const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((meaning) => table.columns[meaning] ?? []);
-  const used = usedIn(kind, table);
+  const used = listUsedColumns(kind, table);
   const countedOnce = columnsFor(kind.countsOnce);
   const needed = columnsFor(kind.needs.flat());
   const isEntry = (line: ListLine<Meaning>) =>

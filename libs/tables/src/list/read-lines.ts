@@ -1,6 +1,6 @@
 // Reads the lines of one table, after the checks that hold for every kind of list.
 import { textIn } from '../cell';
-import { asksForColumns, usedIn } from './columns';
+import { askAboutUnclearColumns, listUsedColumns } from './columns';
 import type { ListKind } from './kind';
 import { Unanswered, unlessUnanswered } from './report';
 import { endOfLine, type ListLine, type ListTable } from './table';
@@ -15,11 +15,11 @@ export function readLines<Meaning extends string, Value, Known>(
 ): void {
   const read = unlessUnanswered(() => kind.rowReader(table, known));
   // A fault, such as two tables side by side, says more than a question about their columns.
-  if ((table.report.faults.length === 0 && asksForColumns(kind, table)) || !read) {
+  if ((table.report.faults.length === 0 && askAboutUnclearColumns(kind, table)) || !read) {
     for (const line of table.lines) line.wait();
     return;
   }
-  const used = usedIn(kind, table);
+  const used = listUsedColumns(kind, table);
   const checkWidth = widthChecker(table, used);
   for (const line of table.lines as ListLine<Meaning, Value>[])
     try {

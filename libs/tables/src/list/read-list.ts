@@ -5,19 +5,19 @@ import { textIn } from '../cell';
 import { describeColumns } from '../choices';
 import type { EncodingName } from '../decoded';
 import { readSheets, type Sheets } from '../sheets';
-import { asksForColumns, noteUnusedColumns, usedIn } from './columns';
+import { askAboutUnclearColumns, noteUnusedColumns, listUsedColumns } from './columns';
 import { askAgainForEncoding, describeEncoding } from './encoding';
 import { doubtFaded } from './faded-lines';
 import type { ListKind, TakenLine } from './kind';
-import { layoutOf } from './layout';
+import { hashLayout } from './layout';
 import { fillMerged } from './merged';
 import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
-import { shapesOf } from './shapes';
+import { calculateShapes } from './shapes';
 import type { ListLine, ListTable } from './table';
-import { missingIn, prepareTables, type Corrections } from './tables';
-import { asksForSource, noteHidden, noteTitle, tablesToRead } from './unread';
+import { findMissingMeaning, prepareTables, type Corrections } from './tables';
+import { askAboutMissingSource, noteHidden, noteTitle, tablesToRead } from './unread';
 
 /** @throws UnreadableTable */
 export async function readList<Meaning extends string, Value, Known, Summary>(
@@ -49,7 +49,7 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   // The list is in one of the kind's own formats, so its rows are read already.
   const leftOut = new Set(choices.leftOut);
   const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
-  const shapes = shapesOf(lines, range(10));
+  const shapes = calculateShapes(lines, range(10));
   const rows = sheets.rows.map((row, index) => ({
     ...row,
     ...(leftOut.has(row.place) ? asLeftOut : { shape: withRemarks(shapes[index], row) }),
@@ -79,11 +79,11 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   if (workbook.mayBePadded) report.ask('TABS', ['PADDING', 'SEPARATOR'], {}, 'PADDING');
   const hidden = noteHidden(workbook.hidden, report);
   noteTitle(main);
-  const lacksChosenSource = asksForSource(source, report);
-  const missingMeaning = !lacksChosenSource && missingIn(kind, main);
+  const lacksChosenSource = askAboutMissingSource(source, report);
+  const missingMeaning = !lacksChosenSource && findMissingMeaning(kind, main);
   if (missingMeaning) {
     report.fail('NO_COLUMN', { meaning: missingMeaning });
-    asksForColumns(kind, main);
+    askAboutUnclearColumns(kind, main);
   }
   const tables = lacksChosenSource ? [] : tablesToRead(kind, foundTables, main, source);
   for (const table of tables) readTable(kind, table, workbook, list.known);
@@ -115,7 +115,7 @@ function readTable<Meaning extends string, Value, Known>(
   const { merged, faded } = sheets.find(({ name }) => name === table.sheet) ?? {};
   if (merged) fillMerged(kind, table, merged);
   readLines(kind, table, known);
-  if (faded) doubtFaded(table, usedIn(kind, table), faded);
+  if (faded) doubtFaded(table, listUsedColumns(kind, table), faded);
 }
 
 /** A correction may be in a title or a heading, or may empty a row. Such a row is listed too, so that nobody misses it. */
@@ -133,8 +133,8 @@ function findShapesByRow<Meaning extends string, Value, Known>(
   table: ListTable<Meaning>,
 ): Map<number, string> {
   const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
-  const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : shapesOf(taken, usedIn(kind, table));
-  const layout = layoutOf(table);
+  const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : calculateShapes(taken, listUsedColumns(kind, table));
+  const layout = hashLayout(table);
   return new Map(
     taken.map((line, index) => [line.row, withRemarks([layout, shapes[index], ...line.asked].join(' '), line)]),
   );
@@ -144,7 +144,7 @@ function toListRows<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
 ): ListRow<Value>[] {
-  const used = usedIn(kind, table);
+  const used = listUsedColumns(kind, table);
   const shapes = findShapesByRow(kind, table);
   const lines = [...table.lines, ...table.leftOut.map((line) => Object.assign(line, asLeftOut))];
   return sortBy(lines as ListLine<Meaning, Value>[], ['row'])

@@ -36,7 +36,7 @@ function findColumnPatterns(texts: readonly string[]): Patterns {
 }
 
 /** The shape of each line, by the patterns of its cells. While there are too many, the most varied column loses its words. */
-export function shapesOf(lines: readonly { text(index: number): string }[], used: readonly number[]): string[] {
+export function calculateShapes(lines: readonly { text(index: number): string }[], used: readonly number[]): string[] {
   let columns = used.slice(0, 60).map((index) => findColumnPatterns(lines.map((line) => line.text(index))));
   for (;;) {
     const shapes = lines.map((_, index) => columns.map(({ patterns }) => patterns[index]).join('|'));

@@ -21,7 +21,7 @@ const toSheetKey = ({ name }: NamedRows, index: number): string =>
 export const findSheet = <Sheet extends NamedRows>(sheets: readonly Sheet[], key: string | undefined) =>
   sheets.find((sheet, index) => toSheetKey(sheet, index) === key);
 
-export function startIn({ answers = [] }: ListChoices): Start {
+export function readChosenStart({ answers = [] }: ListChoices): Start {
   const answerTo = (code: string) => answers.find(({ question }) => question === code)?.answer || undefined;
   return { sheet: answerTo('SHEET'), row: answerTo('HEADING_ROW') };
 }
@@ -47,10 +47,10 @@ export function withRecalled(
   sheets: readonly NamedRows[],
   usualSheet: () => NamedRows,
 ): Start {
-  if (answered.row || !remembered.map(startIn).some(({ sheet, row }) => sheet ?? row)) return answered;
+  if (answered.row || !remembered.map(readChosenStart).some(({ sheet, row }) => sheet ?? row)) return answered;
   const indexRows = memoize(rowsByLayout);
   for (const earlier of remembered) {
-    const earlierStart = startIn(earlier);
+    const earlierStart = readChosenStart(earlier);
     const key = answered.sheet ?? earlierStart.sheet;
     const sheet = key ? findSheet(sheets, key) : usualSheet();
     const row = sheet && indexRows(sheet).get(earlier.layout);
@@ -60,7 +60,7 @@ export function withRecalled(
 }
 
 /** The number of the chosen row, or 0 for a table without headings. Undefined if the sheet has no such filled row. */
-export function chosenRowIn({ rows }: NamedRows, { row = '' }: Start): number | undefined {
+export function findChosenRow({ rows }: NamedRows, { row = '' }: Start): number | undefined {
   return /^\d+$/.test(row) && (row === '0' || rows[Number(row) - 1]?.some(isFilled)) ? Number(row) : undefined;
 }
 

@@ -5,10 +5,18 @@ import type { Sheets } from '../sheets';
 import { withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
 import { tableFinder, type TableFinder } from './find-tables';
 import type { ListKind } from './kind';
-import { haveSameHeadings, layoutOf, layoutOfCells } from './layout';
+import { haveSameHeadings, hashLayout, layoutOfCells } from './layout';
 import type { ListRow, ListToRead } from './reading';
 import { Report } from './report';
-import { chosenRowIn, describeSource, findSheet, rowsByLayout, startIn, withRecalled, type NamedRows } from './source';
+import {
+  findChosenRow,
+  describeSource,
+  findSheet,
+  rowsByLayout,
+  readChosenStart,
+  withRecalled,
+  type NamedRows,
+} from './source';
 import { ListTable, type FoundTable } from './table';
 
 type Kind<Meaning extends string, Known> = Omit<
@@ -20,7 +28,7 @@ type Kind<Meaning extends string, Known> = Omit<
 export type Corrections = Map<string, Pick<ListRow<never>, 'cells' | 'original'>>;
 
 /** A meaning for which the table needs a column, and has none. */
-export const missingIn = <Meaning extends string>(
+export const findMissingMeaning = <Meaning extends string>(
   { needs }: { readonly needs: readonly (readonly Meaning[])[] },
   table: ListTable<Meaning>,
 ): Meaning | undefined => needs.find((group) => !group.some((meaning) => table.has(meaning)))?.[0];
@@ -44,12 +52,12 @@ function findStart<Meaning extends string, Known>(
     const name = foundTables.length > 0 && findMain(kind, known, foundTables).sheet;
     return sheets.find((sheet) => sheet.name === name) ?? requireFirst(sheets);
   });
-  const chosen = withRecalled(startIn(choices), remembered, sheets, usualSheet);
+  const chosen = withRecalled(readChosenStart(choices), remembered, sheets, usualSheet);
   const sheet = findSheet(sheets, chosen.sheet) ?? usualSheet();
   const asInFile = { name: sheet.name, rows: sheet.asInFile };
-  const row = chosenRowIn(asInFile, chosen);
+  const row = findChosenRow(asInFile, chosen);
   // The kind may have joined the chosen row to another.
-  if (row !== undefined && chosenRowIn(sheet, chosen) === undefined) sheet.rows = sheet.asInFile;
+  if (row !== undefined && findChosenRow(sheet, chosen) === undefined) sheet.rows = sheet.asInFile;
   const layout = row ? layoutOfCells(sheet.rows[row - 1] ?? []) : undefined;
   /** In other sheets, a row with the same cells has the headings. */
   const findHeadingRow = (anySheet: NamedRows) => {
@@ -79,7 +87,7 @@ export function prepareTables<Meaning extends string, Known>(
   });
   const tablesOfMainSheet = foundTables.filter(({ sheet }) => sheet === mainSheet);
   const main = tablesOfMainSheet.find(({ isChosen }) => isChosen) ?? findMain(kind, known, tablesOfMainSheet);
-  const layout = layoutOf(main);
+  const layout = hashLayout(main);
   const remembered = list.remembered?.find((earlier) => earlier.layout === layout);
   const report = new Report(choices.answers, remembered?.answers);
   const leftOut = new Set(choices.leftOut);
@@ -103,7 +111,7 @@ function findMain<Meaning extends string, Known>(
   const isKnown = (table: FoundTable<Meaning>) =>
     table.heading.row > 0 &&
     table.lines.length > 0 &&
-    !missingIn(kind, settleColumns(kind, known, new ListTable(table, '', new Report())));
+    !findMissingMeaning(kind, settleColumns(kind, known, new ListTable(table, '', new Report())));
   if (foundTables.length <= 1) return requireFirst(foundTables);
   return foundTables.find(isKnown) ?? foundTables.find(({ lines }) => lines.length > 1) ?? requireFirst(foundTables);
 }

@@ -2,13 +2,13 @@
 import { sumBy, uniq } from 'es-toolkit';
 import { isFilled, textIn } from '../cell';
 import type { Hidden } from '../workbook';
-import { unclearIn } from './columns';
+import { findUnclearMeanings } from './columns';
 import type { ListKind } from './kind';
 import { haveSameHeadings } from './layout';
 import type { Source } from './reading';
 import type { Report } from './report';
 import type { ListTable } from './table';
-import { missingIn } from './tables';
+import { findMissingMeaning } from './tables';
 
 /** @returns what stays hidden after the person's answer */
 export function noteHidden(hiddenInFile: Hidden, report: Report): Hidden {
@@ -38,7 +38,7 @@ export function noteTitle<Meaning extends string>({ title, above, report }: List
 }
 
 /** Asks again if the person named a sheet or a row that the list does not have. False if there is nothing to ask. */
-export function asksForSource({ chosen, sheets, rows, headingRow }: Source, report: Report): boolean {
+export function askAboutMissingSource({ chosen, sheets, rows, headingRow }: Source, report: Report): boolean {
   const keys = sheets.map(({ key }) => key);
   const lacksSheet = chosen.sheet !== undefined && !keys.includes(chosen.sheet);
   const lacksRow = chosen.row !== undefined && chosen.row !== `${headingRow}`;
@@ -57,8 +57,11 @@ export function tablesToRead<Meaning extends string, Value, Known>(
 ): ListTable<Meaning>[] {
   const { report } = main;
   // Columns are chosen only for the headings of the main table, so a question about others could not be answered.
-  const isClear = (table: ListTable<Meaning>) => haveSameHeadings(table, main) || unclearIn(kind, table).length === 0;
-  const readable = missingIn(kind, main) ? [] : tables.filter((table) => isClear(table) && !missingIn(kind, table));
+  const isClear = (table: ListTable<Meaning>) =>
+    haveSameHeadings(table, main) || findUnclearMeanings(kind, table).length === 0;
+  const readable = findMissingMeaning(kind, main)
+    ? []
+    : tables.filter((table) => isClear(table) && !findMissingMeaning(kind, table));
   // Only the tables outside the main sheet have a prefix.
   const inOtherSheets = kind.readsAllSheets ? readable.filter(({ prefix }) => prefix !== '') : [];
   const otherSheets = uniq(inOtherSheets.map(({ sheet }) => sheet));

@@ -3,8 +3,8 @@ import { wordsOf } from '../headings';
 import { unlessUnanswered } from '../list/report';
 import { isMeasured } from '../units';
 import { offerChecker } from './availability';
-import { codeColumnsOf, codeFromName, cut, longestCode, longestName } from './codes';
-import { decimal, Figures, isBlank, roughly, smallestFigure } from './figures';
+import { findCodeColumns, codeFromName, cut, longestCode, longestName } from './codes';
+import { decimal, Figures, isBlank, estimateFigure, smallestFigure } from './figures';
 import {
   nameAt,
   priceColumnsOf,
@@ -13,7 +13,7 @@ import {
   type PriceListKnown,
   type PriceTable,
 } from './meanings';
-import { amountIn, measureOf } from './packs';
+import { parseMeasuredAmount, measureOf } from './packs';
 import { Prices } from './prices';
 import { Sales } from './sale';
 import type { Sale } from './sale-cost';
@@ -35,7 +35,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
   const prices = new Prices(table, figures, known, mainColumn);
   const askWhetherTaxed = inclusionAsker(table, mainColumn, notes);
   const readTaxRate = rateReader(table, figures, mainColumn, known);
-  const { codeColumn } = codeColumnsOf(table);
+  const { codeColumn } = findCodeColumns(table);
   const requireOffered = offerChecker(table, known, codeColumn);
   return (line: PriceLine, sectionHeading: string): ListedArticle => {
     requireOffered(line);
@@ -115,7 +115,8 @@ function fitNameAndUnit(line: PriceLine, name: string, { unit, piece }: Sale) {
 /** Takes the row's own word for the unit, such as "bag", or else the first words of the long unit. */
 function shortenUnit(line: PriceLine, longUnit: string): string {
   const listedUnit = line.text('unit');
-  if (listedUnit && listedUnit.length <= longestUnit && !amountIn(listedUnit, roughly)) return listedUnit;
+  if (listedUnit && listedUnit.length <= longestUnit && !parseMeasuredAmount(listedUnit, estimateFigure))
+    return listedUnit;
   const withoutLastWord = cut(longUnit, longestUnit).replace(/ \S*$|.$/u, '');
   return `${withoutLastWord}…`;
 }
@@ -151,7 +152,7 @@ function chooseStep(line: PriceLine, { unit, caseSize = 1 }: Sale, unitDecimals:
 function readWeight(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
   const text = piece || isBlank(line.text('weight')) ? '' : line.text('weight');
   if (!text || /\p{L}/u.test(text)) {
-    const amount = amountIn(text || unit, figures.inText);
+    const amount = parseMeasuredAmount(text || unit, figures.inText);
     if (amount?.unit === 'kg') return amount.size;
     if (text && text !== unit) line.doubt('UNUSED_NOTE', 'weight');
     return undefined;

@@ -1,13 +1,13 @@
 // Finds out whether a row of a price list is an article that can be ordered.
 import { namesMeasure } from '../units';
 import { isBnn } from './bnn';
-import { isBlank, roughly } from './figures';
-import { nameAt, unusedIn, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
+import { isBlank, estimateFigure } from './figures';
+import { nameAt, findUnusedColumns, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
 import { means, mentions } from './words';
 
 /** Returns the function that skips a row that is not on offer, and doubts one that may not be. */
 export function offerChecker(table: PriceTable, known: PriceListKnown, codeColumn: number | undefined) {
-  const unusedColumns = unusedIn(table);
+  const unusedColumns = findUnusedColumns(table);
   const isStatusColumn = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
   // If most filled cells say "yes", an empty one may mean "no".
   const isEmptyUnclear = !isStatusColumn && table.hasMostly('available', (text) => means(text, 'yes'));
@@ -50,7 +50,7 @@ const saysAvailable = (text: string): boolean => means(text, 'yes') || /^[\d.,]+
 
 /** Matches "no", "sold out", "n/a", and a stock of 0. */
 const saysUnavailable = (text: string): boolean =>
-  means(text, 'no') || means(text, 'soldOut') || /^n\/?a$/i.test(text) || roughly(text) === 0;
+  means(text, 'no') || means(text, 'soldOut') || /^n\/?a$/i.test(text) || estimateFigure(text) === 0;
 
 /** Matches a note such as "sold out", "per kg" or "per 100 g". */
 const changesOffer = (text: string): boolean =>

@@ -5,7 +5,7 @@ import type { Report } from '../list/report';
 import { isBlank } from './figures';
 import { isNumber, keepIdentities, type NumberedRow } from './identities';
 import {
-  unusedIn,
+  findUnusedColumns,
   type KnownArticle,
   type ListedArticle,
   type Meaning,
@@ -47,7 +47,7 @@ export function countsRows({ lines, leftOut }: PriceTable, column: number | unde
 }
 
 /** Finds the column that identifies the articles. If it only counts the rows, it has codes only if a person says so. */
-export function codeColumnsOf(table: PriceTable) {
+export function findCodeColumns(table: PriceTable) {
   const { code, name, article, number } = table.columns;
   const articleBesideName = name ? article : undefined;
   const numberColumn = (code ?? articleBesideName ?? number)?.[0];
@@ -58,7 +58,7 @@ export function codeColumnsOf(table: PriceTable) {
 /** Changes the codes of the lines, and skips or refuses lines, until each code is unique and stable. */
 export function settleCodes(lines: readonly ArticleLine[], earlier: readonly KnownArticle[], report: Report): void {
   const tables = uniq(lines.map(({ table }) => table));
-  const columnsByTable = new Map(tables.map((table) => [table, codeColumnsOf(table)]));
+  const columnsByTable = new Map(tables.map((table) => [table, findCodeColumns(table)]));
   const hasCode = (line: ArticleLine) => !isBlank(line.text(columnsByTable.get(line.table)?.codeColumn));
   distinguishBySection(lines.filter((line) => !hasCode(line)));
   refuseRepeated(lines, hasCode);
@@ -94,7 +94,7 @@ function distinguishBySection(linesWithoutCode: readonly ArticleLine[]): void {
 /** Returns what must be equal in two rows of one article. Without a code, an unused column may tell them apart. */
 const toComparable = ({ value, table, cells }: ArticleLine, isCoded: boolean) => ({
   article: omit(value, ['section']),
-  unusedCells: isCoded ? [] : unusedIn(table).map((index) => cells[index]),
+  unusedCells: isCoded ? [] : findUnusedColumns(table).map((index) => cells[index]),
 });
 
 /** Skips an article that is listed again, such as under "New", and refuses another article with the same code. */

@@ -4,10 +4,10 @@ import { uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { countsRows } from './codes';
-import { holdsMostly, roughly } from './figures';
-import { countIn } from './goods';
+import { holdsMostly, estimateFigure } from './figures';
+import { estimateCaseSize } from './goods';
 import { listPrices, type Meaning, type PriceTable } from './meanings';
-import { amountIn, packIn } from './packs';
+import { parseMeasuredAmount, parsePack } from './packs';
 import { includesTax, means, mentions, pricedPer } from './words';
 
 /** The meaning of each column, by its index. */
@@ -56,17 +56,17 @@ const toColumns = (meanings: Meanings): Columns<Meaning> =>
   Object.fromEntries([...meanings.values()].map((meaning) => [meaning, meanings.of(meaning)]));
 
 const isStatus = (text: string): boolean => means(text, 'yes') || means(text, 'no') || means(text, 'soldOut');
-const isAmount = (text: string): boolean => roughly(text) >= 0;
+const isAmount = (text: string): boolean => estimateFigure(text) >= 0;
 
 /** The cells that a column needs if its heading has a known word among unknown ones. */
 const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
-  pack: (text) => Boolean(packIn(text) ?? amountIn(text, roughly)),
+  pack: (text) => Boolean(parsePack(text) ?? parseMeasuredAmount(text, estimateFigure)),
   tax: (text) => text.length < 20,
   priceAlone: isAmount,
   deposit: isAmount,
   discount: isAmount,
   step: isAmount,
-  weight: (text) => isAmount(text) || amountIn(text, roughly)?.unit === 'kg',
+  weight: (text) => isAmount(text) || parseMeasuredAmount(text, estimateFigure)?.unit === 'kg',
   available: (text) => isStatus(text) || /^\d+$/.test(text),
   unavailable: isStatus,
   currency: (text) => /^(?:[A-Z]{3}|\p{Sc})$/u.test(text),
@@ -142,7 +142,8 @@ function decideUnit(table: PriceTable, meanings: Meanings): void {
   meanings.drop(['unit'], (index) => table.hasMostly(index, isMoney));
   if (meanings.of('unit', 'content').length > 0 || table.constants['unit']) return;
   const isUnit = (text: string) =>
-    text.length <= 20 && (means(text, 'piece') || isContainer(text) || amountIn(text, roughly) !== undefined);
+    text.length <= 20 &&
+    (means(text, 'piece') || isContainer(text) || parseMeasuredAmount(text, estimateFigure) !== undefined);
   const isFree = (index: number) =>
     (meanings.get(index) ?? 'priceUnit') === 'priceUnit' &&
     !table.chosen.has(index) &&
@@ -191,13 +192,13 @@ function classifyPriceHeading(heading: string): Meaning {
 }
 
 /** The quantity from which a price applies, as in "Price from 12" and "12+". */
-export const quantityIn = (heading: string): string | undefined =>
+export const findTierQuantity = (heading: string): string | undefined =>
   /(\d+) ?\+/.exec(heading)?.[1] ?? /\b(?:from|partir de|des|desde|ab|vanaf) (\d+)\b/.exec(wordsOf(heading))?.[1];
 
 /** A lower price has its quantity in its heading, or in a column before it. */
 function decideTiers(table: PriceTable, meanings: Meanings): void {
   const firstPriceColumn = Math.min(...meanings.of(...listPrices));
-  const readQuantity = (index: number) => Number(quantityIn(table.headingOf(index)));
+  const readQuantity = (index: number) => Number(findTierQuantity(table.headingOf(index)));
   const hasOtherPrice = meanings.of(...listPrices).some((index) => !readQuantity(index));
   const isTier = (index: number) => {
     if (readQuantity(index) > 1) return hasOtherPrice || index !== firstPriceColumn;
@@ -212,8 +213,8 @@ function decideCasePrice(table: PriceTable, meanings: Meanings): void {
   const [priceColumn] = meanings.of('price');
   const [unitPriceColumn] = meanings.of('unitPrice');
   const isOfCase = holdsMostly(table, (line) => {
-    const ratio = roughly(line.cell(priceColumn)) / roughly(line.cell(unitPriceColumn));
-    return ratio > 0 && countIn(line) > 1 ? Math.abs(ratio / countIn(line) - 1) < 0.1 : undefined;
+    const ratio = estimateFigure(line.cell(priceColumn)) / estimateFigure(line.cell(unitPriceColumn));
+    return ratio > 0 && estimateCaseSize(line) > 1 ? Math.abs(ratio / estimateCaseSize(line) - 1) < 0.1 : undefined;
   });
   if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(priceColumn ?? -1, 'casePrice');
 }

@@ -21,7 +21,7 @@ export const roundingTolerance = 0.0051;
 export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test(text);
 
 /** A figure to compare columns by. It asks nothing, and is NaN if the cell has none. */
-export const roughly = (cell: Cell): number =>
+export const estimateFigure = (cell: Cell): number =>
   /^\d+(?:[.,]\d+)?$/.test(`${cell}`)
     ? Number(`${cell}`.replace(',', '.'))
     : Number(writtenFigure(`${cell}`)?.values.at(-1)?.value);

@@ -2,9 +2,9 @@
 // the unit ("bottle"), its content ("1 l") and the pack ("12"). Any of them can also have all of it ("12 x 1 l").
 import { wordsOf } from '../headings';
 import { withUnitsInWords } from '../units';
-import { isBlank, roughly, type Figures } from './figures';
+import { isBlank, estimateFigure, type Figures } from './figures';
 import type { PriceLine } from './meanings';
-import { amountIn, measureOf, packIn, type Pack } from './packs';
+import { parseMeasuredAmount, measureOf, parsePack, type Pack } from './packs';
 import { means } from './words';
 
 export interface Goods {
@@ -29,10 +29,10 @@ const joinUnit = (unit: string, detail: string): string =>
   containsWords(detail, unit) ? detail : `${unit} ${detail}`.trim();
 
 /** Estimates the number of units in a row's case, to compare columns by. It asks nothing. */
-export const countIn = (line: PriceLine): number =>
-  roughly(packIn(line.text('pack') || line.text('content') || line.text('unit'))?.count ?? 1);
+export const estimateCaseSize = (line: PriceLine): number =>
+  estimateFigure(parsePack(line.text('pack') || line.text('content') || line.text('unit'))?.count ?? 1);
 
-export function goodsIn(line: PriceLine, figures: Figures): Goods {
+export function readGoods(line: PriceLine, figures: Figures): Goods {
   const content = readText(line, 'content');
   const pack = readText(line, 'pack');
   const unit = readUnit(line, pack);
@@ -44,9 +44,10 @@ export function goodsIn(line: PriceLine, figures: Figures): Goods {
     return { unit: soldUnit, caseSize: caseSize || undefined, isMultipack };
   };
   // Nothing is sold by the single gram, so "450" beside "g" is the content of a packet.
-  if (!content && isFigure(pack) && isSmallMeasure(unit) && roughly(pack) >= 20) return { unit: `${pack} ${unit}` };
+  if (!content && isFigure(pack) && isSmallMeasure(unit) && estimateFigure(pack) >= 20)
+    return { unit: `${pack} ${unit}` };
   // Without a pack, the content stands for it if it is one ("6 x 1 l"), or if the unit has its own size ("500 g").
-  const isContentPack = !pack && (/\d/.test(unit) || packIn(content)?.unit);
+  const isContentPack = !pack && (/\d/.test(unit) || parsePack(content)?.unit);
   if (isContentPack) return withPack(line, unit, content, makeCase);
   return withPack(line, withContent(unit, content), pack, makeCase);
 }
@@ -61,7 +62,7 @@ function readText(line: PriceLine, meaning: 'unit' | 'content' | 'pack'): string
 function readUnit(line: PriceLine, pack: string): string {
   const unit = readText(line, 'unit');
   // With the unit "case", the pack says what is in it.
-  if (means(unit, 'wholeCase') && countIn(line) > 1) return '';
+  if (means(unit, 'wholeCase') && estimateCaseSize(line) > 1) return '';
   if (unit || pack) return unit;
   return withUnitsInWords(line.text('caseName'));
 }
@@ -84,16 +85,17 @@ type MakeCase = (count: string, unit: string, options?: { readonly isMultipack: 
 /** Combines a unit with the text of its pack. The first rule that fits decides. */
 function withPack(line: PriceLine, unit: string, packText: string, makeCase: MakeCase): Goods {
   // The pack names its own unit: "6 x 1 l".
-  const pack = packIn(packText);
+  const pack = parsePack(packText);
   if (pack?.unit) return makeCase(pack.count, pack.unit, { isMultipack: true });
 
   // The pack is empty or has only words, such as "box". "NaN" and "inf" are counts that went wrong.
   const hasNoCount = /^[\p{L} .]*$/u.test(packText) && !/^(?:nan|inf(?:inity)?)$/i.test(packText);
 
   // The unit is "6 x 1 l", and the pack adds nothing to it, such as "box" or "6 l".
-  const packInUnit = packIn(unit);
+  const packInUnit = parsePack(unit);
   if (packInUnit?.unit) {
-    const isWholeCase = hasNoCount || amountIn(packText, roughly) || isSameCase(line, unit, packInUnit, pack);
+    const isWholeCase =
+      hasNoCount || parseMeasuredAmount(packText, estimateFigure) || isSameCase(line, unit, packInUnit, pack);
     if (isWholeCase) return makeCase(packInUnit.count, packInUnit.unit, { isMultipack: true });
   }
   if (hasNoCount) return { unit: unit || packText };
@@ -117,7 +119,7 @@ function withUncountedPack(line: PriceLine, unit: string, packText: string, make
   const firstFigure = /\d+(?:[.,]\d+)?/.exec(packText)?.[0];
   if (!firstFigure || packText.startsWith('-')) throw line.refuse('NOT_A_PACK', 'pack');
   const unitMeasure = measureOf(unit);
-  const amount = amountIn(packText, roughly);
+  const amount = parseMeasuredAmount(packText, estimateFigure);
   if (amount) {
     // "25 kg" beside "kg" is a case of 25.
     const wordAfterFigure = packText.replace(/^\D*[\d.,]+ ?| .*/g, '');
@@ -125,7 +127,7 @@ function withUncountedPack(line: PriceLine, unit: string, packText: string, make
     // "25 kg" beside "bag", and "500 g" beside "kg", say what one unit is.
     if (!/\d/.test(unit)) return { unit: unitMeasure ? packText : joinUnit(unit, packText) };
     // "25 kg" beside "25kg" only repeats the unit.
-    if (amount.size === amountIn(unit, roughly)?.size) return { unit };
+    if (amount.size === parseMeasuredAmount(unit, estimateFigure)?.size) return { unit };
   }
   const answer = line.ask('PACK_IN_WORDS', ['KEEP', 'COUNT'], line.text('pack') ? 'pack' : 'content');
   if (answer === 'COUNT') return makeCase(firstFigure, unit);

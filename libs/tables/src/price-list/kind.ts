@@ -18,8 +18,8 @@ import {
   type PriceTable,
 } from './meanings';
 import { newHeadingAsker } from './new-headings';
-import { measureOf, packIn } from './packs';
-import { loneTextIn, sectionReader } from './sections';
+import { measureOf, parsePack } from './packs';
+import { findLoneText, sectionReader } from './sections';
 import { mentions } from './words';
 
 export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
@@ -48,7 +48,7 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
 
 function rowReader(table: PriceTable, known: PriceListKnown) {
   if (table.chosen.size > 0) table.columns = decideChosenPrices(table);
-  const remarks = [...table.title.split(' \n '), ...table.lines.flatMap((line) => loneTextIn(line) ?? [])];
+  const remarks = [...table.title.split(' \n '), ...table.lines.flatMap((line) => findLoneText(line) ?? [])];
   const hasFault = reportPriceFault(table, known.currency);
   confirmCurrency(table, known.currency, remarks);
   if (hasFault) return () => undefined;
@@ -116,7 +116,7 @@ const namesPack = (name: string): boolean =>
 
 /** What a case counts, and beside which unit. "100 pcs" is a case beside "piece", but may be the content of a "box". */
 function describeCounted(line: PriceLine): string {
-  const counted = packIn(line.text('pack'))?.counted;
+  const counted = parsePack(line.text('pack'))?.counted;
   return counted ? `${counted} ${line.text('unit').replace(/[\d.,]+ ?/g, '')}`.toLowerCase() : '';
 }
 

@@ -46,7 +46,7 @@ export const priceColumnsOf = ({ columns }: PriceTable): number[] =>
 /** Returns the meaning of the column that has the names of the articles. */
 export const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 
-export const unusedIn = ({ columns, heading }: PriceTable): number[] =>
+export const findUnusedColumns = ({ columns, heading }: PriceTable): number[] =>
   [...heading.cells.keys()].filter((index) => !meanings.some((meaning) => columns[meaning]?.includes(index)));
 
 export interface PriceListKnown {

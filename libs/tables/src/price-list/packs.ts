@@ -60,7 +60,7 @@ export interface Pack {
 }
 
 /** Undefined for any text outside the grammar, such as "25 kg" or the size "50 x 90 cm". */
-export function packIn(written: string): Pack | undefined {
+export function parsePack(written: string): Pack | undefined {
   // "12 per case" and "12/box" become "12".
   const text = written.replace(/(?: ?\/ ?| (?:per|par|por|pro|je) )(\p{L}+)\.?$/iu, (ending, word: string) =>
     means(word, 'case') ? '' : ending,
@@ -71,8 +71,8 @@ export function packIn(written: string): Pack | undefined {
 }
 
 /** The amount that a text such as "kg", "25 kg bag" or "4 x 250 ml" names. */
-export function amountIn(text: string, read: (figure: string) => number): Amount | undefined {
-  const pack = packIn(text);
+export function parseMeasuredAmount(text: string, read: (figure: string) => number): Amount | undefined {
+  const pack = parsePack(text);
   const [, amount = '1', name = text] = oneFigure.exec(pack?.unit ?? text) ?? [];
   const measure = measureOf(name);
   if (!measure) return undefined;

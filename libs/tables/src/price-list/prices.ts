@@ -1,8 +1,8 @@
 // Reads the prices of an article: each for one unit, and without tax. A tier is a price that applies from a quantity on.
 // The shop price (`priceAlone`) is what a member would pay alone, and savings are measured against it.
-import { quantityIn } from './columns';
-import { decimal, holdsMostly, roughly, smallestFigure, type Figures } from './figures';
-import { countIn } from './goods';
+import { findTierQuantity } from './columns';
+import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
+import { estimateCaseSize } from './goods';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
@@ -60,8 +60,9 @@ export class Prices {
     this.shopHeading = table.headingOf(table.columns.priceAlone?.[0] ?? -1);
     // A shop price is rarely below the list's price. So if it reaches the price of the case, it is for the case.
     this.isShopPriceOfCase = holdsMostly(table, (line) => {
-      const ratio = roughly(line.cell('priceAlone')) / roughly(line.cell('casePrice') || line.cell(column));
-      return ratio > 0 && (countIn(line) > 1 || line.cell('unitPrice')) ? ratio >= 1 : undefined;
+      const ratio =
+        estimateFigure(line.cell('priceAlone')) / estimateFigure(line.cell('casePrice') || line.cell(column));
+      return ratio > 0 && (estimateCaseSize(line) > 1 || line.cell('unitPrice')) ? ratio >= 1 : undefined;
     });
   }
 
@@ -99,7 +100,7 @@ export class Prices {
     return tierPrice
       .toSorted((left, right) => left - right)
       .flatMap((column) => {
-        const inHeading = Number(quantityIn(this.table.headingOf(column)));
+        const inHeading = Number(findTierQuantity(this.table.headingOf(column)));
         const from = inHeading || (quantities?.includes(column - 1) ? this.figures.in(line, column - 1) : undefined);
         const price = this.figures.moneyIn(line, column);
         if (!price && (inHeading || !from)) return [];

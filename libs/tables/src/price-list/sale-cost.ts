@@ -1,8 +1,8 @@
 // Calculates how an article is sold if its price is for a measure, or if the list has a price for the case as well.
-import { decimal, roughly, roundingTolerance, type Figures } from './figures';
+import { decimal, estimateFigure, roundingTolerance, type Figures } from './figures';
 import type { Goods } from './goods';
 import { nameAt, type PriceLine } from './meanings';
-import { amountIn, measureOf, packIn, type Amount } from './packs';
+import { parseMeasuredAmount, measureOf, parsePack, type Amount } from './packs';
 import { mentions } from './words';
 
 /** The goods of a row, and how its listed price relates to one unit of them. */
@@ -38,7 +38,7 @@ export function matchesCasePrice(price: number, sale: Sale | undefined, casePric
 /** Makes the sale for a price that is for an amount such as "100 g". Undefined if the goods have no such measure. */
 export function saleByMeasure(priced: Amount, goods: Goods, line: PriceLine, figures: Figures): Sale | undefined {
   const { unit, caseSize } = goods;
-  const content = amountIn(unit, figures.inText);
+  const content = parseMeasuredAmount(unit, figures.inText);
   const loose = { unit: priced.unit, factor: 1 / priced.size };
   if (content && !isApproximate(unit)) {
     if (content.unit !== priced.unit) return undefined;
@@ -58,8 +58,9 @@ function findWeighedPiece(line: PriceLine, unit: string, priced: Amount, figures
   // A bare figure counts kilograms.
   const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
   const name = isApproximate(line.text('name')) ? line.text('name') : '';
-  const source = [unit, weight, name].find((text) => amountIn(text, figures.inText)?.unit === priced.unit) ?? '';
-  const size = amountIn(source, figures.inText)?.size;
+  const source =
+    [unit, weight, name].find((text) => parseMeasuredAmount(text, figures.inText)?.unit === priced.unit) ?? '';
+  const size = parseMeasuredAmount(source, figures.inText)?.size;
   if (!size) return undefined;
   if (source === weight) return { size, words: `${unit} ~${weight}`.trim() };
   return { size, words: source === unit ? unit : '' };
@@ -100,7 +101,7 @@ function inferCase(priceRatio: number, sale: Sale, line: PriceLine) {
 
 /** The unit "10 pcs" can be a case of ten pieces, and the name "Potatoes 10 kg" one of ten kilograms. */
 function findNamedCase({ unit, caseSize }: Sale, line: PriceLine): Amount | undefined {
-  const pack = packIn(unit);
-  if (pack?.counted) return { unit: pack.counted, size: roughly(pack.count) * (caseSize ?? 1) };
-  return unit || caseSize ? undefined : amountIn(line.text(nameAt(line)), roughly);
+  const pack = parsePack(unit);
+  if (pack?.counted) return { unit: pack.counted, size: estimateFigure(pack.count) * (caseSize ?? 1) };
+  return unit || caseSize ? undefined : parseMeasuredAmount(line.text(nameAt(line)), estimateFigure);
 }

@@ -3,10 +3,10 @@
 import { wordsOf } from '../headings';
 import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
-import { decimal, holdsMostly, roughly, type Figures } from './figures';
-import { countIn, goodsIn, type Goods } from './goods';
+import { decimal, holdsMostly, estimateFigure, type Figures } from './figures';
+import { estimateCaseSize, readGoods, type Goods } from './goods';
 import type { PriceLine, PriceTable } from './meanings';
-import { amountIn, measureOf } from './packs';
+import { parseMeasuredAmount, measureOf } from './packs';
 import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, withCasePrice, type Sale } from './sale-cost';
 import { means, mentions, pricedPer } from './words';
 
@@ -38,14 +38,14 @@ const openGroups: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
 
 /** Returns the size of a unit in kilograms or litres, and 0 for any other unit. */
 function measureUnit(unit: string): number {
-  const amount = amountIn(unit, roughly);
+  const amount = parseMeasuredAmount(unit, estimateFigure);
   return amount?.unit === 'kg' || amount?.unit === 'l' ? amount.size : 0;
 }
 
 /** Returns "100 g" for "Price per 100 g" and "Price (100 g)", and nothing for "Price/EUR". */
 function findBasisInHeading(heading: string): string {
   const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
-  const basis = pricedPer.exec(heading)?.[1] ?? (amountIn(inBrackets, roughly) ? inBrackets : '');
+  const basis = pricedPer.exec(heading)?.[1] ?? (parseMeasuredAmount(inBrackets, estimateFigure) ? inBrackets : '');
   const saysNothing = isCurrencyCode(basis.toUpperCase()) || means(basis, 'noUnit') || means(basis, 'net');
   return saysNothing ? '' : basis;
 }
@@ -80,9 +80,9 @@ export class Sales {
     this.basisInNotes = findBasisInNotes(notes);
     const isRatioToShopMostly = (test: (ratio: number, caseSize: number) => boolean) =>
       holdsMostly(table, (line) => {
-        const ratio = roughly(line.cell(priceColumn)) / roughly(line.cell('priceAlone'));
-        const isComparable = ratio > 0 && ratio < Infinity && countIn(line) > 1;
-        return isComparable ? test(ratio, countIn(line)) : undefined;
+        const ratio = estimateFigure(line.cell(priceColumn)) / estimateFigure(line.cell('priceAlone'));
+        const isComparable = ratio > 0 && ratio < Infinity && estimateCaseSize(line) > 1;
+        return isComparable ? test(ratio, estimateCaseSize(line)) : undefined;
       });
     this.isAboveShop = isRatioToShopMostly((ratio, caseSize) => ratio > 1.2 && ratio <= caseSize);
     this.isBelowShop = isRatioToShopMostly((ratio) => ratio <= 1);
@@ -90,7 +90,7 @@ export class Sales {
 
   /** @param column that of the row's price */
   read(line: PriceLine, column: number, price: number): Sale {
-    const goods = goodsIn(line, this.figures);
+    const goods = readGoods(line, this.figures);
     const isCaseColumn = this.isCaseColumn(column);
     const casePrice = isCaseColumn ? undefined : this.figures.moneyIn(line, 'casePrice');
     let basis = this.findBasisInRow(line, column, goods) ?? this.askAboutStatedBasis(line, column, goods);
@@ -139,12 +139,12 @@ export class Sales {
   private chooseGroup(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Group {
     const { unit, caseSize = 1, isMultipack } = goods;
     const listedUnit = line.text('unit');
-    if (isApproximate(unit) && amountIn(unit, roughly)?.unit === 'kg')
+    if (isApproximate(unit) && parseMeasuredAmount(unit, estimateFigure)?.unit === 'kg')
       return measureOf(listedUnit) ? 'KILOGRAM' : 'WEIGHED';
     const hasCase = caseSize !== 1;
     if (casePrice) {
       const explainsCasePrice = (basis: string) =>
-        matchesCasePrice(roughly(line.cell(column)), this.toSale(basis, goods, line), casePrice);
+        matchesCasePrice(estimateFigure(line.cell(column)), this.toSale(basis, goods, line), casePrice);
       if (!explainsCasePrice('UNIT') && explainsCasePrice('KILOGRAM')) return 'KILOGRAM';
       return hasCase ? 'UNIT' : 'SINGLE';
     }
@@ -179,7 +179,10 @@ export class Sales {
   /** Makes the sale for a basis. Undefined if the basis does not fit the unit, as "kg" does not fit "1 l". */
   private toSale(basis: string, goods: Goods, line: PriceLine): Sale | undefined {
     const { unit, caseSize = 1 } = goods;
-    const pricedAmount = amountIn(basis === 'KILOGRAM' ? chooseKilogramOrLitre(unit) : basis, this.figures.inText);
+    const pricedAmount = parseMeasuredAmount(
+      basis === 'KILOGRAM' ? chooseKilogramOrLitre(unit) : basis,
+      this.figures.inText,
+    );
     if (pricedAmount) return saleByMeasure(pricedAmount, goods, line, this.figures);
     // The price is for a number of units, such as "100" or "100 pcs".
     if (/^[1-9]\d*( ?\p{L}+\.?)?$/u.test(basis)) return { ...goods, factor: 1 / parseInt(basis) };
@@ -197,4 +200,5 @@ export class Sales {
 }
 
 /** For liquids, the answer `KILOGRAM` means a litre. */
-const chooseKilogramOrLitre = (unit: string): string => (amountIn(unit, roughly)?.unit === 'l' ? 'l' : 'kg');
+const chooseKilogramOrLitre = (unit: string): string =>
+  parseMeasuredAmount(unit, estimateFigure)?.unit === 'l' ? 'l' : 'kg';

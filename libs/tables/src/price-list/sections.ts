@@ -3,8 +3,8 @@
 import { partition, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { cut } from './codes';
-import { roughly } from './figures';
-import { listPrices, unusedIn, type PriceLine, type PriceTable } from './meanings';
+import { estimateFigure } from './figures';
+import { listPrices, findUnusedColumns, type PriceLine, type PriceTable } from './meanings';
 
 export const longestSection = 60;
 const mostLevels = 3;
@@ -15,9 +15,9 @@ const listDistinctTexts = (cells: readonly (Cell | undefined)[]): string[] =>
   uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text) && !/^[-−][\d.,]+$/.test(text));
 
 /** Returns the text of a row that has no price and only one text, "" if it has no text either, and else undefined. */
-export function loneTextIn(line: PriceLine): string | undefined {
+export function findLoneText(line: PriceLine): string | undefined {
   const isPriced = listPrices.some(
-    (listPrice) => roughly(line.cell(listPrice)) > 0 && !/^[-−]/.test(line.text(listPrice)),
+    (listPrice) => estimateFigure(line.cell(listPrice)) > 0 && !/^[-−]/.test(line.text(listPrice)),
   );
   if (isPriced) return undefined;
   const articleColumns = Object.entries(line.table.columns).flatMap(([meaning, indexes = []]) =>
@@ -44,7 +44,8 @@ function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposed) === 'HEADING';
 }
 
-const hasFigure = (line: PriceLine): boolean => listPrices.some((listPrice) => roughly(line.cell(listPrice)) >= 0);
+const hasFigure = (line: PriceLine): boolean =>
+  listPrices.some((listPrice) => estimateFigure(line.cell(listPrice)) >= 0);
 
 interface Heading {
   readonly row: number;
@@ -84,7 +85,7 @@ function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<numb
   let waiting: Heading[] = [];
   let levels: Heading[] = [];
   for (const line of lines) {
-    const text = loneTextIn(line);
+    const text = findLoneText(line);
     if (text === '') continue;
     if (text && isHeading(line, text, isPreview)) {
       const column = line.cells.findIndex((cell) => textIn(cell) === text);
@@ -136,7 +137,7 @@ function showLevels({ report }: PriceTable, sections: readonly Heading[][], unus
   if (unusedTexts.length > 0) report.note('UNUSED_HEADINGS', { text: shown(uniq(unusedTexts).join('; ')) });
 }
 
-const listLoneTexts = (lines: readonly PriceLine[]): string[] => lines.flatMap((line) => loneTextIn(line) || []);
+const listLoneTexts = (lines: readonly PriceLine[]): string[] => lines.flatMap((line) => findLoneText(line) || []);
 
 /** In an unused column that is mostly empty, the next heading may stand beside an article. */
 function doubtOtherSection(line: PriceLine, levels: readonly Heading[], sparseColumns: readonly number[]): void {
@@ -162,10 +163,10 @@ export function sectionReader(table: PriceTable, isPreview = false) {
   if (footnotes.length > 0) table.report.note('FOOTNOTES', { text: footnotes.join(' · ').slice(0, 1_000) });
   if (isPreview && !table.columns.section) showLevels(table, sections, listLoneTexts(linesAbove));
 
-  const sparseColumns = unusedIn(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
+  const sparseColumns = findUnusedColumns(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
   return (line: PriceLine): string | undefined => {
     const levels = levelsByRow.get(line.row);
-    if (!levels && loneTextIn(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
+    if (!levels && findLoneText(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
     if (levels && !line.text('section')) doubtOtherSection(line, levels, sparseColumns);
     return levels && nameSection(levels);
   };

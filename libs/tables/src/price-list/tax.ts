@@ -3,7 +3,7 @@
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { bnnTaxRates, isBnn } from './bnn';
-import { decimal, isBlank, roughly, roundingTolerance, type Figures } from './figures';
+import { decimal, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { includesTax, means, mentions } from './words';
 
@@ -47,12 +47,12 @@ class TaxAmounts {
   ) {}
 
   price(line: PriceLine): number {
-    return roughly(line.cell(this.priceColumn));
+    return estimateFigure(line.cell(this.priceColumn));
   }
 
   amount(line: PriceLine): number {
-    if (this.grossColumn === undefined) return roughly(line.cell('tax'));
-    return roughly(line.cell(this.grossColumn)) - this.price(line);
+    if (this.grossColumn === undefined) return estimateFigure(line.cell('tax'));
+    return estimateFigure(line.cell(this.grossColumn)) - this.price(line);
   }
 
   /** How far the row's amount is from what this rate gives. NaN if the row lacks a figure. */
@@ -123,7 +123,7 @@ const asFraction = (figure: number, text: string): number =>
 /** Asks for a rate, which the person types in percent, and returns it as a fraction. */
 function askRate(line: PriceLine, question: string, column: number | 'tax', proposed?: string): number {
   const text = line.ask<string>(question, [], column, proposed);
-  const rate = roughly(text.replace('%', '')) / 100;
+  const rate = estimateFigure(text.replace('%', '')) / 100;
   if (Number.isNaN(rate) || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', undefined, { text });
   return rate;
 }
@@ -168,7 +168,9 @@ function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: re
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
   const followPrices = taxFigures.length > ratesAboveZero * 2;
   const hasTotalBeside = (line: PriceLine) =>
-    line.cells.some((cell) => Math.abs(roughly(cell) - amounts.price(line) - amounts.amount(line)) < roundingTolerance);
+    line.cells.some(
+      (cell) => Math.abs(estimateFigure(cell) - amounts.price(line) - amounts.amount(line)) < roundingTolerance,
+    );
   const isTooHighForRate = (figure: number) => figure > highestUsualRate && figure < 1;
   return followPrices || taxedLines.every(hasTotalBeside) || taxFigures.some(isTooHighForRate);
 }

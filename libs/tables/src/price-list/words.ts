@@ -1,6 +1,6 @@
 // The words in the headings and cells of price lists, in all languages.
 import { memoize } from 'es-toolkit';
-import { headingsOf } from '@jointly/languages';
+import { readListHeadings } from '@jointly/languages';
 import { wordsOf } from '../headings';
 
 type Word =
@@ -24,7 +24,7 @@ type Word =
   | 'soldOut';
 
 const getPatterns = memoize((word: Word) => {
-  const names = headingsOf('price-words').flatMap(({ meaning, text }) => (meaning === word ? wordsOf(text) : []));
+  const names = readListHeadings('price-words').flatMap(({ meaning, text }) => (meaning === word ? wordsOf(text) : []));
   return { whole: new Set(names), part: new RegExp(`\\b(?:${names.join('|')})\\b`) };
 });
 

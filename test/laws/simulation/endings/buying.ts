@@ -34,7 +34,7 @@ export const purchaseEnding: Ending = {
   course: purchase,
   findUnfinished(play, purchaseId) {
     const state = purchaseOf(play, purchaseId);
-    return state.status === 'UNDERWAY' ? `its phase is ${domain.phaseOf(state)}` : undefined;
+    return state.status === 'UNDERWAY' ? `its phase is ${domain.derivePurchasePhase(state)}` : undefined;
   },
   proceed: settlePurchase,
   callOff: (play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason }),

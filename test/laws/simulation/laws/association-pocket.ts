@@ -2,8 +2,8 @@
 import { clamp, sumBy } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, sumMinor, type ActionRef } from '@jointly/kernel';
-import { charged, listPostings, payable, type AccountItem } from '../books';
-import { rowOf } from '../figures';
+import { sumChargedItems, listPostings, sumPayable, type AccountItem } from '../books';
+import { addUpResultLines } from '../figures';
 import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
 import { requireSame } from './law';
@@ -25,10 +25,10 @@ export function checkAssociation(
   const isInvestment = ({ against = '' }: AccountItem) =>
     action.kind === 'sharedAsset' && ['asset', 'capital', 'grant', 'surplus'].includes(against);
   // Suppliers' bills count below zero and members' bills above, so a net sum below zero is the association's cost.
-  const netPaid = -payable(items);
-  const invested = -charged(items.filter(isInvestment));
+  const netPaid = -sumPayable(items);
+  const invested = -sumChargedItems(items.filter(isInvestment));
   const outOfPocket = netPaid - invested - held - sumForgivenPrepayments(play, action);
-  const borne = rowOf(lines).borneByAssociation.minor;
+  const borne = addUpResultLines(lines).borneByAssociation.minor;
   requireSame(`The association in ${action.id}`, { borne }, { borne: Math.max(0, outOfPocket) });
 }
 

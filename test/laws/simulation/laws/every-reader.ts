@@ -8,7 +8,7 @@ import { caughtUp } from '../../../support/harness/caught-up';
 import { Client } from '../../../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../../../support/harness/spawned-server';
 import { reader, writeDataDirectory } from '../data-directory';
-import { rowOf, withFigures } from '../figures';
+import { addUpResultLines, withFigures } from '../figures';
 import { foundedAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
@@ -68,7 +68,7 @@ async function askServer(directory: string, query: string, uses: number) {
 
 /** Requires that the server shows the figures of the play, which the other laws have checked. */
 async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unknown>, { world }: Play): Promise<void> {
-  const { saved, kept, actions } = rowOf(await withFigures(world, ({ results }) => results.lines()));
+  const { saved, kept, actions } = addUpResultLines(await withFigures(world, ({ results }) => results.lines()));
   const played = { saved: { amount: formatMoney(saved) }, kept: { k: kept.k, n: kept.n }, actions };
   requireSame('The server’s total', shown, { ...shown, ...played });
 }

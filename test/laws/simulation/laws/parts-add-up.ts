@@ -1,10 +1,17 @@
 // Law 2. Figures add up over members, joint actions, kinds and adjoining periods. Each part is asked for by itself.
 import { flattenObject, mapAsync, mapValues, pickBy, sumBy, uniq } from 'es-toolkit';
-import { kindOfAction, participantsOf, rowsByAction, rowsByKind, rowsByMember, rowsByMonth } from '@jointly/indicators';
+import {
+  kindOfAction,
+  collectParticipants,
+  rowsByAction,
+  rowsByKind,
+  rowsByMember,
+  rowsByMonth,
+} from '@jointly/indicators';
 import type { ResultLine, ResultRow, ResultSheet } from '@jointly/indicators';
 import { days, instant, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { Dice } from '../dice';
-import { rowOf, type Figures } from '../figures';
+import { addUpResultLines, type Figures } from '../figures';
 import { foundedAt, members, yearEndsAt } from '../founding';
 import { requireSame, requireThat, type Law, type Played } from './law';
 
@@ -16,7 +23,7 @@ export const partsAddUp: Law = {
     const periods = ends.map((until, index) => ({ from: ends[index - 1] ?? foundedAt, until }));
     const whole = await results.lines();
     const parts = await mapAsync(periods, (period) => results.lines({}, { period }));
-    requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(rowOf), whole);
+    requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(addUpResultLines), whole);
     requireSame('Who took part in the periods', listParticipants(parts.flat()), listParticipants(whole));
     const sheet = { currency: 'ETB', monthEnds: ends, membersBefore: () => members };
     for (const [index, period] of periods.entries())
@@ -34,7 +41,7 @@ function chooseCuts({ history, play }: Played): Instant[] {
 
 async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {
   const { lines, period } = sheet;
-  const associationRow = rowOf(lines.filter(({ enterprise }) => enterprise === null));
+  const associationRow = addUpResultLines(lines.filter(({ enterprise }) => enterprise === null));
   // Exception: dues and opening balances belong to no joint action.
   const actionLines = lines.filter(({ action }) => kindOfAction(action) !== null);
   requireSum('the members and the association', [...rowsByMember(sheet), associationRow], lines);
@@ -46,20 +53,24 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
   for (const row of rowsByMember(sheet)) {
     const memberLines = await results.lines({ enterprise: row.enterpriseId as EnterpriseId }, { period });
     requireSum(`${row.enterpriseId} alone`, [row], memberLines);
-    requireSame(`${row.enterpriseId} alone`, { actions: rowOf(memberLines).actions }, { actions: row.actions });
+    requireSame(
+      `${row.enterpriseId} alone`,
+      { actions: addUpResultLines(memberLines).actions },
+      { actions: row.actions },
+    );
     const hasSaved = row.membersSaved.minor > 0 || row.softSaved.minor > 0;
     requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
   }
 }
 
-const listParticipants = (lines: readonly ResultLine[]) => [...participantsOf(lines)].sort();
+const listParticipants = (lines: readonly ResultLine[]) => [...collectParticipants(lines)].sort();
 
 /** Picks the fields of a row that must add up: every amount of money, and the counts of commitments. */
 const pickSummands = (row: ResultRow) =>
   pickBy(flattenObject(row), (_, name) => /\.minor$|^kept\.[kn]$/.test(name)) as Record<string, number>;
 
 function requireSum(name: string, rows: readonly ResultRow[], whole: readonly ResultLine[]): void {
-  const total = pickSummands(rowOf(whole));
+  const total = pickSummands(addUpResultLines(whole));
   const parts = rows.map(pickSummands);
   const sumOfParts = mapValues(total, (_, field) => sumBy(parts, (part) => part[field] ?? 0));
   requireSame(`The sum over ${name}`, sumOfParts, total);

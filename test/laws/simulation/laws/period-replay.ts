@@ -1,11 +1,11 @@
 // Law 8. An auditor who sees only the events of a period, and its opening values, gets the server's figures.
-import { entryOf, recomputePeriod, type PeriodSource } from '@jointly/audit';
+import { parseLogEntry, recomputePeriod, type PeriodSource } from '@jointly/audit';
 import { testAssociation, type World } from '@jointly/domain/testing';
 import { registry } from '@jointly/installation';
 import { later, leafBody, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, facts } from '@jointly/read-models';
 import { range, uniq } from 'es-toolkit';
-import { figuresIn, withReadModels } from '../figures';
+import { createFigureQueries, withReadModels } from '../figures';
 import { requireThat, type Law } from './law';
 
 /** The log is cut at up to so many of its times. From each cut, the period until the next cut but one is replayed. */
@@ -15,7 +15,7 @@ function toAuditLog({ log }: World): PeriodSource['log'] {
   const rows = log
     .filter(({ association }) => association === testAssociation)
     .map((event, index) =>
-      entryOf(index + 1, leafBody({ ...event, schemaVersion: registry.definition(event.type).version })),
+      parseLogEntry(index + 1, leafBody({ ...event, schemaVersion: registry.definition(event.type).version })),
     );
   return { rows: (_association, from, to) => rows.slice(from - 1, to) };
 }
@@ -31,7 +31,7 @@ export const periodReplay: Law = {
   isSlow: true,
   check: ({ play: { world }, history }) =>
     withReadModels(world, [facts, accounts], async (open) => {
-      const models = { ...figuresIn(open(facts)), accounts: new AccountQueries(open(accounts)) };
+      const models = { ...createFigureQueries(open(facts)), accounts: new AccountQueries(open(accounts)) };
       const source = { association: testAssociation, log: toAuditLog(world), ...models };
       const cuts = chooseCuts(world, history.seed);
       for (const [index, start] of cuts.entries()) {

@@ -5,8 +5,8 @@ import { partition, sumBy, uniq, uniqBy } from 'es-toolkit';
 import { isJointAction } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
 import { sumMinor, type ActionRef } from '@jointly/kernel';
-import { charged, listInvoices, listItems, payable, type AccountItem } from '../books';
-import { rowOf } from '../figures';
+import { sumChargedItems, listInvoices, listItems, sumPayable, type AccountItem } from '../books';
+import { addUpResultLines } from '../figures';
 import { members } from '../founding';
 import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
@@ -55,7 +55,7 @@ const isLoan = ({ action, against }: AccountItem): boolean =>
   /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
 
 function checkMember(play: Play, memberPocket: Pocket): void {
-  const { membersSaved, gained, costAlone, incomeTogether } = rowOf(memberPocket.lines);
+  const { membersSaved, gained, costAlone, incomeTogether } = addUpResultLines(memberPocket.lines);
   const saved = membersSaved.minor - gained.minor;
   requireThat(saved <= costAlone.minor, `${memberPocket.name} saved ${saved} on what costs ${costAlone.minor} alone.`);
   requireThat(gained.minor <= incomeTogether.minor, `${memberPocket.name} gained more than its proceeds.`);
@@ -66,7 +66,7 @@ function checkMember(play: Play, memberPocket: Pocket): void {
 }
 
 function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket): void {
-  const { account } = rowOf(lines);
+  const { account } = addUpResultLines(lines);
   if (!account) throw new Error('The row has no account.');
   const { billed, invested, earned, dividends, unpaid, writtenOff } = account;
   const bills = items.filter(({ minor }) => minor > 0);
@@ -74,7 +74,11 @@ function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket)
   requireSame(
     `The account of ${name}`,
     { net, unpaid: unpaid.minor, writtenOff: writtenOff.minor },
-    { net: charged(items), unpaid: sumBy(bills, ({ open }) => open), writtenOff: sumBy(bills, ({ lost }) => lost) },
+    {
+      net: sumChargedItems(items),
+      unpaid: sumBy(bills, ({ open }) => open),
+      writtenOff: sumBy(bills, ({ lost }) => lost),
+    },
   );
   // Exception: a machine's fees and runs have no invoice.
   if (invoices.length > 0 && action.kind !== 'sharedAsset')
@@ -86,14 +90,14 @@ function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket)
 }
 
 function checkProceeds({ name, lines, items }: Pocket): void {
-  const { incomeAlone, incomeTogether } = rowOf(lines);
+  const { incomeAlone, incomeTogether } = addUpResultLines(lines);
   // Exception: an overpayment that the member keeps only by a write-off is no income from the sale.
   const forgiven = sumBy(items, ({ minor, lost }) => (minor > 0 ? lost : 0));
   if (incomeAlone.minor !== 0 || incomeTogether.minor !== 0)
     requireSame(
       `The proceeds of ${name}`,
       { received: incomeTogether.minor },
-      { received: -payable(items) - forgiven },
+      { received: -sumPayable(items) - forgiven },
     );
 }
 
@@ -118,7 +122,7 @@ function checkUses(play: Play, memberPocket: Pocket): void {
   const awaitsInvoice = monthly.some((data) => (data['invoiceAt'] as string) > play.now);
   if (onInvoices.length < bookings.length || awaitsInvoice) return;
   const shownCost = sumBy(onInvoices, ({ comparison }) => comparison?.together ?? 0);
-  const paid = payable(billsFor([...bookings, ...memberPocket.invoices.map(({ billingId }) => billingId)]));
+  const paid = sumPayable(billsFor([...bookings, ...memberPocket.invoices.map(({ billingId }) => billingId)]));
   requireThat(
     Math.abs(shownCost - paid) <= bookings.length,
     `${memberPocket.name} is told ${shownCost} for monthly invoices of ${paid}.`,
@@ -130,7 +134,7 @@ function checkUses(play: Play, memberPocket: Pocket): void {
  * the cost only has to lie between two bounds.
  */
 function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }: Pocket): void {
-  const { costAlone, costTogether } = rowOf(lines);
+  const { costAlone, costTogether } = addUpResultLines(lines);
   if (costAlone.minor === 0 && costTogether.minor === 0) return;
   const billed = invoices.flatMap((invoice) => invoice.lines);
   const tax = sumBy(invoices, ({ total }) => total.minor) - sumMinor(billed);
@@ -142,9 +146,9 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
     billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT' || code?.startsWith('+'));
   // Exception: returned empties pay a part of the bill in kind.
   if (billed.some(({ kind }) => kind === 'EMPTIES')) return;
-  const paid = payable(items);
+  const paid = sumPayable(items);
   // A write-off or a decision takes off a part of the tax too.
-  const isWhole = paid === charged(items) && !billed.some(({ kind }) => kind === 'DECISION');
+  const isWhole = paid === sumChargedItems(items) && !billed.some(({ kind }) => kind === 'DECISION');
   const upperBound = isWhole ? paid - tax : paid;
   const supplierTax = sumMinor(billed.filter(({ kind }) => kind === 'SUPPLIER_TAX'));
   const lowerBound = hasUncomparedLines ? 0 : paid - tax - Math.max(0, supplierTax) - prepaid;

@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit';
 import { addTo } from '@jointly/kernel';
 import { AccountQueries, accounts, facts } from '@jointly/read-models';
 import { listItems } from '../books';
-import { figuresIn, withReadModels, type Figures } from '../figures';
+import { createFigureQueries, withReadModels, type Figures } from '../figures';
 import { members } from '../founding';
 import type { Play } from '../play';
 
@@ -39,7 +39,7 @@ async function readBooks({ world }: Play, queries: AccountQueries): Promise<Map<
 /** Balances, money in and out, results, participation and reliability. Zeros are left out. */
 export const readAllFigures = (play: Play): Promise<[name: string, figure: number][]> =>
   withReadModels(play.world, [facts, accounts], async (open) => {
-    const results = await readResults(figuresIn(open(facts)));
+    const results = await readResults(createFigureQueries(open(facts)));
     const books = await readBooks(play, new AccountQueries(open(accounts)));
     return [...books, ...results].filter(([, figure]) => figure !== 0);
   });

@@ -23,7 +23,7 @@ function takeExtra(play: Play, roundId: string): void {
 function answerAll(play: Play, roundId: string): void {
   const round = roundOf(play, roundId);
   for (const enterpriseId of round.asked?.keys() ?? []) {
-    const total = domain.costOfTaking(round, articlesOf(play, roundId), domain.askedOf(round, enterpriseId));
+    const total = domain.costOfTaking(round, articlesOf(play, roundId), domain.listLinesToConfirm(round, enterpriseId));
     play.member(domain.AnswerRoundTaking, { roundId, enterpriseId, total, isAccepted: !play.dice.oneIn(4) });
   }
 }
@@ -54,7 +54,7 @@ function returnCrates(play: Play, roundId: string): void {
 }
 
 function takeMoreThanArrived(play: Play, roundId: string): void {
-  const quantity = String(Number(domain.receivedOf(roundOf(play, roundId), 'FLOUR')) + 1);
+  const quantity = String(Number(domain.getReceivedQuantity(roundOf(play, roundId), 'FLOUR')) + 1);
   const taking = { enterpriseId: play.dice.pick(members), lines: [{ article: 'FLOUR', quantity }] };
   play.officer(domain.RecordRoundHandOut, { roundId, members: [taking], evidence: paper });
 }

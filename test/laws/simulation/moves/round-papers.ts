@@ -27,7 +27,7 @@ function recordHigherTax(play: Play, roundId: string): void {
     number: nextNumber(play, roundId),
     lines: taxed.lines.map(({ article, quantity, taxRate }) => ({ article, quantity, taxRate })),
     freight: money(taxed.freight, 'ETB'),
-    total: money(domain.grossAmountOf(round, taxed), 'ETB'),
+    total: money(domain.calculateInvoiceGross(round, taxed), 'ETB'),
     evidence: paper,
   });
 }

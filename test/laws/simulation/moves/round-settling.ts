@@ -14,7 +14,9 @@ export { roundOf };
 export function receive(play: Play, roundId: string): void {
   const round = roundOf(play, roundId);
   if (!round.order) return;
-  const arrived = Math.floor(Number(domain.orderedOf(round, 'FLOUR')) * play.dice.pick([1, 1, 1, 0.6, 1.3, 0]));
+  const arrived = Math.floor(
+    Number(domain.getOrderedQuantity(round, 'FLOUR')) * play.dice.pick([1, 1, 1, 0.6, 1.3, 0]),
+  );
   const arrivedAt = play.now;
   if (!round.receipt) play.wait(play.dice.pick([0, 0, 6]));
   play.officer(
@@ -32,8 +34,9 @@ function invoice(play: Play, roundId: string, flourPrice: string, credited?: dom
   const pallet = { name: 'Pallet', amount: etb(15), taxRate: '0', borneBy: play.dice.pick(['MEMBERS', 'ASSOCIATION']) };
   const lines = [{ article: 'FLOUR', unitPrice: price(flourPrice) }];
   const stated = { lines, freeLines: play.dice.oneIn(5) ? [pallet] : [] };
-  const after = domain.restated(round, articles, credited ?? domain.uninvoiced(round, articles), stated);
-  const minor = domain.grossAmountOf(round, after) - (credited ? domain.grossAmountOf(round, credited) : 0);
+  const after = domain.applyStatedFigures(round, articles, credited ?? domain.uninvoiced(round, articles), stated);
+  const minor =
+    domain.calculateInvoiceGross(round, after) - (credited ? domain.calculateInvoiceGross(round, credited) : 0);
   // With its quantities and its freight, the same input means the same paper after a later receipt or another invoice.
   const quantityOf = (code: string) => after.lines.find(({ article }) => article === code)?.quantity ?? '0';
   const otherLines = [...(round.order?.lines.keys() ?? [])].flatMap((article) =>
@@ -65,7 +68,7 @@ export const invoiceAndBill = billing((play, roundId) => invoice(play, roundId, 
 
 /** One member takes less, and another may take the rest. Mostly nobody signs for that. */
 export function handOut(play: Play, roundId: string): void {
-  const buyers = domain.basketsIn(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
+  const buyers = domain.listCountingBaskets(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
   const takes = (among: typeof members, quantities: readonly string[]) => {
     const lines = [{ article: 'FLOUR', quantity: play.dice.pick(quantities) }];
     return { roundId, members: [{ enterpriseId: play.dice.pick(among), lines }] };
@@ -84,7 +87,7 @@ function returnEmpties(play: Play, roundId: string): void {
   const enterpriseId = play.dice.pick(members);
   const oil = (quantity: string) => [{ article: 'OIL', quantity }];
   if (!round.order?.lines.has('OIL')) {
-    const flour = { article: 'FLOUR', quantity: domain.receivedOf(round, 'FLOUR') };
+    const flour = { article: 'FLOUR', quantity: domain.getReceivedQuantity(round, 'FLOUR') };
     play.officer(domain.RecordRoundReceipt, { roundId, lines: [flour, ...oil('6')] });
     play.officer(domain.RecordRoundHandOut, { roundId, members: [{ enterpriseId, lines: oil('6') }], evidence: paper });
   }
@@ -101,7 +104,7 @@ function confirmHandOut(play: Play, roundId: string): void {
 }
 
 function moveBasket(play: Play, roundId: string): void {
-  const buyers = domain.basketsIn(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
+  const buyers = domain.listCountingBaskets(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
   const enterpriseId = play.dice.pick(members.filter((id) => !buyers.includes(id)).toReversed());
   const fromEnterpriseId = play.dice.pick(buyers.toReversed());
   play.officer(domain.MoveRoundBasket, { roundId, fromEnterpriseId, enterpriseId, evidence: paper });

@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto';
 import {
   associationStream,
-  keyStatusOf,
+  determineKeyStatus,
   programKeysStream,
   type AssociationState,
   type KeysState,
@@ -44,7 +44,7 @@ export async function loadKeys({ association, load, head, clock }: ReadModels): 
     association: await load<AssociationState>(associationStream(association), asOf),
     restores: await load<{ readonly epoch: number }>(logStream(association), asOf),
   };
-  return keys.map((key) => ({ ...key, association, status: keyStatusOf(key, known, clock.now()) }));
+  return keys.map((key) => ({ ...key, association, status: determineKeyStatus(key, known, clock.now()) }));
 }
 
 const inactiveKeyMessages: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>> = {

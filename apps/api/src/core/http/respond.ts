@@ -68,7 +68,7 @@ export const errorBody = ({ code, message, extensions }: Fault, { id }: FastifyR
 });
 
 /** Sets the headers that belong to a fault. */
-export function faultHeaders({ code, extensions }: Fault, reply: FastifyReply): void {
+export function setFaultHeaders({ code, extensions }: Fault, reply: FastifyReply): void {
   if (code === 'UNAUTHENTICATED') void reply.header('www-authenticate', 'Bearer');
   if (typeof extensions.retryAfter === 'number') void reply.header('retry-after', String(extensions.retryAfter));
 }
@@ -76,7 +76,7 @@ export function faultHeaders({ code, extensions }: Fault, reply: FastifyReply): 
 /** Answers with an error only, in the form of GraphQL over HTTP. */
 export function sendFault(request: FastifyRequest, reply: FastifyReply, error: unknown): void {
   const fault = toFault(error, request);
-  faultHeaders(fault, reply);
+  setFaultHeaders(fault, reply);
   // The status 200 is for errors in a part of an answer. Here the whole request failed.
   void reply
     .code(fault.status >= 400 ? fault.status : 400)

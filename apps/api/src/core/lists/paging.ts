@@ -47,7 +47,7 @@ export function mergePages<Entry>(
 }
 
 /** Converts a read model's page to a connection. `nodeOf` can convert its entries. */
-export const connectionOf = <Entry extends { readonly since: number }, Node = Entry>(
+export const pageToConnection = <Entry extends { readonly since: number }, Node = Entry>(
   { entries, hasNextPage, total = null }: Page<Entry>,
   nodeOf: (entry: Entry) => Node = (entry) => entry as unknown as Node,
 ): Connection<Node> => ({

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import type { PageArgs } from '../fields/general.args';
-import { connectionOf, pageRequest } from './paging';
+import { pageToConnection, pageRequest } from './paging';
 import { matchesSearch, matchingPage } from './search';
 
 const register = Array.from({ length: 2_500 }, (_, index) => ({ name: `Presser ${index + 1}`, since: index + 1 }));
@@ -11,7 +11,7 @@ it('A search reads a limited number of names, and the next page continues from t
     const { first, after = 0 } = pageRequest(asked);
     const entries = register.slice(after, after + first);
     read += entries.length;
-    return Promise.resolve(connectionOf({ entries, hasNextPage: after + first < register.length }));
+    return Promise.resolve(pageToConnection({ entries, hasNextPage: after + first < register.length }));
   };
   const search = (after: string | null) =>
     matchingPage(list, { first: 5, after }, ({ name }) => matchesSearch('PRESSER 2222', name));

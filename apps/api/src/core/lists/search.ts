@@ -3,7 +3,7 @@ import { orThrow } from '@jointly/kernel';
 import { firstPage } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import type { PageArgs } from '../fields/general.args';
-import { connectionOf } from './paging';
+import { pageToConnection } from './paging';
 
 /** Letters whose accents can't be removed, and what people type instead. */
 const letters: Readonly<Record<string, string>> = {
@@ -103,9 +103,9 @@ export async function matchingPage<Node extends { readonly since: number }>(
       // One match more than the page holds shows that there is a next page.
       if (matches.length <= first && (await fits(node))) matches.push(node);
     }
-    if (matches.length > first || !pageInfo.hasNextPage) return connectionOf(firstPage(matches, first));
+    if (matches.length > first || !pageInfo.hasNextPage) return pageToConnection(firstPage(matches, first));
     cursor = pageInfo.endCursor;
   }
-  const page = connectionOf({ entries: matches, hasNextPage: true });
+  const page = pageToConnection({ entries: matches, hasNextPage: true });
   return { ...page, pageInfo: { ...page.pageInfo, endCursor: cursor } };
 }

@@ -90,7 +90,7 @@ function createComparator({ descending, backward }: SortedPageArgs, collator: In
 }
 
 /** The language whose alphabet orders names: the association's or, if it has none, the most common of its country. */
-export async function languageOf(models: ReadModels): Promise<string | undefined> {
+export async function loadSortingLanguage(models: ReadModels): Promise<string | undefined> {
   const association = await models.directory.association();
   const country = association && countryOf(association);
   return association?.locale ?? (country && new Intl.Locale(`und-${country}`).maximize().language);
@@ -102,5 +102,9 @@ export async function orderByName(
   models: ReadModels,
 ): Promise<Order<Listed>> {
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
-  return { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language: await languageOf(models) };
+  return {
+    keyOf: ({ since }) => since,
+    nameOf: (since) => names.get(since),
+    language: await loadSortingLanguage(models),
+  };
 }

@@ -19,8 +19,8 @@ interface HeldOffice {
 }
 
 /** Loads the viewer's offices, once for each request. They are found in a read model and then confirmed by the log. */
-export const officesOf = (viewer: Viewer, models: ReadModels): Promise<HeldOffice[]> =>
-  viewer.once(officesOf, '', async () =>
+export const loadHeldOffices = (viewer: Viewer, models: ReadModels): Promise<HeldOffice[]> =>
+  viewer.once(loadHeldOffices, '', async () =>
     flatMapAsync(await models.consortia.naming(viewer.person), async ({ id }) => {
       const { state } = await models.load<ConsortiumState>(consortiumStream(viewer.association, id));
       const office = officeIn({ state }, viewer.person);
@@ -35,16 +35,16 @@ export const withOfficeIn = async (viewer: Viewer, actionId: string): Promise<Vi
   bookOf(actionId) === associationBook ? viewer : viewer.within(actionId);
 
 /** The viewer's offices in consortia that do business. */
-export const businessOfficesOf = async (viewer: Viewer, models: ReadModels): Promise<Office[]> =>
-  (await officesOf(viewer, models)).flatMap(({ office, doesBusiness }) => (doesBusiness ? [office] : []));
+export const loadBusinessOffices = async (viewer: Viewer, models: ReadModels): Promise<Office[]> =>
+  (await loadHeldOffices(viewer, models)).flatMap(({ office, doesBusiness }) => (doesBusiness ? [office] : []));
 
 /** Like `Viewer.hasOfficeAnywhere`, with the offices in consortia. It is never a reason to show something. */
 export const hasRoleOrOfficeAnywhere = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
-  viewer.hasOfficeAnywhere || (await officesOf(viewer, models)).length > 0;
+  viewer.hasOfficeAnywhere || (await loadHeldOffices(viewer, models)).length > 0;
 
 /** Returns a function that tells by its id whether a joint action can have a task for the viewer as an officer. */
 export async function reachOfOffices(viewer: Viewer, models: ReadModels): Promise<(actionId: string) => boolean> {
   if (viewer.hasOfficeAnywhere) return () => true;
-  const offices = await officesOf(viewer, models);
+  const offices = await loadHeldOffices(viewer, models);
   return (actionId) => offices.some(({ consortiumId }) => consortiumId === bookOf(actionId));
 }

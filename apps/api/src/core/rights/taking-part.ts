@@ -5,7 +5,7 @@ import type { AssociationPerson } from '../auth/viewers.service';
 import { filterAsync } from '../queries/filter-async';
 import { loadAsset, loadPerson } from '../queries/states';
 import { findLeaving, limitOfAuditor, limitOfFormer, type Limit } from './limit';
-import { officesOf } from './offices';
+import { loadHeldOffices } from './offices';
 import { openingUnderPermit } from './permit';
 import { Viewer } from './viewer';
 
@@ -65,7 +65,7 @@ async function hasOfficeOrCustody(viewer: Viewer, models: ReadModels): Promise<b
   const { person } = viewer;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
-    officesOf(viewer, models),
+    loadHeldOffices(viewer, models),
     filterAsync(await models.sharedAssets.naming(person), async ({ id }) => {
       const asset = await loadAsset(id, models);
       return asset.status === 'SHARED' && asset.custodians.has(person);

@@ -20,8 +20,8 @@ import {
   isLimited,
   listOfficers,
   associationBook,
-  permitOf,
-  placeOf,
+  findAuditPermit,
+  determinePlace,
   titledStream,
   type AssociationRules,
   type AssociationState,
@@ -142,7 +142,7 @@ export class Viewer {
     const stream = titledStream({ association: this.association, data: { id } });
     if (!stream) return this.with(this.owner, undefined);
     const { state } = await this.models.load(stream);
-    return this.with(this.owner, placeOf(state, {}));
+    return this.with(this.owner, determinePlace(state, {}));
   }
 
   private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
@@ -209,7 +209,7 @@ export class Viewer {
 
   /** What an auditor may see now. */
   get permit(): Permit | undefined {
-    return this.access.ignoresPermit ? undefined : permitOf(this.state.grants, this.person, this.now);
+    return this.access.ignoresPermit ? undefined : findAuditPermit(this.state.grants, this.person, this.now);
   }
 
   /**

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { MessageSettings } from './message-settings';
-import { rowsOf } from './setting';
+import { listSettingRows } from './setting';
 import type { Settings } from './settings';
 
 /**
@@ -8,7 +8,7 @@ import type { Settings } from './settings';
  * running server has the same.
  */
 export function digestOfSettings(settings: Settings): string {
-  const messages = rowsOf(MessageSettings).map(({ property }) => settings[property]);
+  const messages = listSettingRows(MessageSettings).map(({ property }) => settings[property]);
   const values = [...messages, settings.backupTo, settings.backupPublicKey];
   return createHash('sha256').update(JSON.stringify(values)).digest('hex');
 }

@@ -16,7 +16,7 @@ export interface SettingRow<Property extends string = string> {
 const rowsByClass = new Map<unknown, SettingRow[]>();
 
 /** The settings that a class declares itself, in their order. */
-export const rowsOf = <Declared>(settingsClass: new () => Declared) =>
+export const listSettingRows = <Declared>(settingsClass: new () => Declared) =>
   (rowsByClass.get(settingsClass) ?? []) as SettingRow<keyof Declared & string>[];
 
 /** For settings whose values are never shown. */

@@ -10,7 +10,7 @@ import {
 } from './addresses';
 import { MessageSettings } from './message-settings';
 import { describeProblem, InvalidSettings, type Environment } from './problems';
-import { Checked, isSecret, IsWhole, rowsOf, Setting } from './setting';
+import { Checked, isSecret, IsWhole, listSettingRows, Setting } from './setting';
 
 export { InvalidSettings };
 
@@ -196,7 +196,7 @@ export class Settings extends MessageSettings implements InstallationSettings {
 }
 
 /** All settings, in the order of the documentation. */
-export const settingsTable = [...rowsOf(Settings), ...rowsOf(MessageSettings)];
+export const settingsTable = [...listSettingRows(Settings), ...listSettingRows(MessageSettings)];
 
 /** @throws InvalidSettings */
 export function readSettings(environment: Environment): Settings {

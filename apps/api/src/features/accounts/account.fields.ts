@@ -16,7 +16,7 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { BookPageArgs, BookStateArgs, inBook } from './book.args';
 import { requireBookkeeper, withinPermit } from './book-rights';
 
@@ -61,7 +61,7 @@ export const memberStatement = defineField('Query', 'memberStatement', {
     const args = await withinPermit(viewer, requestedArgs);
     const byDate = args.orderBy ? args.orderBy === 'DATE' : args.byDate === true;
     const request = { ...inBook(args), latestFirst: (args.descending ?? args.latestFirst) === true, byDate };
-    return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
+    return pageToConnection(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });
 

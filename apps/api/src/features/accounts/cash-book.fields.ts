@@ -13,7 +13,7 @@ import { mapValues } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { BookPageArgs, inBook } from './book.args';
 import { withinPermit } from './book-rights';
@@ -39,7 +39,7 @@ export const cashBook = defineField('Query', 'cashBook', {
   cost: 200,
   waitsFor: [accounts],
   async answer(viewer, args, models) {
-    return connectionOf(await models.accounts.cashBook(pageRequest(args), await toRequest(viewer, args)));
+    return pageToConnection(await models.accounts.cashBook(pageRequest(args), await toRequest(viewer, args)));
   },
 });
 

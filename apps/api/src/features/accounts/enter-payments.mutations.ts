@@ -32,7 +32,7 @@ import {
 } from '@jointly/kernel';
 import { asSignedList } from '@jointly/papers';
 import { proposalOn } from '@jointly/read-models';
-import { decodeText, encodingIn, isWorkbook, type ListChoices } from '@jointly/tables';
+import { decodeText, findChosenEncoding, isWorkbook, type ListChoices } from '@jointly/tables';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
 import { allOrNothing, type Answer, type MutationHandler } from '../../core/commands/handler';
@@ -207,7 +207,7 @@ function toListQuery(sources: EvidenceSources, payments: readonly PaymentInput[]
 
 /** A text is shown as UTF-8, whatever encoding it came in. */
 const readableFile = (bytes: Buffer, choices: ListChoices) =>
-  isWorkbook(bytes) ? bytes : decodeText(bytes, encodingIn(choices));
+  isWorkbook(bytes) ? bytes : decodeText(bytes, findChosenEncoding(choices));
 
 /**
  * Returns the evidence that all payments share, and stores the bank's list if that is the evidence. It shows what many

@@ -21,8 +21,8 @@ import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest, readCursor } from '../../core/lists/paging';
-import { languageOf, pageAmong, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
+import { pageToConnection, pageRequest, readCursor } from '../../core/lists/paging';
+import { loadSortingLanguage, pageAmong, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import { toStoredBook } from './book.args';
 import { withinPermit } from './book-rights';
 import { itemAt, type Item } from './item.queries';
@@ -103,10 +103,10 @@ export const accountItems = defineField('Query', 'accountItems', {
       return mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
     };
 
-    if (!orderBy) return connectionOf(await read(args));
+    if (!orderBy) return pageToConnection(await read(args));
     // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
-      return connectionOf(await read(descending ? reversed(args) : args));
+      return pageToConnection(await read(descending ? reversed(args) : args));
     if (orderBy === 'DATE' && !pastItems) return pageByDate(args, models);
     const items = await readToSort(read);
     const order = orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] };
@@ -152,5 +152,9 @@ async function byPartyName(models: ReadModels): Promise<Order<Item>> {
   const lists = [await models.directory.enterprises(wholeList), await models.directory.suppliers(wholeList)];
   const names = new Map<unknown, string | null>();
   for (const { entries } of lists) for (const { id, name } of entries) names.set(id, models.name(name));
-  return { keyOf: ({ partyId }) => partyId, nameOf: (id) => names.get(id), language: await languageOf(models) };
+  return {
+    keyOf: ({ partyId }) => partyId,
+    nameOf: (id) => names.get(id),
+    language: await loadSortingLanguage(models),
+  };
 }

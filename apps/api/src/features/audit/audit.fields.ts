@@ -9,8 +9,8 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { entriesAt } from './history';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
+import { loadHistoryEntries } from './history';
 import { inspect } from '../../core/rights/inspect';
 import { underPermit } from './log-entry-shapes';
 
@@ -35,7 +35,7 @@ export const historyEntries = defineField('Query', 'history', {
     const page = await models.history.about(args.id, pageRequest(args));
     // `since` is the number of an event in the log.
     const sequences = page.entries.map(({ since }) => since);
-    return connectionOf({ ...page, entries: await entriesAt(sequences, visibleScope, models) });
+    return pageToConnection({ ...page, entries: await loadHistoryEntries(sequences, visibleScope, models) });
   },
 });
 
@@ -71,7 +71,7 @@ export const eventsOfFigure = defineField('Query', 'explanation', {
       ...(actionId && { action: actionId }),
     };
     const page = await models.indicators.sources(factsOfFigure[figure], subject, pageRequest(args));
-    return connectionOf({ ...page, entries: await entriesAt(page.entries, visibleScope, models) });
+    return pageToConnection({ ...page, entries: await loadHistoryEntries(page.entries, visibleScope, models) });
   },
 });
 

@@ -4,7 +4,7 @@ import { sortBy } from 'es-toolkit';
 import { allProposals, lookUp } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, type RecordedEvent } from '@jointly/kernel';
-import { decisionStepsOf, type DecisionStep } from '@jointly/read-models';
+import { listDecisionSteps, type DecisionStep } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 
 interface FoundStep {
@@ -26,7 +26,7 @@ const maxProposals = 5;
 const maxSteps = 21;
 
 const listOwnSteps = (event: RecordedEvent) =>
-  decisionStepsOf(event)
+  listDecisionSteps(event)
     .filter(({ as }) => as !== 'ENDS')
     .slice(0, maxProposals);
 
@@ -34,7 +34,7 @@ const listOwnSteps = (event: RecordedEvent) =>
  * The steps of the decisions that each event is part of, the earliest first, by the event's number. An event that needed
  * no second person has none.
  */
-export async function decisionsAround(events: readonly NumberedEvent[], { history }: ReadModels) {
+export async function loadDecisionSteps(events: readonly NumberedEvent[], { history }: ReadModels) {
   const eventsWithSteps = events.map(({ sequence, event }) => ({ sequence, ownSteps: listOwnSteps(event) }));
   const subjectIds = eventsWithSteps.flatMap(({ ownSteps }) => ownSteps.map(({ id }) => id));
   const stepsBySubject = await history.events.decisionSteps(subjectIds);
@@ -71,7 +71,7 @@ export function withoutLaterUndoing(steps: readonly Step[], sequence: number): S
 }
 
 const listRejectedIds = (event: RecordedEvent): string[] =>
-  decisionStepsOf(event)
+  listDecisionSteps(event)
     .filter(({ as }) => as === 'REJECTS')
     .map(({ id }) => id);
 

@@ -1,6 +1,6 @@
 import { leafBody, systemActor, type AssociationId, type StoredEvent, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { entriesAt } from './history';
+import { loadHistoryEntries } from './history';
 
 const association = 'village' as AssociationId;
 
@@ -40,7 +40,7 @@ const models = {
 } as unknown as ReadModels;
 
 const linksOfSecond = async (scope: object) => {
-  const [entry] = await entriesAt([2], scope, models);
+  const [entry] = await loadHistoryEntries([2], scope, models);
   return [entry!.cause, ...entry!.effects];
 };
 

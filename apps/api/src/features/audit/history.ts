@@ -4,13 +4,13 @@ import { groupBy, systemActor } from '@jointly/kernel';
 import { describeEvent, type HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
-import { eventNumbered, isCovered, listAuthority, loadSurroundings } from './log-entries';
+import { findEventByNumber, isCovered, listAuthority, loadSurroundings } from './log-entries';
 
 /**
  * Events by their numbers, each with its actor, their right to act, its cause and its consequences. What an auditor's
  * permit does not cover is not described.
  */
-export async function entriesAt(
+export async function loadHistoryEntries(
   sequences: readonly number[],
   visibleScope: VisibleScope,
   models: ReadModels,
@@ -24,7 +24,7 @@ export async function entriesAt(
   const eventsToDescribe = [...events, ...causes.values(), ...effects.values()].flat();
   const surroundings = await loadSurroundings(eventsToDescribe, { scope: visibleScope, models });
   const describe = ({ sequence, event }: NumberedEvent): string =>
-    describeEvent(event, { ...surroundings, next: () => eventNumbered(sequence + 1, models) });
+    describeEvent(event, { ...surroundings, next: () => findEventByNumber(sequence + 1, models) });
   const describeLinked = (linked: NumberedEvent): string =>
     isCovered(linked.event, visibleScope) ? describe(linked) : 'This is outside your permit.';
 

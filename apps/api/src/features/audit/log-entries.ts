@@ -1,6 +1,6 @@
 // Turns events into entries of a history, as far as a permit covers them.
 import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
-import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
+import { listPermitIds, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
@@ -13,10 +13,10 @@ import {
   type RecordedEvent,
   type SealedField,
 } from '@jointly/kernel';
-import { listedTopicOf, papersIn, topicOf, writeSentence } from '@jointly/read-models';
+import { chooseListedTopic, findCitedPapers, topicOf, writeSentence } from '@jointly/read-models';
 import { fieldLabel, showValues } from '../proposals/change-shapes';
 import { findCountedAmounts } from './counted-amounts';
-import { decisionsAround, findApprovedChange, withoutLaterUndoing, type NumberedEvent, type Step } from './decisions';
+import { loadDecisionSteps, findApprovedChange, withoutLaterUndoing, type NumberedEvent, type Step } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { withAmounts } from './minor-units';
@@ -33,14 +33,14 @@ export interface VisibleLog {
 }
 
 /** An event in its current schema version. Undefined beyond the end of the log. */
-export function eventNumbered(sequence: number, { association, log }: ReadModels) {
+export function findEventByNumber(sequence: number, { association, log }: ReadModels) {
   const [row] = log.rows(association, sequence, sequence);
   return row && registry.upcast(readLeafBody(row.body));
 }
 
 /** An event that a read model refers to, so that the log must have it. */
 export const requireEvent = (sequence: number, models: ReadModels): RecordedEvent =>
-  orThrow(eventNumbered(sequence, models), 'an event of the log');
+  orThrow(findEventByNumber(sequence, models), 'an event of the log');
 
 export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
   isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
@@ -67,7 +67,7 @@ export class LoadedEvents {
 }
 
 /** The entries of these events, without those that the permit does not cover. */
-export async function logEntriesAt(
+export async function loadLogEntries(
   sequences: readonly number[],
   log: VisibleLog,
   loaded = new LoadedEvents(log.models),
@@ -91,7 +91,7 @@ export async function logEntriesAt(
   );
   return mapAsync(withSteps, async ({ sequence, event, steps, change }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
-    const next = () => eventNumbered(sequence + 1, models);
+    const next = () => findEventByNumber(sequence + 1, models);
     const { summary, values } = writeSentence(asEntered(event, change), {
       ...surroundings,
       proposal: proposals[0],
@@ -126,7 +126,7 @@ const decryptedFields = ['reason', 'reference', 'purpose'];
 
 /** Loads what the sentences of these events need: names, the association, and a way to open sealed texts. */
 export async function loadSurroundings(events: readonly NumberedEvent[], { scope, models }: VisibleLog) {
-  const dataWithIds = events.map(({ event }) => [event.data, event.metadata.actor, actionsOf(event)]);
+  const dataWithIds = events.map(({ event }) => [event.data, event.metadata.actor, listPermitIds(event)]);
   const names = await loadNames(dataWithIds, scope, models);
   const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
   const open = (field: string, sealed: SealedField, event: RecordedEvent) =>
@@ -144,10 +144,10 @@ const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test
 function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<typeof loadSurroundings>>) {
   const { names, open, association } = surroundings;
   // The joint action or cluster that the event belongs to.
-  const id = actionsOf(event).findLast((candidateId) => names.has(candidateId) && !isPartyId(candidateId));
+  const id = listPermitIds(event).findLast((candidateId) => names.has(candidateId) && !isPartyId(candidateId));
   return {
     type: event.type,
-    topic: listedTopicOf(event),
+    topic: chooseListedTopic(event),
     amount: findAmount(event),
     within: id === undefined ? null : { id, name: names.get(id) ?? null },
     recordedAt: event.recordedAt,
@@ -183,7 +183,7 @@ const stepNames = {
  */
 async function loadDecisions(events: readonly NumberedEvent[], loaded: LoadedEvents, models: ReadModels) {
   const approvals = events.map((numbered) => findApprovedChange(numbered, models));
-  const decisions = await decisionsAround([...events, ...compact(approvals)], models);
+  const decisions = await loadDecisionSteps([...events, ...compact(approvals)], models);
   loaded.load([...decisions.values()].flat().map(({ sequence }) => sequence));
   const listSteps = (numbered: NumberedEvent | undefined): Step[] => {
     const steps = (numbered && decisions.get(numbered.sequence)) ?? [];
@@ -225,6 +225,6 @@ const describeStep = ({ as, sequence, event }: Step) => ({
 function listPapers(events: readonly RecordedEvent[]) {
   const papers = events
     .filter((event) => !isConfidential(event))
-    .flatMap((event) => papersIn(event.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })));
+    .flatMap((event) => findCitedPapers(event.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })));
   return [...indexBy(papers, 'sha256').values()];
 }

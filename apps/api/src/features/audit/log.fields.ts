@@ -2,7 +2,7 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, uniq } from 'es-toolkit';
-import { actionsOf, type VisibleScope } from '@jointly/audit';
+import { listPermitIds, type VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import { described, earliest, latest, orThrow, type Instant } from '@jointly/kernel';
 import {
@@ -20,11 +20,11 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { forbidden, notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchesSearch } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
 import { findVisibleScope, inspectOnce } from '../../core/rights/inspect';
-import { eventNumbered, isCovered, logEntriesAt } from './log-entries';
+import { findEventByNumber, isCovered, loadLogEntries } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { isJointAction, keepPermitted, loadNames } from './names';
 
@@ -86,9 +86,9 @@ export const logEntries = defineField('Query', 'logEntries', {
       backward: Boolean(args.descending ?? args.latestFirst) !== Boolean(args.backward),
     };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
-    const entries = await logEntriesAt(sequences, { scope, models });
+    const entries = await loadLogEntries(sequences, { scope, models });
     const total = args.after ? null : await models.history.events.count(filter);
-    return connectionOf({ entries, hasNextPage, total });
+    return pageToConnection({ entries, hasNextPage, total });
   },
 });
 
@@ -106,12 +106,14 @@ export const logEntry = defineField('Query', 'logEntry', {
   waitsFor,
   async answer(viewer, { sequence }, models) {
     const log = { scope: permittedScope(viewer), models };
-    const event = eventNumbered(sequence, models);
+    const event = findEventByNumber(sequence, models);
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
-    const entries = await logEntriesAt([sequence], log);
+    const entries = await loadLogEntries([sequence], log);
     const entry = orThrow(entries[0], 'the entry of an event that the viewer may read');
     // An auditor's look is recorded as one at the permitted joint action that the event names, if there is one.
-    const permittedId = log.scope.actions?.find((id) => JSON.stringify([actionsOf(event), event.data]).includes(id));
+    const permittedId = log.scope.actions?.find((id) =>
+      JSON.stringify([listPermitIds(event), event.data]).includes(id),
+    );
     await inspectOnce(viewer, { at: 'HISTORY', about: permittedId ?? entry.within?.id }, models);
     return entry;
   },

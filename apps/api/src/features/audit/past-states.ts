@@ -5,7 +5,7 @@ import { History } from '@jointly/audit';
 import {
   associationStream,
   groupOfAccount,
-  phaseOf,
+  derivePurchasePhase,
   type ActiveAssociation,
   type BulkPurchaseState,
 } from '@jointly/domain';
@@ -59,14 +59,16 @@ async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   return states;
 }
 
-export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
+export function actionFromStream(stream: StreamId, log: VisibleLog): Replayed {
   const { id, category } = parseStreamId(stream);
   const shownState = (state: unknown): object => {
     // The state's own id would only repeat its title.
     const withoutId = omitBy(state as Record<string, unknown>, (value) => value === id);
     const { status, ...fields } = withoutId;
     if (status === 'ABSENT') return {};
-    return category === 'bulkPurchase' ? { phase: phaseOf(state as BulkPurchaseState), ...fields } : withoutId;
+    return category === 'bulkPurchase'
+      ? { phase: derivePurchasePhase(state as BulkPurchaseState), ...fields }
+      : withoutId;
   };
   return {
     events: (page) => log.models.history.events.find({ owner: id }, page),
@@ -78,7 +80,7 @@ export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
 }
 
 /** The association's own book. */
-export function books({ models }: VisibleLog): Replayed {
+export function booksOfAllTimes({ models }: VisibleLog): Replayed {
   const balancesAt = (upTo: number) => models.accounts.balances({ upTo });
   return {
     events: (page) => models.history.events.find({ type: ['ItemPosted'] }, page),
@@ -117,13 +119,13 @@ function toAccountRow({ account, balance }: LedgerDocument) {
 }
 
 /** An event is compared at its own time. Later, an unpaid bill would already count as missed before its payment. */
-export const recordingTimeOf = (sequence: number, { models }: VisibleLog): Instant =>
+export const readRecordingTime = (sequence: number, { models }: VisibleLog): Instant =>
   eventAt(sequence, models).event.recordedAt;
 
 export const factKinds = Object.values(factsOfFigure).flat();
 
 /** Participation, savings and reliability of all members, or of one. */
-export function indicators(log: VisibleLog, enterpriseId?: string | null): Replayed {
+export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | null): Replayed {
   const { models } = log;
   const { association } = models;
   const subject = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
@@ -150,7 +152,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         if (fact.since < sequence) take(fact);
         if (index % foldedAtOnce === 0) await nextTurn();
       }
-      const recordedAt = recordingTimeOf(sequence, log);
+      const recordedAt = readRecordingTime(sequence, log);
       const before = stateAt(recordedAt);
       facts.filter(({ since }) => since === sequence).forEach(take);
       await nextTurn();

@@ -5,7 +5,7 @@ import { addUpResults } from '@jointly/indicators';
 import { groupBy, ifSet, instant, later, money, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { requireAssociation } from '../../core/queries/states';
 import type { VisibleLog } from './log-entries';
-import { books, factKinds, recordingTimeOf, type Replayed } from './past-states';
+import { booksOfAllTimes, factKinds, readRecordingTime, type Replayed } from './past-states';
 
 /** The number of the last event that was recorded before a moment; 0 if there is none. */
 export async function findLastBefore(
@@ -21,7 +21,7 @@ export function booksOfPeriod(log: VisibleLog): Replayed {
   return {
     events: (page) => models.history.events.find({ type: ['ItemPosted'], ...ifSet({ start: scope.start }) }, page),
     async around(sequence, asOf) {
-      const { before, after } = await books(log).around(sequence, asOf);
+      const { before, after } = await booksOfAllTimes(log).around(sequence, asOf);
       return {
         before: { ...before, accounts: await listAccounts(sequence - 1, log) },
         after: { ...after, accounts: await listAccounts(sequence, log) },
@@ -77,7 +77,7 @@ export function indicatorsOfPeriod(log: VisibleLog, enterpriseId?: string | null
   return {
     events: (page) => models.indicators.sources(factKinds, { ...subject, ...ifSet({ start: scope.start }) }, page),
     async around(sequence) {
-      const recordedAt = recordingTimeOf(sequence, log);
+      const recordedAt = readRecordingTime(sequence, log);
       return { before: await resultsAt(sequence - 1, recordedAt), after: await resultsAt(sequence, recordedAt) };
     },
     totals: resultsAt,

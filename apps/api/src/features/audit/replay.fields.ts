@@ -14,15 +14,21 @@ import { mostFolded } from '../../core/queries/past-models';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { inspectPeriod, inspectOnce, isFull } from '../../core/rights/inspect';
-import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
+import { findEventByNumber, loadLogEntries, type VisibleLog } from './log-entries';
 import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { withAmounts } from './minor-units';
 import { loadNames } from './names';
-import { books, indicators, jointAction, recordingTimeOf, type Replayed } from './past-states';
+import {
+  booksOfAllTimes,
+  indicatorsOfAllTimes,
+  actionFromStream,
+  readRecordingTime,
+  type Replayed,
+} from './past-states';
 import { booksOfPeriod, findLastBefore, indicatorsOfPeriod } from './period-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
-import { compareStates, listState, mostRows } from './state-rows';
+import { compareStates, listState, maxShownRows } from './state-rows';
 import { requireAction } from './trace.fields';
 
 const cutShape = defineDocument('CutList', 'A list of which only the last rows are shown.', {
@@ -33,10 +39,13 @@ const cutShape = defineDocument('CutList', 'A list of which only the last rows a
 const replayShape = defineDocument('Replay', 'Something as it was at a moment in the past.', {
   asOf: described(instantSchema, 'The moment. It is never after now, or after the period of a permit.'),
   upTo: described(Type.Integer(), 'The number of the last event of the whole log until then.'),
-  state: described(Type.Array(recordedFieldShape), `What was known then, with ${mostRows} rows of each list at most.`),
+  state: described(
+    Type.Array(recordedFieldShape),
+    `What was known then, with ${maxShownRows} rows of each list at most.`,
+  ),
   cut: described(Type.Array(cutShape), 'The lists that have more rows.'),
   lastEntry: nullable(logEntryShape, 'The last event that counts. Null if nothing had happened yet.'),
-  changes: described(Type.Array(recordedFieldShape), `What that event changed; ${mostRows} rows at most.`),
+  changes: described(Type.Array(recordedFieldShape), `What that event changed; ${maxShownRows} rows at most.`),
   previous: nullable(Type.Integer(), 'The `sequence` to ask for to go one event back. Null at the first.'),
   next: nullable(Type.Integer(), 'The `sequence` to ask for to go one event on. Null at the last that may be seen.'),
 });
@@ -65,7 +74,7 @@ const addMilliseconds = (at: Instant, milliseconds: number): Instant => instant(
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
 async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const { scope, models } = log;
-  const requestedTime = sequence ? eventNumbered(sequence, models)?.recordedAt : asOf;
+  const requestedTime = sequence ? findEventByNumber(sequence, models)?.recordedAt : asOf;
   const now = models.clock.now();
   // The moment is not after now, and is before the end of the permit, which is exclusive.
   const limit = scope.end ? earliest(now, addMilliseconds(scope.end, -1)) : now;
@@ -76,7 +85,7 @@ async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
 }
 
 const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
-  sequence && isWithin(log.scope, recordingTimeOf(sequence, log)) ? sequence : null;
+  sequence && isWithin(log.scope, readRecordingTime(sequence, log)) ? sequence : null;
 
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const { asOf, last } = await findMoment(args, log);
@@ -101,7 +110,7 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
     upTo: last,
     state: shownFields(withAmounts(fields, currency), names),
     cut,
-    lastEntry: sequence ? (await logEntriesAt([sequence], log))[0] : null,
+    lastEntry: sequence ? (await loadLogEntries([sequence], log))[0] : null,
     changes: shownFields(withAmounts(changes, currency), names),
     previous: ifPermitted(previous, log),
     next: ifPermitted(next, log),
@@ -119,7 +128,7 @@ export const replayAction = defineField('Query', 'replayAction', {
     const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
     const action = await requireAction(viewer, args.actionId, models);
     const log = { scope, models };
-    return replay(jointAction(action.stream, log), args, log);
+    return replay(actionFromStream(action.stream, log), args, log);
   },
 });
 
@@ -151,7 +160,12 @@ export const replayBooks = defineField('Query', 'replayBooks', {
   type: replayShape,
   args: MomentArgs,
   cost: 5_000,
-  ...defineWholeReplay({ looksAt: 'RECORDS', ofAllTimes: books, ofPeriod: booksOfPeriod, readModel: accounts }),
+  ...defineWholeReplay({
+    looksAt: 'RECORDS',
+    ofAllTimes: booksOfAllTimes,
+    ofPeriod: booksOfPeriod,
+    readModel: accounts,
+  }),
 });
 
 export const replayIndicators = defineField('Query', 'replayIndicators', {
@@ -159,5 +173,10 @@ export const replayIndicators = defineField('Query', 'replayIndicators', {
   type: replayShape,
   args: IndicatorArgs,
   cost: 18_000,
-  ...defineWholeReplay({ looksAt: 'FIGURES', ofAllTimes: indicators, ofPeriod: indicatorsOfPeriod, readModel: facts }),
+  ...defineWholeReplay({
+    looksAt: 'FIGURES',
+    ofAllTimes: indicatorsOfAllTimes,
+    ofPeriod: indicatorsOfPeriod,
+    readModel: facts,
+  }),
 });

@@ -87,15 +87,15 @@ function toValues({ field, key, value }: Row): TypedValue[] {
   return [...party, ...otherValues].slice(0, maxValues);
 }
 
-export const mostRows = 200;
+export const maxShownRows = 200;
 
 /** The fields of a state. `cut` has the lists that were too long, with their whole lengths. */
 export function listState(state: object) {
   const fields: FieldChange[] = [];
   const cut: { field: string; count: number }[] = [];
   for (const [field, rows] of groupBy(toRows(state), (row) => row.field)) {
-    for (const row of rows.slice(-mostRows)) fields.push({ field, before: [], after: toValues(row) });
-    if (rows.length > mostRows) cut.push({ field, count: rows.length });
+    for (const row of rows.slice(-maxShownRows)) fields.push({ field, before: [], after: toValues(row) });
+    if (rows.length > maxShownRows) cut.push({ field, count: rows.length });
   }
   return { fields, cut };
 }
@@ -125,7 +125,7 @@ export function compareStates(earlier: object, later: object): FieldChange[] {
     .map(([key, { field }]) => ({ field, oldRow: oldRows.get(key), newRow: newRows.get(key) }))
     .filter(({ oldRow, newRow }) => !isSame(oldRow?.value, newRow?.value));
 
-  return changedRows.slice(0, mostRows).flatMap(({ field, oldRow, newRow }) => {
+  return changedRows.slice(0, maxShownRows).flatMap(({ field, oldRow, newRow }) => {
     const before = oldRow ? toValues(oldRow) : [];
     const after = newRow ? toValues(newRow) : [];
     if (isSame(before, after)) return [];

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { savingOf, savingsFigures, type SavingLine } from '@jointly/indicators';
+import { calculateSaving, savingsFigures, type SavingLine } from '@jointly/indicators';
 import {
   addMoney,
   described,
@@ -23,7 +23,7 @@ import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import type { Viewer } from '../../core/rights/viewer';
-import { logEntriesAt, requireEvent, type VisibleLog } from './log-entries';
+import { loadLogEntries, requireEvent, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
@@ -51,7 +51,7 @@ const comparisonKey = ({ basis, class: proof, baselineCost }: Realised) => `${pr
 const sumLines = (lines: readonly Realised[]) => ({
   baselineCost: lines.map((line) => line.baselineCost).reduce(addMoney),
   jointCost: lines.map((line) => line.jointCost).reduce(addMoney),
-  saving: lines.map(savingOf).reduce(addMoney),
+  saving: lines.map(calculateSaving).reduce(addMoney),
 });
 
 /** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
@@ -191,7 +191,7 @@ async function findSources(action: TitledDocument, forMember: string | null, log
     );
     // The approved terms of a round have both the prices alone and the supplier's prices.
     const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
-    return { step, hasMore, entries: await logEntriesAt([...agreed, ...entries.toReversed()], log) };
+    return { step, hasMore, entries: await loadLogEntries([...agreed, ...entries.toReversed()], log) };
   });
   return sources.filter(({ entries }) => entries.length > 0);
 }

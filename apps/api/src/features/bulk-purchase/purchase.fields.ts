@@ -33,7 +33,7 @@ import { MemberArgs, MemberPageArgs, PageArgs } from '../../core/fields/general.
 import { pageByName } from '../../core/lists/by-member';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageRequest, withNodes } from '../../core/lists/paging';
+import { pageToConnection, pageRequest, withNodes } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
@@ -82,7 +82,7 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
       const { clusterId, phases } = args;
       const filter = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
       const purchases = await models.bulkPurchases.actions(pageRequest(args), filter);
-      return connectionOf(purchases, (action) => visibleTo(viewer, action));
+      return pageToConnection(purchases, (action) => visibleTo(viewer, action));
     });
     // Offices in a consortium, limited roles and permits give rights in single purchases.
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
@@ -146,11 +146,11 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
       maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await loadOwnParts(viewer, args.id, models), page);
     const show = (part: ParticipantDocument) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
-    if (!args.orderBy) return connectionOf(await read(args), show);
+    if (!args.orderBy) return pageToConnection(await read(args), show);
     const { entries: allParts } = await read({ first: wholeList.first });
     const partsByMember = indexBy(allParts, 'enterpriseId');
     const members = await pageByName([...partsByMember.keys()], args, models);
-    return connectionOf(members, ({ id }) => show(orThrow(partsByMember.get(id), 'the part of a listed member')));
+    return pageToConnection(members, ({ id }) => show(orThrow(partsByMember.get(id), 'the part of a listed member')));
   },
 });
 

@@ -6,7 +6,7 @@ import {
   bookOf,
   bulkPurchaseStream,
   commitmentCounts,
-  prepaymentFor,
+  calculatePurchasePrepayment,
   quote,
   quoteRefusal,
   quoteShape,
@@ -85,7 +85,7 @@ async function calculatePrepayment(
     ? await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId)))
     : undefined;
   const waiver = account ? computeWaiver(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
-  const minor = prepaymentFor(purchase, { estimatedCost, ...ifSet({ waiver }) });
+  const minor = calculatePurchasePrepayment(purchase, { estimatedCost, ...ifSet({ waiver }) });
   return {
     amount: money(minor, purchase.currency),
     dueAt: terms.prepayment.dueAt,

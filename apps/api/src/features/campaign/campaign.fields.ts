@@ -4,7 +4,7 @@ import type { ReadModels } from '@jointly/installation';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { visiblePart, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionFundings } from '../funding/funding.queries';
@@ -34,7 +34,7 @@ export const campaignList = defineField('Query', 'campaigns', {
   waitsFor: [campaigns, directory],
   async answer(viewer, args, models): Promise<Connection<CampaignDocument>> {
     const page = await models.campaigns.campaigns(pageRequest(args));
-    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
+    return pageToConnection({ ...page, entries: await visibleTo(viewer, page.entries) });
   },
 });
 

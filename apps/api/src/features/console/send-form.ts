@@ -9,7 +9,7 @@ import {
 } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
 import { getOrAdd, orThrow, type JsonObject } from '@jointly/kernel';
-import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
+import { asSignedList, buildPaperReference, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import type { ApiError, BidLink, Refusal, Sent, Server } from '@jointly/console-contract';
 import { domainData } from '../../core/graphql/types/input';
 import { Fault, readKnown } from '../../core/http/fault';
@@ -81,7 +81,7 @@ export const sendingBids =
     const keep: Store = async (files) => {
       scan = await joinPaper(files);
       if (scan.length > maxScanBytes) throw new Fault('PAYLOAD_TOO_LARGE', 'The paper is larger than 5 MB.', 413);
-      return evidenceOf(scan);
+      return buildPaperReference(scan);
     };
     const type = findInputType(schema, bidMutation);
     const parsed = await readOrRefuse(type, form, { ...reader, keep });

@@ -22,7 +22,7 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { loadConsortium } from '../../core/queries/states';
 import { visibleParts, visiblePart, type Visibility } from '../../core/rights/visibility';
@@ -70,7 +70,7 @@ const listInOrder = (order: 'consortia' | 'newest') =>
     waitsFor,
     async answer(viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> {
       const page = await models.consortia[order](pageRequest(args));
-      return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
+      return pageToConnection({ ...page, entries: await visibleTo(viewer, page.entries, models) });
     },
   });
 
@@ -118,7 +118,7 @@ export const consortiumMeetings = defineField(consortiumShape, 'meetings', {
   async answer(viewer, { id, ...args }, models): Promise<Connection<MeetingDocument>> {
     const visibility = await consortiumVisibility(viewer, id, models);
     const page = await models.consortia.meetings(id, pageRequest(args));
-    return connectionOf(page, (meeting) => limitMeetingToViewer(visibility, meeting));
+    return pageToConnection(page, (meeting) => limitMeetingToViewer(visibility, meeting));
   },
 });
 

@@ -8,7 +8,7 @@ import { mapAsync } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { loadConsortium } from '../../core/queries/states';
 import { keepsBook } from '../accounts/book-rights';
-import { balancesBetween, buildSections } from '../financial-years/annual-statement.fields';
+import { loadBalancesBetween, buildSections } from '../financial-years/annual-statement.fields';
 import { readBook, waitsFor, type Book } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
 
@@ -52,7 +52,7 @@ function totalsHideMembersParts(lines: readonly ResultLine[]): boolean {
 }
 
 async function readYear(book: Book, year: FinancialYear, isKeeper: boolean, { results }: ReadModels) {
-  const balances = await balancesBetween(book, cutsOfYear(year, book.years));
+  const balances = await loadBalancesBetween(book, cutsOfYear(year, book.years));
   const { income, expenses, surplus } = buildSections(book, balances);
   // The consortium is a joint action too, and has the id of its book.
   const actionIds = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);

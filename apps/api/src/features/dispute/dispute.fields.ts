@@ -1,7 +1,7 @@
 // The queries for disputes. A member disputes a charge or an obligation, and a mediator proposes an outcome.
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
-import { ApproveDisputeOutcome, disputeIdOf, ProposeDisputeOutcome } from '@jointly/domain';
+import { ApproveDisputeOutcome, buildDisputeId, ProposeDisputeOutcome } from '@jointly/domain';
 import {
   accounts,
   directory,
@@ -124,7 +124,7 @@ export const disputeOfItem = defineField(itemShape, 'lastDispute', {
   waitsFor: [accounts, ...involvementModels],
   async answer(viewer, { id }, models) {
     const [item] = await models.accounts.itemsById([id]);
-    const ids = item?.actionId ? [item.disputeId ?? disputeIdOf(item.partyId, id, item.actionId)] : [];
+    const ids = item?.actionId ? [item.disputeId ?? buildDisputeId(item.partyId, id, item.actionId)] : [];
     return (await disputesShownTo(viewer, ids, models))[0] ?? null;
   },
 });

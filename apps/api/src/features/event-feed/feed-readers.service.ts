@@ -8,7 +8,7 @@ import {
   feedReaderStream,
   hasLookedToday,
   holdsRole,
-  permitOf,
+  findAuditPermit,
   ReadFeed,
   type ActiveAssociation,
   type FeedReaderState,
@@ -85,7 +85,7 @@ export class FeedReaders {
     const { state } = await this.models.load<Partial<ActiveAssociation>>(associationStream(association), asOf);
     const grants = state.grants ?? [];
     const now = this.models.clock.now();
-    const scope = permitOf(grants, person, now)?.scope;
+    const scope = findAuditPermit(grants, person, now)?.scope;
     if (!scope) throw forbidden('Only auditors, and programs with an approved key, can read the feed.');
     if (holdsRole(grants, person, ['COORDINATOR', 'TREASURER'], now))
       throw forbidden('The feed shows how each member voted, so coordinators and treasurers don’t get it. Use a key.');

@@ -27,7 +27,7 @@ import { readSavedInYear } from './saved-in-year';
 import { readSigners, withNames } from './statement-names';
 import { AnnualStatementArgs } from './year.args';
 
-export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
+export const loadBalancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
 
 /** The balance sheet shows what parties owe apart from what they are owed, without setting them off. */
@@ -52,7 +52,7 @@ export function buildSections({ currency }: Book, balances: Balances, before: Ba
 /** The statement of the present year, without the year before. */
 export async function presentSections(book: Book) {
   const cuts = cutsOfYear(book.yearAt(book.now), book.years);
-  const balances = await balancesBetween(book, cuts);
+  const balances = await loadBalancesBetween(book, cuts);
   return buildSections(book, await withoutSetOff(book, balances, cuts));
 }
 
@@ -95,8 +95,8 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       closing: previousYear.closing,
     };
 
-    const balances = await balancesBetween(book, cuts);
-    const previousBalances = await withoutSetOff(book, await balancesBetween(book, previousCuts), previousCuts);
+    const balances = await loadBalancesBetween(book, cuts);
+    const previousBalances = await withoutSetOff(book, await loadBalancesBetween(book, previousCuts), previousCuts);
     const sections = buildSections(book, await withoutSetOff(book, balances, cuts), previousBalances);
     // A closing that still waits for approval has a cash count too.
     const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;

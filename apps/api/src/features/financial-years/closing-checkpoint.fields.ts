@@ -5,7 +5,7 @@ import { Type } from '@sinclair/typebox';
 import { shortCheckpoint, signCheckpoint } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import { described } from '@jointly/kernel';
-import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
+import { emptyFrontier, calculateTreeRoot, withLeaf } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { LRUCache } from 'lru-cache';
 import { defineField } from '../../core/fields/define-field';
@@ -31,7 +31,7 @@ async function computeRootAt(size: number, { association, log }: ReadModels): Pr
     tree = withLeaf(tree, leaf);
     if (sequence % leavesInTurn === 0) await nextTurn();
   }
-  return rootOf(tree);
+  return calculateTreeRoot(tree);
 }
 
 /** Each root is computed once. */

@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { cutsOfYear, standingClosings } from '@jointly/read-models';
 import { toStoredBook } from '../accounts/book.args';
-import { balancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
+import { loadBalancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
 import { readBook } from './book-years';
 
 /** @param event the event that opened a proposal that still waits */
@@ -27,7 +27,7 @@ async function totalsOfYear(event: RecordedEvent, models: ReadModels): Promise<F
   const { proposed } = book.years;
   if (!proposed || proposed.yearChangeId !== event.data['yearChangeId']) return [];
   const { inBooks: cashInBooks, difference: cashDifference } = await compareCashCount(book, proposed);
-  const balances = await balancesBetween(book, cutsOfYear(proposed, book.years));
+  const balances = await loadBalancesBetween(book, cutsOfYear(proposed, book.years));
   const { income, expenses, surplus } = buildSections(book, balances);
   const totals = { yearIncome: income.total, yearExpenses: expenses.total, yearSurplus: surplus };
   return listChanges({}, { cashInBooks, cashDifference, ...totals }, {});

@@ -25,7 +25,7 @@ import { PageArgs } from '../../core/fields/general.args';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { badInput } from '../../core/http/fault';
-import { connectionOf } from '../../core/lists/paging';
+import { pageToConnection } from '../../core/lists/paging';
 import { pageAmong } from '../../core/lists/sorting';
 import { BookArg, BookArgs, toStoredBook } from '../accounts/book.args';
 import { refundable } from '../accounts/refundable';
@@ -143,6 +143,6 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
     if (open.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
     const debts = open.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
     const debtsByParty = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
-    return connectionOf({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
+    return pageToConnection({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
   },
 });

@@ -24,7 +24,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { withinPermit } from '../accounts/book-rights';
 import { BookArgs, BookPageArgs } from '../accounts/book.args';
 import { openBook, isYearWithin, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
@@ -74,7 +74,7 @@ export const journal = defineField('Query', 'journal', {
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args), Boolean(args.byDay));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
-    return connectionOf({ ...page, total }, ({ since: sequence, at: recordedAt, lines, ...entry }) => ({
+    return pageToConnection({ ...page, total }, ({ since: sequence, at: recordedAt, lines, ...entry }) => ({
       ...entry,
       sequence,
       recordedAt,

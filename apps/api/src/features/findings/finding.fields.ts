@@ -23,7 +23,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { inspectOnce } from '../../core/rights/inspect';
-import { logEntriesAt } from '../audit/log-entries';
+import { loadLogEntries } from '../audit/log-entries';
 import { logEntryShape } from '../audit/log-entry-shapes';
 import { logEntry, permittedScope } from '../audit/log.fields';
 
@@ -109,7 +109,7 @@ export const isUnknownFinding = defineQuery({
 const eventsOfFinding = defineQuery({
   waitsFor: logEntry.waitsFor,
   answer: (viewer, { sequences }: Pick<Finding, 'sequences'>, models) =>
-    logEntriesAt(sequences, { scope: permittedScope(viewer), models }),
+    loadLogEntries(sequences, { scope: permittedScope(viewer), models }),
 });
 
 type WaitingProposal = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };

@@ -7,7 +7,7 @@ import { mapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
 import { findApprovedChange, type NumberedEvent } from '../audit/decisions';
-import { LoadedEvents, logEntriesAt } from '../audit/log-entries';
+import { LoadedEvents, loadLogEntries } from '../audit/log-entries';
 import { waitsFor } from '../audit/log.fields';
 import { findMisdirected } from './misdirected-payments';
 
@@ -63,7 +63,7 @@ export async function describeLines(lines: readonly ReviewLine[], models: ReadMo
   const causes = await mapAsync(lines, ({ since }) => findCause(since, loaded, models));
   const sequences = new Set([...lines.map(({ since }) => since), ...causes.filter((cause) => cause !== null)]);
   // An entry that is dated in the permit's period is in its books, also if it was entered later.
-  const entries = indexBy(await logEntriesAt([...sequences], { scope: {}, models }, loaded), 'since');
+  const entries = indexBy(await loadLogEntries([...sequences], { scope: {}, models }, loaded), 'since');
   const described = lines.map((line, index) => {
     const entry = entries.get(line.since);
     // A correction has the paper of the entry that it replaces, and a dismissal that of its notice.

@@ -18,7 +18,7 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { BookArg, BookArgs } from '../accounts/book.args';
 import { requireBookkeeper } from '../accounts/book-rights';
@@ -43,7 +43,7 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
   cost: 200,
   waitsFor: [memberInvoices, directory],
   answer: async (viewer, args, models): Promise<Connection<MemberInvoiceDocument>> =>
-    connectionOf(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args))),
+    pageToConnection(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args))),
 });
 
 /** Limits the arguments to what the viewer may see. */

@@ -13,11 +13,11 @@ import { forbidden } from '../../core/http/fault';
 import { OnlyBookArg, type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, mergePages } from '../../core/lists/paging';
+import { pageToConnection, mergePages } from '../../core/lists/paging';
 import { limitedTo } from '../../core/rights/limit';
 import { findPart } from '../../core/rights/taking-part';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
+import { loadSortingLanguage, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
@@ -75,8 +75,8 @@ export const jointActions = defineField('Query', 'jointActions', {
   async answer(viewer, args, models): Promise<Connection<Listed>> {
     const { orderBy, descending } = args;
     const read = (page: PageArgs) => readNewestFirst(viewer, args, page, models);
-    if (!orderBy) return connectionOf(await read(args));
-    if (orderBy === 'OPENED') return connectionOf(await read(descending ? args : reversed(args)));
+    if (!orderBy) return pageToConnection(await read(args));
+    if (orderBy === 'OPENED') return pageToConnection(await read(descending ? args : reversed(args)));
     const actions = await readToSort(read);
     const order: Order<Listed> =
       orderBy === 'DUE'
@@ -84,7 +84,7 @@ export const jointActions = defineField('Query', 'jointActions', {
         : {
             keyOf: ({ title }) => title.slice(0, sortedTitleLength),
             nameOf: String,
-            language: await languageOf(models),
+            language: await loadSortingLanguage(models),
           };
     return sortedPage(await keepWithinLimit(viewer, actions, models), order, args);
   },

@@ -22,7 +22,7 @@ export const isRecent = (at: Instant | null, models: ReadModels): boolean =>
   at !== null && at > startOfNews(models) && at <= models.clock.now();
 
 /** The title of a joint action. It is empty if there is none that the viewer may see. */
-export async function titleOf(actionId: string | null, viewer: Viewer, models: ReadModels): Promise<string> {
+export async function loadActionTitle(actionId: string | null, viewer: Viewer, models: ReadModels): Promise<string> {
   const [action] = await nodesShownTo(viewer, actionId ? [actionId] : [], models);
   return (action as { title: string } | undefined)?.title ?? '';
 }

@@ -18,7 +18,7 @@ import { MemberArgs, PageArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { visiblePart, withVisibleTotals } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
@@ -38,7 +38,7 @@ export const saleList = defineField('Query', 'jointSales', {
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<JointSaleDocument>> {
     const page = await models.jointSales.sales(pageRequest(args));
-    return connectionOf({ ...page, entries: await withVisibleTotals(viewer, jointSaleShape, page.entries) });
+    return pageToConnection({ ...page, entries: await withVisibleTotals(viewer, jointSaleShape, page.entries) });
   },
 });
 
@@ -62,9 +62,9 @@ export const saleParts = defineField(jointSaleShape, 'parts', {
   args: PageArgs,
   waitsFor,
   async answer(viewer, { id, ...args }, models): Promise<Connection<SalePartDocument>> {
-    if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(id, pageRequest(args)));
+    if (viewer.seesMembers) return pageToConnection(await models.jointSales.parts(id, pageRequest(args)));
     const own = await viewer.ownEnterprises();
-    return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
+    return pageToConnection(pageAmong(await models.jointSales.memberParts(id, own), args));
   },
 });
 

@@ -18,7 +18,8 @@ export function knownFault(error: unknown): Fault | undefined {
   return error.path ? knownFault(error.originalError) : new Fault('GRAPHQL_VALIDATION_FAILED', error.message, 400);
 }
 
-export const isPassing = (error: unknown): boolean => transientCodes.some((code) => code === knownFault(error)?.code);
+export const isTransientFault = (error: unknown): boolean =>
+  transientCodes.some((code) => code === knownFault(error)?.code);
 
 /** As over HTTP, a part that the viewer may not see is null. @throws every other error, which ends the subscription */
 export async function answerOnce(args: ExecutionArgs, context: RequestContext): ReturnType<Read> {

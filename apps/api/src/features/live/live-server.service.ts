@@ -13,7 +13,7 @@ import { graphqlPath } from '../../core/graphql/execution/options';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
-import { isPassing } from './answers';
+import { isTransientFault } from './answers';
 import { Protocol, type Connection } from './protocol';
 import { closeCodes, ExplainingWebSocket, maxMessageBytes, Socket } from './socket';
 
@@ -90,7 +90,7 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
     if (this.isBeating) return;
     this.isBeating = true;
     await subscribers.beat().catch((err: unknown) => {
-      if (!isPassing(err)) this.log.warn({ err }, 'subscriptions could not read the end of the log');
+      if (!isTransientFault(err)) this.log.warn({ err }, 'subscriptions could not read the end of the log');
     });
     this.isBeating = false;
   }

@@ -14,7 +14,7 @@ import { costOfDocument } from '../../core/graphql/limits/cost';
 import type { WorkBudget } from '../../core/graphql/limits/work-budget';
 import type { Fault } from '../../core/http/fault';
 import { unforeseen } from '../../core/http/respond';
-import { answerOnce, isPassing, knownFault } from './answers';
+import { answerOnce, isTransientFault, knownFault } from './answers';
 import { Documents } from './documents';
 import { closeCodes, type Socket } from './socket';
 import { Subscribers, type Subscriber } from './subscribers';
@@ -146,7 +146,7 @@ export class Protocol {
       return await answerOnce(args, { holder, association, atLeast, correlationId: randomUUID(), live: { cursor } });
     } catch (error) {
       if (knownFault(error)?.code === 'UNAUTHENTICATED') this.drop(socket, error);
-      else if (!isPassing(error)) throw error;
+      else if (!isTransientFault(error)) throw error;
       return undefined;
     }
   }

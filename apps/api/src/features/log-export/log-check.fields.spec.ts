@@ -1,6 +1,6 @@
 import type { LogRow } from '@jointly/event-store';
 import { associationId, instant } from '@jointly/kernel';
-import { emptyFrontier, hashLeaf, rootOf, withLeaf } from '@jointly/merkle';
+import { emptyFrontier, hashLeaf, calculateTreeRoot, withLeaf } from '@jointly/merkle';
 import { continueCheck } from './log-check.fields';
 
 const association = associationId('reop');
@@ -16,7 +16,7 @@ const rowsOf = (count: number): LogRow[] => Array.from({ length: count }, (_, in
 const treeOf = (rows: readonly LogRow[]) => ({
   association,
   size: rows.length,
-  root: rootOf(rows.map(({ leaf }) => leaf).reduce(withLeaf, emptyFrontier)),
+  root: calculateTreeRoot(rows.map(({ leaf }) => leaf).reduce(withLeaf, emptyFrontier)),
 });
 
 const logOf = (storedRows: readonly LogRow[]) => ({

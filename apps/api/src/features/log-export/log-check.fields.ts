@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
-import { faultIn, type LogRows, type LogTree } from '@jointly/event-store';
+import { findFaultInRow, type LogRows, type LogTree } from '@jointly/event-store';
 import {
   daysAfter,
   described,
@@ -13,7 +13,7 @@ import {
   type AssociationId,
   type Instant,
 } from '@jointly/kernel';
-import { emptyFrontier, rootOf, withLeaf, type Frontier } from '@jointly/merkle';
+import { emptyFrontier, calculateTreeRoot, withLeaf, type Frontier } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { inspectOnce } from '../../core/rights/inspect';
@@ -35,12 +35,12 @@ export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree,
   const last = Math.min(size, from.tree.size + mostEvents);
   let { tree } = from;
   for (const row of log.rows(association, tree.size + 1, last)) {
-    if (row.sequence !== tree.size + 1 || faultIn(association, row)) break;
+    if (row.sequence !== tree.size + 1 || findFaultInRow(association, row)) break;
     tree = withLeaf(tree, row.leaf);
     if (tree.size % eventsInStep === 0) await nextTurn();
   }
   if (tree.size < last) return { ...from, tree, faultAt: tree.size + 1 };
-  const hasOtherRoot = tree.size === size && !Buffer.from(rootOf(tree)).equals(root);
+  const hasOtherRoot = tree.size === size && !Buffer.from(calculateTreeRoot(tree)).equals(root);
   return { ...from, tree, ...(hasOtherRoot && { faultAt: size }) };
 }
 

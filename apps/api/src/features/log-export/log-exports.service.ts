@@ -5,7 +5,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import {
   asExported,
-  eventsIn,
+  countTreeEvents,
   evidenceInTree,
   exportedTrees,
   exportLine,
@@ -56,7 +56,7 @@ const contentsOfExport = defineQuery({
       const figures = await (isFull(scope) ? shownFigures(models) : shownPeriod(models, scope, nextTurn));
       return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
     };
-    return { events: eventsIn(exportedTrees(models.log.trees(), association)), readContents };
+    return { events: countTreeEvents(exportedTrees(models.log.trees(), association)), readContents };
   },
 });
 
@@ -88,7 +88,7 @@ export class LogExports {
         'content-disposition': `attachment; filename="${association}-${size}.ndjson"`,
         'cache-control': 'private, no-store',
         'x-content-type-options': 'nosniff',
-        'jointly-events': String(eventsIn(contents.trees)),
+        'jointly-events': String(countTreeEvents(contents.trees)),
       })
       .send(Readable.from(inSteps(generateLines(contents, this.models)), { objectMode: false }));
   }

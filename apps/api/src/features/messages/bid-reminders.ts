@@ -13,7 +13,7 @@ import {
   RecordMessageRefused,
   RecordMessageSent,
   RemindSuppliers,
-  toRemind,
+  listSuppliersToRemind,
   type Contact,
   type Purchase,
   type Tender,
@@ -67,7 +67,7 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
   };
   const reminder: Notice = {
     key: deadlineKey,
-    supplierIds: difference(toRemind(tender, now), unawareOfMove),
+    supplierIds: difference(listSuppliersToRemind(tender, now), unawareOfMove),
     onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models),
   };
   if (!restoredAt || closesAt <= now) return [moveNotice, reminder];

@@ -3,7 +3,7 @@ import type { ReadModels } from '@jointly/installation';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf } from '../../core/lists/paging';
+import { pageToConnection } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 
@@ -17,5 +17,5 @@ export const networkList = defineField('Query', 'networks', {
   args: PageArgs,
   waitsFor: [networks],
   answer: async (_viewer, args, models): Promise<Connection<NetworkDocument>> =>
-    connectionOf(pageAmong(await models.networks.networks(), args)),
+    pageToConnection(pageAmong(await models.networks.networks(), args)),
 });

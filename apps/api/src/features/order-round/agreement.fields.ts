@@ -1,5 +1,11 @@
 // Finds supply agreements and price lists, for officers.
-import { codeIn, editedRowsSchema, orderedInLastYear, supplyAgreement, articleSchema } from '@jointly/domain';
+import {
+  resolveArticleCode,
+  editedRowsSchema,
+  orderedInLastYear,
+  supplyAgreement,
+  articleSchema,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
@@ -12,7 +18,7 @@ import {
 import { connectionType } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
@@ -22,7 +28,7 @@ import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements }
 import { defineArticleList } from './article-list';
 
 const waitsFor = [orderRounds];
-const emptyPage = connectionOf({ entries: [], hasNextPage: false });
+const emptyPage = pageToConnection({ entries: [], hasNextPage: false });
 
 const keepVisible = (viewer: Viewer, ids: readonly string[]) => filterAsync(ids, (id) => seesAgreements(viewer, id));
 
@@ -40,7 +46,7 @@ export const agreementList = defineField('Query', 'supplyAgreements', {
   async answer(viewer, args, models) {
     const book = args.book ?? undefined;
     if (!(await seesAgreements(viewer, book))) return emptyPage;
-    return connectionOf(await models.orderRounds.agreements(pageRequest(args), { book }));
+    return pageToConnection(await models.orderRounds.agreements(pageRequest(args), { book }));
   },
 });
 
@@ -52,7 +58,7 @@ export const priceListList = defineField('Query', 'priceLists', {
   async answer(viewer, args, models) {
     const filter = { supplier: args.supplierId ?? undefined, book: args.book ?? undefined };
     if (!(await seesAgreements(viewer, filter.book))) return emptyPage;
-    return connectionOf(await models.orderRounds.priceLists(pageRequest(args), filter));
+    return pageToConnection(await models.orderRounds.priceLists(pageRequest(args), filter));
   },
 });
 
@@ -66,7 +72,7 @@ export const listedArticle = defineField(priceListShape, 'article', {
   waitsFor: [],
   async answer(_viewer, { id, code }, models) {
     const articles = await loadArticles(id, models);
-    return articles.get(codeIn(articles, code)) ?? null;
+    return articles.get(resolveArticleCode(articles, code)) ?? null;
   },
 });
 

@@ -8,11 +8,11 @@ import {
   isInOrder,
   limitWithTax,
   listPriceOf,
-  membersPrices,
+  createMemberPriceLookup,
   minorAt,
   plannedFor,
-  takenBy,
-  unsignedBy,
+  listTakenQuantities,
+  createUnsignedMeter,
   type Article,
   type Basket,
   type BasketLine,
@@ -25,7 +25,7 @@ import { requireListedArticle, type LoadedRound } from './reading';
 export const asMoney = (amounts: Readonly<Record<string, number>>, currency: Currency) =>
   mapValues(amounts, (minor) => money(minor, currency));
 
-export function shownSums({ alone, saving, ...sums }: Sums, currency: Currency) {
+export function toShownSums({ alone, saving, ...sums }: Sums, currency: Currency) {
   const { goods, covered } = sums;
   const ifCovered = (minor: number) => (covered > 0 ? money(minor, currency) : null);
   const coverage = goods > 0 ? new Decimal(covered).div(goods).toDecimalPlaces(6).toFixed() : null;
@@ -50,11 +50,11 @@ function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]
 function listOrderedLines(
   { round, articles }: LoadedRound,
   basket: Basket,
-  findMembersPrice: ReturnType<typeof membersPrices>,
+  findMembersPrice: ReturnType<typeof createMemberPriceLookup>,
 ) {
   const wanted = indexBy(basket.lines, 'article');
-  const calculateUnsigned = unsignedBy(round, basket.enterpriseId);
-  return [...takenBy(round, basket)].map(([code, taken]) => {
+  const calculateUnsigned = createUnsignedMeter(round, basket.enterpriseId);
+  return [...listTakenQuantities(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
     const article = requireListedArticle(articles, code);
     const member = basket.enterpriseId;
@@ -74,7 +74,7 @@ interface ValuedLine {
 }
 
 /** What these lines cost less than alone. Null if none has a price alone. */
-export function savingOn(lines: readonly ValuedLine[], currency: Currency): Money | null {
+export function calculateSavingOnLines(lines: readonly ValuedLine[], currency: Currency): Money | null {
   const savings: number[] = [];
   for (const { article, quantity, amount } of lines)
     if (article.priceAlone) savings.push(minorAt(article.priceAlone, quantity) - amount.minor);
@@ -82,12 +82,12 @@ export function savingOn(lines: readonly ValuedLine[], currency: Currency): Mone
 }
 
 /** The same for the lines whose price alone has evidence. Only these count in results. */
-export function provenSavingOn(
+export function calculateProvenSavingOnLines(
   lines: readonly ValuedLine[],
   { basis, unprovenArticles, currency }: LoadedRound['round'],
 ): Money | null {
   if (basis !== 'STANDALONE') return null;
-  return savingOn(
+  return calculateSavingOnLines(
     lines.filter(({ article }) => !unprovenArticles?.includes(article.code)),
     currency,
   );
@@ -123,10 +123,10 @@ function createContent(
       return limitWithTax(round, articles, wanted);
     },
     get savingOnGoods() {
-      return savingOn(listChargedLines(), currency);
+      return calculateSavingOnLines(listChargedLines(), currency);
     },
     get provenSavingOnGoods() {
-      return provenSavingOn(listChargedLines(), round);
+      return calculateProvenSavingOnLines(listChargedLines(), round);
     },
   };
 }
@@ -137,7 +137,7 @@ export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function basketContents(loaded: LoadedRound) {
-  const findMembersPrice = membersPrices(loaded.round);
+  const findMembersPrice = createMemberPriceLookup(loaded.round);
   const { order, handOuts } = loaded.round;
   return (basket: Basket | undefined) => {
     const getsGoods = basket && order && (handOuts.has(basket.enterpriseId) || isInOrder(basket));

@@ -12,14 +12,14 @@ import { MemberArgs, type IdArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { pageByName } from '../../core/lists/by-member';
-import { connectionOf, withNodes } from '../../core/lists/paging';
+import { pageToConnection, withNodes } from '../../core/lists/paging';
 import { orderByName, pageAmong } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
-import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
+import { basketContents, basketStatus, draftBasket, toShownSums } from './basket-view';
 import { loadLineChanges } from './line-changes';
-import { nothingAhead, paidAheadIn } from './paid-ahead';
+import { nothingAhead, loadPaidAheadFinder } from './paid-ahead';
 import { isAtAskedPlace, loadPlaces, rankOfPlace } from './places';
 import { loadRound, pageOfAll, requireListedArticle, seesBaskets, type LoadedRound } from './reading';
 
@@ -36,7 +36,7 @@ async function describeBaskets(
   const computeContent = basketContents(loaded);
   const ownEnterprises = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
-  const loadPaidAhead = await paidAheadIn(round, models);
+  const loadPaidAhead = await loadPaidAheadFinder(round, models);
   const findPlace = await loadPlaces(round, models);
   // `words` are the baskets on signed paper that wait for a second person.
   const membersWithPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
@@ -58,7 +58,7 @@ async function describeBaskets(
       ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,
       leftOutReason: answer?.leftOutReason ?? null,
-      bill: bill ? shownSums(bill.sums, round.currency) : null,
+      bill: bill ? toShownSums(bill.sums, round.currency) : null,
     });
   });
 }
@@ -127,7 +127,7 @@ async function listMembers(
     const { entries } = await models.directory.enterprises(wholeList, filter);
     const silent = entries.filter(({ id }) => isSeen(id) && !round.baskets.has(id));
     const order = args.orderBy ? await orderByName(silent, models) : undefined;
-    return connectionOf(pageAmong(silent, args, order), ({ id }) => id);
+    return pageToConnection(pageAmong(silent, args, order), ({ id }) => id);
   }
   const fits = (candidate: Basket): boolean =>
     isSeen(candidate.enterpriseId) &&
@@ -140,7 +140,7 @@ async function listMembers(
     'enterpriseId',
   ]).map(({ enterpriseId }) => enterpriseId);
   return args.orderBy
-    ? connectionOf(await pageByName(members, args, models), ({ id }) => id)
+    ? pageToConnection(await pageByName(members, args, models), ({ id }) => id)
     : pageOfAll(members, args);
 }
 

@@ -4,15 +4,15 @@ import { Type } from '@sinclair/typebox';
 import {
   agreedAmount,
   BillRound,
-  billsIn,
-  borneIn,
+  calculateRoundBills,
+  calculateAssociationCost,
   figuresToAccept,
   mostFiguresAtOnce,
-  netAmountOf,
+  calculateInvoiceNet,
   standingInvoice,
   type Articles,
   type Round,
-  billDifferences,
+  calculateBillDifferences,
   memberIdSchema,
 } from '@jointly/domain';
 import { described, moneySchema, oncePerState, orThrow } from '@jointly/kernel';
@@ -21,7 +21,7 @@ import { defineField } from '../../core/fields/define-field';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { refusalNow } from '../../core/queries/refusal';
 import { sumFields } from './basket-shapes';
-import { asMoney, shownSums } from './basket-view';
+import { asMoney, toShownSums } from './basket-view';
 import { loadRound } from './reading';
 import { BillingArgs } from './round.args';
 
@@ -50,8 +50,8 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
 /** The figures that members were billed or, if the round has changed since, those that it would bill. */
 function findTotals(round: Round, articles: Articles) {
   if (round.isUnbilled) {
-    const { sums } = billsIn(round, articles);
-    return { sums, ...borneIn(round, articles, sums) };
+    const { sums } = calculateRoundBills(round, articles);
+    return { sums, ...calculateAssociationCost(round, articles, sums) };
   }
   const { sums, borne, supplierTotal } = orThrow(round.billing, 'the billing of a billed round');
   return { sums, borne: borne.minor, supplierTotal: supplierTotal.minor };
@@ -64,10 +64,10 @@ const billingFigures = oncePerState((round: Round, articles: Articles) => {
   const amounts = {
     ...totals,
     agreed: agreedAmount(round, articles),
-    invoiced: netAmountOf(invoice),
+    invoiced: calculateInvoiceNet(invoice),
     supplierFreight: invoice.freight,
   };
-  return { isBilled: !isUnbilled, ...shownSums(sums, currency), ...asMoney(amounts, currency) };
+  return { isBilled: !isUnbilled, ...toShownSums(sums, currency), ...asMoney(amounts, currency) };
 });
 
 export const billing = defineField(orderRoundShape, 'billing', {
@@ -109,7 +109,7 @@ const differenceShape = defineDocument('BillDifference', 'How the next billing c
 });
 
 const listDifferences = oncePerState((round: Round, articles: Articles) =>
-  billDifferences(round, articles).map(({ enterpriseId, before, after, lines }) => ({
+  calculateBillDifferences(round, articles).map(({ enterpriseId, before, after, lines }) => ({
     enterpriseId,
     ...asMoney({ before: before.total, after: after.total, difference: after.total - before.total }, round.currency),
     articles: uniq(lines.flatMap(({ name }) => name ?? [])),

@@ -6,7 +6,7 @@ import {
   articleLimits,
   articleRefusal,
   articleSchema,
-  codeIn,
+  resolveArticleCode,
   idSchema,
   ImportPriceList,
   newPriceListId,
@@ -23,7 +23,7 @@ import { unknownId, type MutationHandler, type SendCommand } from '../../core/co
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { proposeTerms } from './propose-terms';
-import { coordinatesBookOf, loadArticles, loadPriceList } from './reading';
+import { isCoordinatorOfBook, loadArticles, loadPriceList } from './reading';
 
 const input = objectSchema({
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
@@ -45,7 +45,7 @@ const newestVersion = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
   async answer(viewer, { agreementId }: Pick<Input, 'agreementId'>, models) {
-    if (!(await coordinatesBookOf(viewer, agreementId)))
+    if (!(await isCoordinatorOfBook(viewer, agreementId)))
       throw new MalformedCommand([roundRefusal('NOT_PERMITTED', { who: 'somebody with the role coordinator' })]);
     const [agreement] = await models.orderRounds.agreementsById([agreementId]);
     if (!agreement) throw unknownId('supply agreement', 'agreementId');
@@ -95,14 +95,14 @@ type BaseVersion = Awaited<ReturnType<typeof newestVersion.answer>>;
 /** The articles of the base version, with one of them added, changed or withdrawn. */
 function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Articles {
   // A request that is sent again finds the withdrawn article in the approved list only.
-  const isListed = [base.articles, base.approvedArticles].some((list) => list.has(codeIn(list, withdraws)));
+  const isListed = [base.articles, base.approvedArticles].some((list) => list.has(resolveArticleCode(list, withdraws)));
   if (!isListed && (withdraws || !article))
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
   const refusal = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
   if (refusal) throw new MalformedCommand([refusal]);
-  const remaining = base.articles.delete(codeIn(base.articles, withdraws));
+  const remaining = base.articles.delete(resolveArticleCode(base.articles, withdraws));
   if (!article) return remaining;
-  const code = codeIn(remaining, article.code);
+  const code = resolveArticleCode(remaining, article.code);
   return remaining.set(code, { ...ifSet({ aliases: remaining.get(code)?.aliases }), ...article, code });
 }
 

@@ -50,7 +50,7 @@ type WantedLines = readonly { readonly article: string; readonly quantity: strin
  * The terms that go with a price list, and the version of the agreement that it replaces. If no version names the list
  * yet, it would replace the last approved one.
  */
-export async function versionsFor({ id, supplierId }: PriceListDocument, models: ReadModels) {
+export async function findTermsAndReplacedVersion({ id, supplierId }: PriceListDocument, models: ReadModels) {
   const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
   const versions = agreement?.versions ?? [];
   const namingVersion = versions.find(({ priceListId }) => priceListId === id);
@@ -88,7 +88,7 @@ export async function priceByLists(
   );
 
   return mapAsync(loadedLists, async ({ list, articles }) => {
-    const { terms } = await versionsFor(list, models);
+    const { terms } = await findTermsAndReplacedVersion(list, models);
     const { currency } = listPriceOf(orThrow(articles.first(), 'the first article of a price list'));
     const goods = priceGoods(commonLines, articles);
     if (goods > maxGoodsInMinorUnits) throw badInput('The quantities are too large to compare.', { field: 'lines' });

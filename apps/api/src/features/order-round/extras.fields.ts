@@ -6,9 +6,9 @@ import {
   articleSchema,
   extraFields,
   memberIdSchema,
-  receivedOf,
+  getReceivedQuantity,
   roundIdOf,
-  takenInAll,
+  sumTakenQuantities,
   type Article,
   type Round,
 } from '@jointly/domain';
@@ -46,7 +46,7 @@ export const extras = defineField(orderRoundShape, 'extras', {
     if (!seesBaskets(viewer, round) || !round.extras) return [];
     return [...round.extras.values()].map((extra) => ({
       ...extra,
-      received: extra.source === 'DELIVERY' ? receivedOf(round, extra.code) : null,
+      received: extra.source === 'DELIVERY' ? getReceivedQuantity(round, extra.code) : null,
       takers: listTakers(round, extra.code),
     }));
   },
@@ -85,7 +85,7 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
 
 /** The articles that members took. An extra that is based on a listed article counts as that article. */
 function listTakenArticles({ round, articles }: LoadedRound): Article[] {
-  const listedCodes = [...takenInAll(round).keys()].map((code) => round.extras?.get(code)?.basedOn ?? code);
+  const listedCodes = [...sumTakenQuantities(round).keys()].map((code) => round.extras?.get(code)?.basedOn ?? code);
   return listedCodes.flatMap((code) => articles.get(code) ?? []);
 }
 

@@ -2,7 +2,14 @@
 // agreed for it, and the round that the mutation names gets the rest. If an invoice of 1,000 also covers a round that
 // awaits 400, the named round is invoiced 600.
 import { mapAsync, omit, sumBy, uniq } from 'es-toolkit';
-import { grossAmountOf, idSchema, listSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
+import {
+  calculateInvoiceGross,
+  idSchema,
+  listSchema,
+  RecordRoundInvoice,
+  roundRefusal,
+  uninvoiced,
+} from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { money, optional, orThrow, type Money } from '@jointly/kernel';
 import { orderRounds } from '@jointly/read-models';
@@ -31,7 +38,7 @@ const findParts = defineQuery({
     return mapAsync(otherRounds, async ({ id }) => {
       const { round, articles } = await loadRound(id, models);
       const withoutThisInvoice = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
-      const awaitedAmount = grossAmountOf(round, uninvoiced(withoutThisInvoice, articles));
+      const awaitedAmount = calculateInvoiceGross(round, uninvoiced(withoutThisInvoice, articles));
       return { roundId: id, total: money(awaitedAmount, round.currency) };
     });
   },

@@ -17,7 +17,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { PageArgs } from '../../core/fields/general.args';
 import { connectionType } from '../../core/graphql/types/connection';
-import { findOrderedLines, listCostShape, priceByLists, versionsFor } from './comparison.fields';
+import { findOrderedLines, listCostShape, priceByLists, findTermsAndReplacedVersion } from './comparison.fields';
 import { loadArticles, pageOfAll } from './reading';
 
 const changeKindSchema = enumSchema('ArticleChangeKind', 'How an article differs from the list before.', {
@@ -70,7 +70,7 @@ export const countChanges = (changes: readonly { readonly kind: ChangeKind }[]) 
 /** How a list differs from the one that it replaces. Higher prices come first. */
 export async function findListChanges(id: string, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
-  const { replaced } = await versionsFor(list, models);
+  const { replaced } = await findTermsAndReplacedVersion(list, models);
   const newArticles = await loadArticles(id, models);
   const oldArticles = replaced && (await loadArticles(replaced.priceListId, models));
   const changes = compareLists(oldArticles, newArticles);

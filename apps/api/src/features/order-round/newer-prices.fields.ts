@@ -2,12 +2,12 @@
 import { Type } from '@sinclair/typebox';
 import { sortBy, sum } from 'es-toolkit';
 import {
-  changesIn,
+  listBasketChanges,
   keepsFreight,
   linesAwaitingYes,
-  listIdsIn,
+  listComparedListIds,
   needsYes,
-  stepTo,
+  buildListChange,
   supplyTermsSchema,
   termsAfter,
   takingRefusal,
@@ -76,9 +76,9 @@ export const newerPrices = defineField(orderRoundShape, 'newerPrices', {
     if ((round.status !== 'OPEN' && round.status !== 'CLOSED') || round.repricing) return null;
     const { approved } = await loadAgreement(round.agreementId, models);
     if (!approved || approved.version <= round.version) return null;
-    const lists = await loadLists([...listIdsIn(round), approved.priceListId], models);
-    const step = stepTo(round, approved, lists);
-    const changesByBasket = [...round.baskets.values()].map((basket) => changesIn(basket, step));
+    const lists = await loadLists([...listComparedListIds(round), approved.priceListId], models);
+    const step = buildListChange(round, approved, lists);
+    const changesByBasket = [...round.baskets.values()].map((basket) => listBasketChanges(basket, step));
     const refusal = takingRefusal(round, approved, lists);
     return {
       version: approved.version,

@@ -2,19 +2,19 @@
 import { Type } from '@sinclair/typebox';
 import {
   articleSchema,
-  basketsIn,
-  demandsIn,
+  listCountingBaskets,
+  sumArticleDemands,
   depositsOn,
-  invoicedIn,
+  combineRecordedInvoices,
   linesByArticle,
   listPriceOf,
-  membersPrices,
+  createMemberPriceLookup,
   minorAt,
-  orderOf,
+  calculateRoundOrder,
   orderRefusal,
-  receivedOf,
+  getReceivedQuantity,
   sharesCharges,
-  takenInAll,
+  sumTakenQuantities,
   unitPriceSchema,
   withCodes,
   withLeftOut,
@@ -40,7 +40,7 @@ import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
-import { asMoney, provenSavingOn, savingOn } from './basket-view';
+import { asMoney, calculateProvenSavingOnLines, calculateSavingOnLines } from './basket-view';
 import { invoicedFields } from './papers.fields';
 import { loadAgreement, loadRound, seesOrder, type LoadedRound } from './reading';
 
@@ -113,7 +113,7 @@ const withRestCost = ({ quantity, rest, unitPrice }: Omit<OrderFigures['lines'][
   restCost: money(minorAt(unitPrice, rest), unitPrice.currency),
 });
 
-const withAmount = (line: ReturnType<typeof invoicedIn>['lines'][number] | undefined) =>
+const withAmount = (line: ReturnType<typeof combineRecordedInvoices>['lines'][number] | undefined) =>
   line ? { ...line, amount: money(minorAt(line.unitPrice, line.quantity), line.unitPrice.currency) } : null;
 
 /** How much more members have to accept until one more case is ordered, in whole steps of the article. */
@@ -127,9 +127,13 @@ function calculateToFillCase(article: Article, { wanted, accepted }: ArticleDema
 }
 
 /** What arrived of an article, and what members take of it. `takenByArticle` is undefined before the receipt. */
-function describeReceipt(round: Round, code: string, takenByArticle: ReturnType<typeof takenInAll> | undefined) {
+function describeReceipt(
+  round: Round,
+  code: string,
+  takenByArticle: ReturnType<typeof sumTakenQuantities> | undefined,
+) {
   if (!takenByArticle) return { received: null, taken: null, left: null };
-  const received = receivedOf(round, code);
+  const received = getReceivedQuantity(round, code);
   const taken = takenByArticle.get(code) ?? new Decimal(0);
   const left = Decimal.max(0, new Decimal(received).minus(taken));
   return { received, taken: taken.toFixed(), left: left.toFixed() };
@@ -141,12 +145,12 @@ function listOrderLines(
   order: OrderFigures,
 ) {
   const ordered = indexBy(order.lines, 'article');
-  const invoiced = linesByArticle(invoicedIn(round));
+  const invoiced = linesByArticle(combineRecordedInvoices(round));
   // Before the order, each line also shows what rounding it up to a full case would order.
-  const roundedUpLines = round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines;
+  const roundedUpLines = round.order ? [] : calculateRoundOrder(round, articles, demands, [...demands.keys()]).lines;
   const fullCases = indexBy(roundedUpLines, 'article');
-  const findMembersPrice = round.receipt && membersPrices(round);
-  const taken = round.receipt && takenInAll(round);
+  const findMembersPrice = round.receipt && createMemberPriceLookup(round);
+  const taken = round.receipt && sumTakenQuantities(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
   return [...articles.values()]
@@ -179,10 +183,10 @@ function listOrderLines(
 }
 
 function computeOrder(round: Round, articles: Articles, roundUp: readonly string[]) {
-  const demands = demandsIn(round);
+  const demands = sumArticleDemands(round);
   const figures = round.order
     ? { ...round.order, lines: [...round.order.lines.values()] }
-    : orderOf(round, articles, demands, withCodes(articles, { roundUp }).roundUp);
+    : calculateRoundOrder(round, articles, demands, withCodes(articles, { roundUp }).roundUp);
   return { figures, lines: listOrderLines({ round, articles }, demands, figures) };
 }
 
@@ -212,10 +216,10 @@ export const order = defineField(orderRoundShape, 'order', {
       goods,
       freight,
       total,
-      basketCount: basketsIn(round).length,
+      basketCount: listCountingBaskets(round).length,
       ...asMoney({ deposits, tax: total.minor - goods.minor - freight.minor - deposits }, round.currency),
-      savingOnGoods: savingOn(lines, round.currency),
-      provenSavingOnGoods: provenSavingOn(lines, round),
+      savingOnGoods: calculateSavingOnLines(lines, round.currency),
+      provenSavingOnGoods: calculateProvenSavingOnLines(lines, round),
       refusal: refusal ? userError(refusal) : null,
     };
   },

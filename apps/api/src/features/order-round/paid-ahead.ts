@@ -48,7 +48,7 @@ function calculateCreditInUse(account: AccountState, member: EnterpriseId, round
  * Returns a function that finds what a member has paid ahead for its basket, and what it need not pay ahead (`waived`).
  * These figures exist only until the order, and only if the round's terms ask members to pay ahead.
  */
-export async function paidAheadIn(round: Round, models: ReadModels) {
+export async function loadPaidAheadFinder(round: Round, models: ReadModels) {
   if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return () => nothingAhead;
   const earlier = await loadEarlierRounds(round, models);
   return async (member: EnterpriseId, { limitWithTax: limit }: { readonly limitWithTax: Money }) => {

@@ -5,9 +5,9 @@ import {
   articleSchema,
   awaitsInvoice,
   deliveredArticles,
-  grossAmountOf,
+  calculateInvoiceGross,
   memberIdSchema,
-  receivedOf,
+  getReceivedQuantity,
   standingPapers,
   uninvoiced,
   unitPriceSchema,
@@ -53,10 +53,10 @@ function buildDraft(round: Round, articles: Articles, credits?: string) {
     lines: [...lines].map(([code, line]) => ({
       ...line,
       article: articles.get(code),
-      received: receivedOf(round, code),
+      received: getReceivedQuantity(round, code),
     })),
     freight: money(draft.freight, round.currency),
-    total: money(grossAmountOf(round, draft), round.currency),
+    total: money(calculateInvoiceGross(round, draft), round.currency),
   };
 }
 

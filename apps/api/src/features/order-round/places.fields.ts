@@ -1,6 +1,13 @@
 // The goods of a round, split by the places at which members collect them.
 import { Type } from '@sinclair/typebox';
-import { articleSchema, collectionPlaceSchema, isInOrder, takenBy, takersIn, type Basket } from '@jointly/domain';
+import {
+  articleSchema,
+  collectionPlaceSchema,
+  isInOrder,
+  listTakenQuantities,
+  listTakerBaskets,
+  type Basket,
+} from '@jointly/domain';
 import { Decimal, described, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, orderRounds, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -22,7 +29,7 @@ function addUpGoods({ round, articles }: LoadedRound, baskets: readonly Basket[]
   if (!round.order) return [];
   const sums = new Map<string, Decimal>();
   for (const basket of baskets)
-    for (const [code, taken] of takenBy(round, basket))
+    for (const [code, taken] of listTakenQuantities(round, basket))
       if (taken !== '0') sums.set(code, new Decimal(taken).plus(sums.get(code) ?? 0));
   return [...articles.values()].flatMap((article) => {
     const sum = sums.get(article.code);
@@ -43,7 +50,9 @@ export const goodsByPlace = defineField(orderRoundShape, 'goodsByPlace', {
     if (!seesBaskets(viewer, round)) return null;
     if (!round.places) return [];
     const findPlace = await loadPlaces(round, models);
-    const collecting = takersIn(round).filter((basket) => round.handOuts.has(basket.enterpriseId) || isInOrder(basket));
+    const collecting = listTakerBaskets(round).filter(
+      (basket) => round.handOuts.has(basket.enterpriseId) || isInOrder(basket),
+    );
     // Null stands for the members that have not chosen a place.
     return [...round.places, null].flatMap((place) => {
       const baskets = collecting.filter(({ enterpriseId }) => findPlace(enterpriseId).place === place);

@@ -7,7 +7,7 @@ import { paperScheme } from '@jointly/papers';
 import { orderRounds } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
-import { coordinatesBookOf } from './reading';
+import { isCoordinatorOfBook } from './reading';
 
 type Proposed = { readonly code: string; readonly supplierId: string; readonly priceListId: string };
 
@@ -15,7 +15,7 @@ const isCodeTaken = defineQuery({
   waitsFor: [orderRounds],
   async answer(viewer, { code, supplierId, priceListId }: Proposed, models) {
     // Only coordinators learn that a code is taken. The command itself refuses everybody else.
-    if (!(await coordinatesBookOf(viewer, priceListId))) return false;
+    if (!(await isCoordinatorOfBook(viewer, priceListId))) return false;
     const agreements = await models.orderRounds.agreementsWithCode(code, bookOf(priceListId));
     return agreements.length > 0 && agreements.every((agreement) => agreement.supplierId !== supplierId);
   },
@@ -25,7 +25,7 @@ const fileOfList = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
   async answer(viewer, { priceListId }: Proposed, models) {
-    if (!(await coordinatesBookOf(viewer, priceListId))) return undefined;
+    if (!(await isCoordinatorOfBook(viewer, priceListId))) return undefined;
     const [list] = await models.orderRounds.priceListsById([priceListId]);
     return list?.file && { uri: `${paperScheme}${list.file.sha256}`, sha256: list.file.sha256 };
   },

@@ -1,5 +1,5 @@
 // The lines of a round's invoices and baskets have only codes. Whoever approves them also needs the names.
-import { codeIn, type FieldChange, type TypedValue } from '@jointly/domain';
+import { resolveArticleCode, type FieldChange, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { loadRound } from './reading';
 
@@ -12,7 +12,7 @@ export async function withArticleNames(
   const { articles } = await loadRound(roundId, models);
   const withName = (row: readonly TypedValue[]): readonly TypedValue[] => {
     const code = row.find(({ field }) => field === 'article')?.value as string;
-    const article = articles.get(codeIn(articles, code));
+    const article = articles.get(resolveArticleCode(articles, code));
     if (!article) return row;
     return [
       ...row,

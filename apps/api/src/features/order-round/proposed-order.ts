@@ -4,7 +4,7 @@ import {
   AnswerNewPrices,
   CorrectBasket,
   listAnswerChanges,
-  listIdsIn,
+  listComparedListIds,
   listOrderChanges,
   type BasketCorrection,
   type FieldChange,
@@ -20,6 +20,10 @@ export async function proposedOrder({ data, stream }: RecordedEvent, models: Rea
   if (data['command'] !== CorrectBasket.type && data['command'] !== AnswerNewPrices.type) return [];
   const { round, articles } = await loadRound(parseStreamId(stream).id, models);
   if (data['command'] === AnswerNewPrices.type)
-    return listAnswerChanges(round, await loadLists(listIdsIn(round), models), data['said'] as unknown as PriceAnswer);
+    return listAnswerChanges(
+      round,
+      await loadLists(listComparedListIds(round), models),
+      data['said'] as unknown as PriceAnswer,
+    );
   return listOrderChanges(round, articles, data['said'] as unknown as BasketCorrection);
 }

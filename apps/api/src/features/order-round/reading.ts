@@ -18,7 +18,7 @@ import type { ReadModels } from '@jointly/installation';
 import { oncePerState, orThrow } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
-import { connectionOf } from '../../core/lists/paging';
+import { pageToConnection } from '../../core/lists/paging';
 import { plain } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
@@ -58,7 +58,7 @@ export async function seesAgreements(viewer: Viewer, id = associationBook): Prom
 }
 
 /** @param id a book, or an agreement or a price list in it */
-export const coordinatesBookOf = async (viewer: Viewer, id: string): Promise<boolean> =>
+export const isCoordinatorOfBook = async (viewer: Viewer, id: string): Promise<boolean> =>
   (await viewer.withRightsIn(bookOf(id))).holds('COORDINATOR');
 
 /** Inspectors hand out goods, so they see what each member gets. */
@@ -70,7 +70,7 @@ export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => vie
 /** A page of a list that is in memory. */
 export function pageOfAll<Entry>(entries: readonly Entry[], args: PageArgs): Connection<Entry> {
   const numbered = entries.map((entry, index) => ({ entry, since: index + 1 }));
-  return connectionOf({ ...pageAmong(numbered, args), total: entries.length }, ({ entry }) => entry);
+  return pageToConnection({ ...pageAmong(numbered, args), total: entries.length }, ({ entry }) => entry);
 }
 
 /** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */

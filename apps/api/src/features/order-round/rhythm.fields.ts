@@ -7,7 +7,7 @@ import {
   idSchema,
   instantSchema,
   isSkipped,
-  openingOf,
+  calculateOpeningTime,
   rhythmFields,
   roundsCompared,
   standsFor,
@@ -67,7 +67,13 @@ export async function listNextDates(agreement: Agreement, models: ReadModels) {
     const wasCalledOff = roundsOfWeek.length > 0 && !round;
     if (hasFallenDue && wasCalledOff) continue;
     const status = round ? ('OPENED' as const) : statusWithoutRound(agreement, rhythm, dates);
-    listed.push({ deliveryAt: null, ...dates, opensAt: openingOf(rhythm, dates), status, roundId: round?.id ?? null });
+    listed.push({
+      deliveryAt: null,
+      ...dates,
+      opensAt: calculateOpeningTime(rhythm, dates),
+      status,
+      roundId: round?.id ?? null,
+    });
     if (listed.length === datesShown) break;
   }
   return listed;

@@ -5,7 +5,7 @@ import { directory, orderRounds, orderRoundShape, type OrderRoundDocument } from
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { withVisibleTotals } from '../../core/rights/visibility';
 import { RoundsArgs } from './round.args';
@@ -23,7 +23,7 @@ export const roundList = defineField('Query', 'orderRounds', {
   async answer(viewer, args, models): Promise<Connection<OrderRoundDocument>> {
     const filter = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
     const page = await models.orderRounds.rounds(pageRequest(args), filter);
-    return connectionOf({ ...page, entries: await withVisibleTotals(viewer, orderRoundShape, page.entries) });
+    return pageToConnection({ ...page, entries: await withVisibleTotals(viewer, orderRoundShape, page.entries) });
   },
 });
 

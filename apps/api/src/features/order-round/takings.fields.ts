@@ -2,7 +2,7 @@
 // This field lists those goods.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { articleSchema, askedOf, costOfTaking, memberIdSchema, sharesCharges } from '@jointly/domain';
+import { articleSchema, listLinesToConfirm, costOfTaking, memberIdSchema, sharesCharges } from '@jointly/domain';
 import { described, moneySchema, quantityValueSchema, type EnterpriseId } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -24,7 +24,7 @@ const takingShape = defineDocument('AskedTaking', 'What one member is asked to c
 
 function describeTaking({ round, articles }: LoadedRound, enterpriseId: EnterpriseId) {
   const isDeclined = !round.asked?.has(enterpriseId);
-  const lines = isDeclined ? (round.declined?.get(enterpriseId) ?? []) : askedOf(round, enterpriseId);
+  const lines = isDeclined ? (round.declined?.get(enterpriseId) ?? []) : listLinesToConfirm(round, enterpriseId);
   return {
     enterpriseId,
     isDeclined,

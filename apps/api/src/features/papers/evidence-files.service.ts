@@ -7,10 +7,10 @@ import type { TokenHolder, Installation } from '@jointly/installation';
 import {
   holderFileName,
   listScheme,
-  listTypeOf,
+  detectListType,
   paperFileName,
   paperScheme,
-  paperTypeOf,
+  detectPaperType,
   storeEvidence,
 } from '@jointly/papers';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -120,7 +120,7 @@ export class EvidenceFiles {
     const isValid = address === this.signAddress(reader, sha256, until) && this.now() < Number(until);
     if (!isValid) return undefined;
     const bytes = await this.files.read(paperFileName(association, sha256));
-    return bytes && { bytes, sha256, type: paperTypeOf(bytes) ?? listTypeOf(bytes), reader };
+    return bytes && { bytes, sha256, type: detectPaperType(bytes) ?? detectListType(bytes), reader };
   }
 
   private signAddress({ association, person }: Reader, sha256: string, until: string): string {

@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Post, Req, Res, UseFilters } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { maxPaperBytes, workbookEndingOf } from '@jointly/papers';
+import { maxPaperBytes, detectWorkbookEnding } from '@jointly/papers';
 import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
 import { Queries } from '../../core/queries/queries.service';
@@ -40,7 +40,7 @@ export class EvidenceController {
     // The paper is still shown if the disk is full.
     await this.papers.noteHolder(paper.reader, paper.sha256).catch(() => undefined);
     const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
-    const ending = workbookEndingOf(paper.bytes);
+    const ending = detectWorkbookEnding(paper.bytes);
     if (ending) reply.header('content-disposition', `attachment; filename="list.${ending}"`);
     await reply
       .headers(headers)

@@ -18,7 +18,7 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { notFound } from '../../core/http/fault';
 import { IdArgs, PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
@@ -56,7 +56,7 @@ export const clusters = defineField('Query', 'clusters', {
   args: PageArgs,
   waitsFor,
   answer: async (_viewer, args, models): Promise<Connection<ClusterDocument>> =>
-    connectionOf(await models.directory.clusters(pageRequest(args))),
+    pageToConnection(await models.directory.clusters(pageRequest(args))),
 });
 
 /** Whether the viewer may see how to reach everybody. */

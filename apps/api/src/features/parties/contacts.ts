@@ -1,6 +1,6 @@
 // Brings telephone numbers and e-mail addresses into one form.
 import { mapValues } from 'es-toolkit';
-import { countryOf, phonesIn, type CountryCode } from '@jointly/contacts';
+import { countryOf, readPhoneNumbers, type CountryCode } from '@jointly/contacts';
 import type { JsonObject, JsonValue } from '@jointly/kernel';
 import { defineQuery, type Ask } from '../../core/queries/query';
 import { association } from './association.fields';
@@ -50,7 +50,7 @@ function normalizeField(field: string | number, value: JsonValue, country: Count
 
 /** People write several numbers in one field. */
 function normalizePhones(typed: string, country: CountryCode | undefined): readonly string[] {
-  const { phones, fault } = phonesIn(typed, country);
+  const { phones, fault } = readPhoneNumbers(typed, country);
   return fault ? [typed] : phones;
 }
 

@@ -18,7 +18,7 @@ import { enumType } from '../../core/graphql/types/enums';
 import { forbidden } from '../../core/http/fault';
 import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { orderByName, sortedPage, type Order } from '../../core/lists/sorting';
 import { requireAssociation } from '../../core/queries/states';
@@ -79,7 +79,8 @@ export const enterprises = defineField('Query', 'enterprises', {
     const { clusterId, membership, search, byName, orderBy, only } = args;
     if (byName || orderBy || only) return readSortedEnterprises(viewer, args, models);
     const filter = { ...(clusterId && { clusterId }), ...ifSet({ membership }) };
-    const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
+    const list = async (page: PageArgs) =>
+      pageToConnection(await models.directory.enterprises(pageRequest(page), filter));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });

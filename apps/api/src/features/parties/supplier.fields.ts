@@ -8,10 +8,10 @@ import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { forbidden } from '../../core/http/fault';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { orderByName, readToSort, sortedPage } from '../../core/lists/sorting';
-import { businessOfficesOf } from '../../core/rights/offices';
+import { loadBusinessOffices } from '../../core/rights/offices';
 import { enterpriseOrders } from './enterprise-list.fields';
 
 const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
@@ -45,10 +45,10 @@ export const suppliers = defineField('Query', 'suppliers', {
   waitsFor: [directory],
   async answer(viewer, args, models): Promise<Connection<SupplierDocument>> {
     const hasRole = viewer.seesTotals || viewer.roles.some((role) => limitedRoles.includes(role));
-    if (!hasRole && (await businessOfficesOf(viewer, models)).length === 0)
+    if (!hasRole && (await loadBusinessOffices(viewer, models)).length === 0)
       throw forbidden('Only people with a role in the association can see suppliers.');
     if (args.orderBy) return suppliersByName(args, models);
-    const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
+    const list = async (page: PageArgs) => pageToConnection(await models.directory.suppliers(pageRequest(page)));
     return args.search || typeof args.isBuyer === 'boolean'
       ? matchingPage(list, args, (supplier) => matchesFilter(args, supplier, models))
       : list(args);
@@ -60,7 +60,8 @@ export const supplierContacts = defineFields(supplierShape, supplierContactsShap
   waitsFor: [directory],
   async answer(viewer, { id }, models) {
     const sendsOrders =
-      viewer.isCoordinatorOrTreasurer || (await businessOfficesOf(viewer, models)).some((office) => office !== 'BOARD');
+      viewer.isCoordinatorOrTreasurer ||
+      (await loadBusinessOffices(viewer, models)).some((office) => office !== 'BOARD');
     const [supplier] = sendsOrders ? await models.directory.suppliersById([id]) : [];
     const { phone = null, email = null } = supplier ?? {};
     return { phone, email };

@@ -1,7 +1,7 @@
 // Finds the joint actions in which somebody acted as development agent.
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
-import { covers, placeOf, titledStream } from '@jointly/domain';
+import { covers, determinePlace, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { AgentTerm, Tie } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
@@ -17,7 +17,7 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   const stream = titledStream({ association: models.association, data: { id: actionId } });
   if (!stream) return false;
   const { state } = await models.load(stream);
-  if (!covers(term, placeOf(state, {}))) return false;
+  if (!covers(term, determinePlace(state, {}))) return false;
   return sequences.some((sequence) => {
     const { recordedAt, metadata } = eventAt(sequence, models).event;
     const isInTerm = recordedAt >= term.start && [term.endedAt, term.end].every((end) => !end || recordedAt < end);

@@ -1,7 +1,7 @@
 // What came of a cluster's joint actions in a period.
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync, isEqual, once } from 'es-toolkit';
-import { addUpLists, participantsOf } from '@jointly/indicators';
+import { addUpLists, collectParticipants } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { idSchema } from '@jointly/domain';
 import { moneySchema, described, idsOf, subtractMoney } from '@jointly/kernel';
@@ -30,7 +30,7 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
   const { participants, saved } = addUpLists(after, currency);
   // `participants` is a ratio, `k` of `n` members, and covers the time before the period too.
   return {
-    participants: start ? participantsOf(after.flat().filter(({ at }) => at >= start)).size : participants.k,
+    participants: start ? collectParticipants(after.flat().filter(({ at }) => at >= start)).size : participants.k,
     saved: subtractMoney(saved, addUpLists(before, currency).saved),
   };
 }

@@ -8,7 +8,7 @@ import {
   maxClusters,
   programmeStream,
   programmeTargetSchema,
-  rankingOf,
+  rankCandidates,
   recordedAtSchema,
   strategyFields,
   type Programme,
@@ -88,7 +88,7 @@ export const selection = defineField('Query', 'clusterSelection', {
     const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
     const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
-    return { criteria, candidates: rankingOf(programme), decision: decided ?? null };
+    return { criteria, candidates: rankCandidates(programme), decision: decided ?? null };
   },
 });
 

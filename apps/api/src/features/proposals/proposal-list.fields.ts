@@ -9,7 +9,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest, upToPage, withNodes, type ListPage } from '../../core/lists/paging';
+import { pageToConnection, pageRequest, upToPage, withNodes, type ListPage } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
@@ -169,7 +169,7 @@ export const allProposals = defineField('Query', 'allProposals', {
   waitsFor,
   async answer(viewer, args, models) {
     const list = async (page: PageArgs) =>
-      connectionOf(await models.proposals.list(pageRequest(page), { status: toFilter(args.statuses) }));
+      pageToConnection(await models.proposals.list(pageRequest(page), { status: toFilter(args.statuses) }));
     const page = await matchingPage(list, args, (proposal) => isListed(proposal, args, viewer, models));
     return withNodes(page, await withOwnInvolvement(page.nodes, viewer, models));
   },

@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault } from '../../core/http/fault';
-import { faultHeaders, sendFault, toFault } from '../../core/http/respond';
+import { setFaultHeaders, sendFault, toFault } from '../../core/http/respond';
 import { checkPath, MarkChecks } from './checks.service';
 
 /** Allows each address to check a few hundred licences per minute. */
@@ -30,7 +30,7 @@ export class MarkCheckController {
     const caching = isFault ? 'no-store' : 'public, max-age=300';
     void reply.headers({ vary: 'accept, accept-language', 'cache-control': caching });
     if (request.headers.accept?.includes('text/html')) {
-      if (isFault) faultHeaders(result, reply);
+      if (isFault) setFaultHeaders(result, reply);
       const page = openConsole().markPage(asRequest(request, `${request.protocol}://${request.host}`), result);
       // Whoever has just edited or suspended a licence expects its page to say so.
       page.headers.set('cache-control', isFault ? caching : 'no-cache');

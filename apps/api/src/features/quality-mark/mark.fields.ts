@@ -29,7 +29,7 @@ import { searchLimit } from '../joint-actions/tasks';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 
 export const markList = defineField('Query', 'qualityMarks', {
@@ -38,7 +38,7 @@ export const markList = defineField('Query', 'qualityMarks', {
   args: PageArgs,
   waitsFor: [qualityMarks],
   answer: async (_viewer, args, models): Promise<Connection<QualityMarkDocument>> =>
-    connectionOf(await models.qualityMarks.marks(pageRequest(args))),
+    pageToConnection(await models.qualityMarks.marks(pageRequest(args))),
 });
 
 export const markActions = defineField(qualityMarkShape, 'viewerActions', {
@@ -88,7 +88,7 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
     const ownEnterprises = await viewer.ownEnterprises();
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>
-      connectionOf(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
+      pageToConnection(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
         ...holder,
         // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
         standing: licenceAt(holder.licences, now)?.standing ?? null,

@@ -1,7 +1,7 @@
 // Reads requests and writes errors as OAuth 2.0 does (RFC 6749, sections 3.2 and 5.2).
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { NamedError } from '@jointly/kernel';
-import { faultHeaders, toFault } from '../../core/http/respond';
+import { setFaultHeaders, toFault } from '../../core/http/respond';
 
 /** A request that is answered with 400. `reason` tells programs more than OAuth's few codes do. */
 export class OAuthError extends NamedError {
@@ -61,7 +61,7 @@ export function sendOAuthError(cause: unknown, request: FastifyRequest, reply: F
   if (cause instanceof OAuthError) return send(400, cause.error, cause.message, cause.reason);
   const fault = toFault(cause, request);
   const { status, code, message } = fault;
-  faultHeaders(fault, reply);
+  setFaultHeaders(fault, reply);
   if (status === 429 || status === 503) return send(status, 'temporarily_unavailable', message, code);
   if (status < 500) return send(400, 'invalid_request', unreadable, code);
   send(status, 'server_error', `The server failed. Report ${request.id} to its operator.`, code);

@@ -30,7 +30,7 @@ import { notFound } from '../../core/http/fault';
 import { PageArgs, SpanArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { SharedAssetsArgs } from './asset.args';
@@ -63,7 +63,7 @@ export const sharedAssetList = defineField('Query', 'sharedAssets', {
     const { clusterId, kind, phases } = args;
     const filter = { ...(clusterId && { clusterId }), ...ifSet({ kind }), ...(phases?.length && { phases }) };
     const page = await models.sharedAssets.assets(pageRequest(args), filter);
-    return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
+    return pageToConnection({ ...page, entries: await shownAssets(viewer, page.entries) });
   },
 });
 
@@ -111,7 +111,7 @@ export const meterReadings = defineField(assetShape, 'readings', {
   waitsFor: readsMandates,
   async answer(viewer, { id, ...args }, models): Promise<Connection<ReadingDocument> | null> {
     const { all: seesEveryUse } = await assetVisibility(viewer, id, models);
-    return seesEveryUse ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
+    return seesEveryUse ? pageToConnection(await models.sharedAssets.readings(id, pageRequest(args))) : null;
   },
 });
 
@@ -130,7 +130,7 @@ export const assetCosts = defineField(assetShape, 'costs', {
   waitsFor: readsMandates,
   async answer(viewer, { id, ...args }, models): Promise<Connection<CostDocument> | null> {
     const { totals } = await assetVisibility(viewer, id, models);
-    return totals ? connectionOf(await models.sharedAssets.costs(id, pageRequest(args))) : null;
+    return totals ? pageToConnection(await models.sharedAssets.costs(id, pageRequest(args))) : null;
   },
 });
 
@@ -142,7 +142,7 @@ export const assetRuns = defineField(assetShape, 'runs', {
   async answer(viewer, { id, ...args }, models): Promise<Connection<RunDocument>> {
     const visibility = await assetVisibility(viewer, id, models);
     const page = await models.sharedAssets.blocks(id, 'RUN', pageRequest(args));
-    return connectionOf(page, (run) => visiblePart(visibility, runShape, run));
+    return pageToConnection(page, (run) => visiblePart(visibility, runShape, run));
   },
 });
 
@@ -152,7 +152,7 @@ export const assetDowntimes = defineField(assetShape, 'downtimes', {
   args: PageArgs,
   waitsFor,
   answer: async (_viewer, { id, ...args }, models): Promise<Connection<DowntimeDocument>> =>
-    connectionOf(await models.sharedAssets.blocks(id, 'DOWNTIME', pageRequest(args))),
+    pageToConnection(await models.sharedAssets.blocks(id, 'DOWNTIME', pageRequest(args))),
 });
 
 export const assetMaintenance = defineField(assetShape, 'maintenance', {
@@ -161,7 +161,7 @@ export const assetMaintenance = defineField(assetShape, 'maintenance', {
   args: PageArgs,
   waitsFor,
   answer: async (_viewer, { id, ...args }, models): Promise<Connection<MaintenanceDocument>> =>
-    connectionOf(await models.sharedAssets.blocks(id, 'MAINTENANCE', pageRequest(args))),
+    pageToConnection(await models.sharedAssets.blocks(id, 'MAINTENANCE', pageRequest(args))),
 });
 
 /** The asset, read once in a request. @throws Fault NOT_FOUND */

@@ -14,7 +14,7 @@ import type { Identified } from '../../core/entities/entity-registry';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest, mergePages } from '../../core/lists/paging';
+import { pageToConnection, pageRequest, mergePages } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { visibleParts } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
@@ -134,7 +134,7 @@ async function readBookingPage(
   const pages = await mapAsync(filters, (filter) =>
     models.bookings.bookings(pageRequest(pageArgs), { ...filter, ...commonFilter }),
   );
-  return connectionOf(mergePages(pages, pageArgs, byTime));
+  return pageToConnection(mergePages(pages, pageArgs, byTime));
 }
 
 /** Sorts by start, and bookings with the same start in the order in which they were made. */

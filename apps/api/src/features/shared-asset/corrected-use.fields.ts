@@ -1,7 +1,7 @@
 import { ID } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { Matches } from 'class-validator';
-import { CorrectUse, quoteCorrectedTimes, quoteEntry, useToCorrect } from '@jointly/domain';
+import { CorrectUse, quoteCorrectedTimes, quoteEntry, findUseToCorrect } from '@jointly/domain';
 import { described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import { bookingShape, defineDocument, directory, proposalShape, sharedAssets } from '@jointly/read-models';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -30,7 +30,7 @@ const correctedUse = defineQuery({
     models,
   ): Promise<Static<typeof correctedUseShape> | null> {
     const state = await loadAsset(assetId, models);
-    return state.status === 'ABSENT' ? null : (useToCorrect(state, wordId, models.clock.now()) ?? null);
+    return state.status === 'ABSENT' ? null : (findUseToCorrect(state, wordId, models.clock.now()) ?? null);
   },
 });
 

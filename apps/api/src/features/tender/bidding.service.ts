@@ -5,7 +5,7 @@ import {
   bulkPurchaseStream,
   checkedBid,
   demandPool,
-  latenessOf,
+  lateBidRefusal,
   refusal,
   type Bid,
   type BulkPurchaseState,
@@ -13,7 +13,7 @@ import {
   type Tender,
 } from '@jointly/domain';
 import { canonicalJson, orThrow, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
-import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
+import { bidFiles, buildPaperReference, requireAll, type SealedBid } from '@jointly/papers';
 import type { AllReadModels } from '@jointly/installation';
 import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -68,7 +68,7 @@ export class Bidding {
     const { title, item, currency, terms, purchaseId } = purchase;
     // A consortium buys in its own name.
     const [owner] = await this.models.of(association).consortia.consortiaById([bookOf(purchaseId)]);
-    const acceptsBids = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
+    const acceptsBids = lateBidRefusal(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' quantity rounded to two digits.
     const roundedQuantity = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const request = {
@@ -94,7 +94,7 @@ export class Bidding {
     if (!invited) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
     const { purchase, tender } = invited;
     const at = this.models.clock.now();
-    const latenessRefusal = latenessOf(purchase, tender, at);
+    const latenessRefusal = lateBidRefusal(purchase, tender, at);
     if (latenessRefusal) {
       await this.write(invited, (before) => ({ ...before, lateAt: at }));
       return [userError(latenessRefusal)];
@@ -103,7 +103,7 @@ export class Bidding {
       await this.write(invited, () => ({}));
       return { at };
     }
-    const bid = checkedBid(purchase, tender, { ...bidInput, ...(scan && { paper: evidenceOf(scan) }) });
+    const bid = checkedBid(purchase, tender, { ...bidInput, ...(scan && { paper: buildPaperReference(scan) }) });
     // `checkedBid` returns the bid, which has `tiers`, or a list of refusals.
     if (!('tiers' in bid)) return bid.map((bidRefusal) => userError(bidRefusal));
     const evidence = createEvidence(bid, at);
@@ -131,7 +131,7 @@ export class Bidding {
     const unlessOpened = (before: SealedBid): SealedBid => {
       // This is called again if another server changed the file meanwhile. After the deadline, that was the opening of
       // the bids, which did not see this one.
-      if (isRetry && latenessOf(purchase, tender, this.models.clock.now()))
+      if (isRetry && lateBidRefusal(purchase, tender, this.models.clock.now()))
         throw new Fault('UNAVAILABLE', 'The bids were opened before this one was stored. It was not received.', 503);
       isRetry = true;
       return change(before);

@@ -108,7 +108,7 @@ export function getSortKey(value: Value): string | number | undefined {
 }
 
 /** A cell of a spreadsheet. Days are dates. Figures stay numbers, unless they need a unit that the heading does not have. */
-export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
+export function toSheetCell(value: Value, format: Formatter, currency: string): SheetCell {
   if (isDay(value)) return { day: format.field(value.at) };
   if (typeof value === 'number') return value;
   const figure = getFigure(value);

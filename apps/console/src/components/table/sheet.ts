@@ -4,7 +4,7 @@ import { mapBatches } from '../../api/all';
 import type { Sheet } from '../../downloads/sheet';
 import { downloadColumns, writeHeading, type DownloadName } from '../../downloads/columns';
 import type { MemberVisit } from '../../visit';
-import { findCommonCurrency, forSheet } from './columns';
+import { findCommonCurrency, toSheetCell } from './columns';
 import type { List, TableProps } from './list';
 
 /**
@@ -25,7 +25,7 @@ export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>
       return { name, value, currency: commonCurrency || orThrow(visit.who.association, 'the association').currency };
     });
     const toCells = (rows: readonly Row[]) =>
-      rows.map((row) => fileColumns.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)));
+      rows.map((row) => fileColumns.map(({ value, currency }) => toSheetCell(value?.(row), visit.format, currency)));
     const later = list.connection?.later;
     return {
       name: list.name,

@@ -31,7 +31,7 @@ const document = graphql(
   [findingFields, entryFields],
 );
 
-export async function oneFinding(visit: AuditVisit, id: string) {
+export async function singleFindingPage(visit: AuditVisit, id: string) {
   const { t, linkTo } = visit;
   const { finding } = await visit.query(document, { id });
   if (!finding) return undefined;

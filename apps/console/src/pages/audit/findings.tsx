@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Notice } from '../../components';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
 import { useMemberVisit } from '../../visit';
-import { oneFinding } from './finding';
+import { singleFindingPage } from './finding';
 import { Notes, Status } from './finding-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 
@@ -27,7 +27,7 @@ const document = graphql(
 );
 
 export const findings: AuditPage = async (visit, id) =>
-  id === undefined ? inAuditFrame(visit, { tab: 'findings' }, await listFindings(visit)) : oneFinding(visit, id);
+  id === undefined ? inAuditFrame(visit, { tab: 'findings' }, await listFindings(visit)) : singleFindingPage(visit, id);
 
 /** Loads and shows the findings. The report passes `isShown`, to show only those of its period. */
 export async function listFindings(visit: AuditVisit, isShown = (_finding: Finding) => true) {

@@ -1,7 +1,7 @@
 import { loadAll } from '../../api/all';
 import type { Some } from '../../components';
 import { sumValues } from '../../components/table/columns';
-import { listOf, stageName } from '../../parts/joint-actions/summary';
+import { defineSummaryList, stageName } from '../../parts/joint-actions/summary';
 import type { LoadSummary, SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { priced } from '../../parts/money/amounts';
@@ -31,7 +31,7 @@ async function listMembers(visit: MemberVisit, id: string) {
   const loadPage = async (after: string | null) => (await visit.query(membersDocument, { id, after })).bulkPurchase;
   const invited = await loadAll(async (after) => (await loadPage(after))?.participants);
   const totalledColumn = { total: true, place: 'brief' } as const;
-  return listOf(
+  return defineSummaryList(
     t('common.members'),
     invited.filter(({ demand, commitment }) => demand ?? commitment),
     {
@@ -75,7 +75,7 @@ function listPrices({ t, format }: Visit, { offers, baselines, item: { unit } }:
     prices: describeTiers(tiers),
   }));
   const rows = [...baselineRows, ...offerRows];
-  return listOf(t('purchase.offers.title'), rows, {
+  return defineSummaryList(t('purchase.offers.title'), rows, {
     supplier: { label: t('common.supplier'), value: 'name' },
     prices: { label: t('purchase.offers.priceList', { unit }), value: 'prices', place: 'full' },
   });
@@ -87,11 +87,11 @@ function getInvoiceStatus({ voided, awaitsApproval }: NonNullable<Purchase['invo
 }
 
 const listPapers = ({ t }: Visit, { deliveries, invoices }: Purchase) => [
-  listOf(t('purchase.stages.delivery'), deliveries, {
+  defineSummaryList(t('purchase.stages.delivery'), deliveries, {
     day: { label: t('common.date'), day: 'recordedAt', note: ({ reference }) => reference },
     quantity: { label: t('common.quantity'), value: 'quantity', place: 'key' },
   }),
-  listOf(t('round.invoice.list'), invoices, {
+  defineSummaryList(t('round.invoice.list'), invoices, {
     number: {
       label: t('invoices.number'),
       value: ({ creditsId, number }) => `${t(`invoices.kind.${creditsId ? 'CREDIT_NOTE' : 'INVOICE'}`)} ${number}`,

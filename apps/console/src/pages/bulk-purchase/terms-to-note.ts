@@ -4,7 +4,7 @@ import type { MyPurchase } from './member/member.query';
 import type { StaffPurchase } from './staff/data';
 
 /** The terms that only some purchases have: whole packs, and a payment before the order. */
-export const termsToNote = (
+export const listSpecialTerms = (
   { t, format }: Visit,
   { item, packSize, terms: { prepayment } }: MyPurchase | StaffPurchase,
 ): string[] =>

@@ -41,17 +41,17 @@ interface Budgeted extends Pick<Campaign, 'currency'> {
 }
 
 /** What was spent on one budget line, or on all. */
-export function spentOn(campaign: Budgeted, lineName?: string): Money {
+export function calculateSpent(campaign: Budgeted, lineName?: string): Money {
   const counted = campaign.costs.filter(({ status }) => status === 'COUNTED');
   const costs = lineName === undefined ? counted : counted.filter(({ line }) => line === lineName);
   return sumAmounts(campaign, costs);
 }
 
 /** The figures at the top of a campaign's page. */
-export function budgetFigures({ t }: Visit, campaign: Budgeted): (readonly [label: string, value: Money])[] {
+export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [label: string, value: Money])[] {
   if (!campaign.budget) return [];
   const planned = sumAmounts(campaign, campaign.budget.lines);
-  const spent = spentOn(campaign);
+  const spent = calculateSpent(campaign);
   const left = subtract(planned, spent);
   return present([
     [t('campaign.budget'), planned],
@@ -84,7 +84,10 @@ export function Budget({ campaign, fields }: BudgetProps) {
   const visit = useVisit();
   const { t } = visit;
   const { budget, proposedBudget } = campaign;
-  const lines = (budget ?? proposedBudget)?.lines.map((line) => ({ ...line, spent: spentOn(campaign, line.name) }));
+  const lines = (budget ?? proposedBudget)?.lines.map((line) => ({
+    ...line,
+    spent: calculateSpent(campaign, line.name),
+  }));
   if (!lines) return null;
   const forms: Some<RowForm> = [buildCorrectionForm(visit, { campaign, fields })];
   return (

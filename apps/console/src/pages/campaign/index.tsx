@@ -12,7 +12,7 @@ import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
-import { Budget, BudgetFields, budgetFigures, sumAmounts } from './budget';
+import { Budget, BudgetFields, listBudgetFigures, sumAmounts } from './budget';
 import { campaignDocument, hasCampaign, type CampaignData, type CampaignProps } from './query';
 import { Costs } from './costs';
 import { Sales, SalesReport } from './sales';
@@ -130,7 +130,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
 }
 
 function Figures({ campaign }: CampaignProps) {
-  const figures = budgetFigures(useVisit(), campaign);
+  const figures = listBudgetFigures(useVisit(), campaign);
   if (figures.length === 0) return null;
   return (
     <Stats>

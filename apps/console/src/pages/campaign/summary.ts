@@ -1,9 +1,9 @@
 import { graphql } from '../../api/graphql';
 import { contributorList, fundingFigures, fundingSummaryFields } from '../../parts/funding/summary';
-import { listOf, moneyFields, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
+import { defineSummaryList, moneyFields, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
-import { budgetFigures, spentOn } from './budget';
+import { listBudgetFigures, calculateSpent } from './budget';
 import { campaignProgress } from './stage';
 
 const document = graphql(
@@ -64,21 +64,21 @@ export const campaignSummary: LoadSummary = async (visit, id) => {
   return {
     stage: stageName(visit, campaignProgress(campaign.phase, visit)),
     saving: { label: t('campaign.saved'), of: campaign.results },
-    figures: [...budgetFigures(visit, campaign), ...fundingFigures(visit, campaign.fundings)],
+    figures: [...listBudgetFigures(visit, campaign), ...fundingFigures(visit, campaign.fundings)],
     lists: [
-      listOf(t('campaign.budget'), campaign.budget?.lines, {
+      defineSummaryList(t('campaign.budget'), campaign.budget?.lines, {
         name: { label: t('campaign.line'), value: 'name' },
         alone: { label: t('campaign.alone'), value: 'alone' },
         amount: { ...amount, label: t('campaign.budget'), total: true },
-        spent: { label: t('campaign.spent'), value: ({ name }) => spentOn(campaign, name), total: true },
+        spent: { label: t('campaign.spent'), value: ({ name }) => calculateSpent(campaign, name), total: true },
       }),
       contributorList(visit, campaign.fundings),
-      listOf(t('campaign.costs'), campaign.costs, {
+      defineSummaryList(t('campaign.costs'), campaign.costs, {
         line: { label: t('campaign.line'), value: 'line', note: ({ supplier }) => supplier?.name },
         status: { label: t('funding.status'), value: ({ status }) => t(`campaign.costStatuses.${status}`) },
         amount,
       }),
-      listOf(t('campaign.sales'), campaign.sales, {
+      defineSummaryList(t('campaign.sales'), campaign.sales, {
         member: nameColumn(visit),
         status: {
           label: t('funding.status'),

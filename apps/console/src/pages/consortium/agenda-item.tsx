@@ -10,7 +10,7 @@ import { MendItem } from './change-agenda';
 import { EditQuestion, hasOpenQuestion } from './edit-question';
 import { describeMotion } from './motion';
 import { AfterCount } from './new-vote';
-import { SignedList, Why } from './outcome';
+import { SignedList, CountAndClause } from './outcome';
 import { waitsForOthers, type Item, type MeetingWithConsortium } from './query';
 import { Ballot } from './vote';
 
@@ -50,7 +50,7 @@ export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }
       )}
       {result && (
         <>
-          <Why result={result} />
+          <CountAndClause result={result} />
           <SignedList of={item} />
           <AfterCount meeting={meeting} item={item} place={place} />
         </>

@@ -27,7 +27,7 @@ const document = graphql(`
   }
 `);
 
-export async function businessOf(visit: MemberVisit, consortiumId: string) {
+export async function loadBusinessSection(visit: MemberVisit, consortiumId: string) {
   const { t, linkTo, linkAs } = visit;
   const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
   const actions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];

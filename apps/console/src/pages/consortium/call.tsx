@@ -45,13 +45,13 @@ type Rules = readonly { readonly rule: string; readonly value: string }[];
 type Statutes = { readonly title: string; readonly rules: Rules; readonly law: Rules };
 
 /** How many days in advance a meeting has to be called. The law applies where the statutes have no rule. */
-export const noticeDays = ({ rules, law }: Omit<Statutes, 'title'>): number =>
+export const findNoticeDays = ({ rules, law }: Omit<Statutes, 'title'>): number =>
   Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
 
 /** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
 export function MeetingTimes({ of: consortium, byTellers }: { readonly of: Statutes; readonly byTellers?: boolean }) {
   const { t, format } = useVisit();
-  const days = noticeDays(consortium);
+  const days = findNoticeDays(consortium);
   const earliestDay = format.fieldInDays(days + 1);
   return (
     <>

@@ -6,7 +6,7 @@ import { withHeader } from '../../parts/page-content';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { useVisit, type MemberVisit } from '../../visit';
 import { Agenda } from './agenda';
-import { noticeDays } from './call';
+import { findNoticeDays } from './call';
 import { callDocument, type MeetingCallData } from './call.query';
 import { FilledMotion } from './filled-motion';
 import type { Item, Meeting } from './query';
@@ -29,7 +29,7 @@ export const loadChoices = (visit: MemberVisit, { consortium }: Meeting): Promis
 export function AgendaRules({ meeting: { consortium, startsAt, isSecondCall } }: { readonly meeting: Meeting }) {
   const { t, format } = useVisit();
   if (isSecondCall) return <small>{t('meeting.change.atSecondCall')}</small>;
-  const days = consortium ? noticeDays(consortium) : 0;
+  const days = consortium ? findNoticeDays(consortium) : 0;
   // Local times such as `2026-02-20T11:00` can be compared as texts.
   const timeOfDay = format.timeField(format.now).slice('YYYY-MM-DD'.length);
   const endOfNoticePeriod = `${format.fieldInDays(days)}${timeOfDay}`;

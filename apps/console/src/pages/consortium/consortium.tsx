@@ -24,10 +24,10 @@ import { Raised } from '../../parts/funding/raised';
 import { isOpen } from '../../parts/funding/steps';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Books } from './books';
-import { businessOf } from './business';
+import { loadBusinessSection } from './business';
 import { callMeeting, decideAsOfficer } from './call';
 import { consortiumDocument, type Consortium } from './consortium.query';
-import { FoundingStages, FoundingSteps, signersFor } from './founding';
+import { FoundingStages, FoundingSteps, loadPaperSigners } from './founding';
 import { proposeConsortium } from './propose';
 import { loadLaws, Statutes } from './statutes';
 import { consortiumList } from './list';
@@ -67,7 +67,7 @@ async function consortiumPage(visit: MemberVisit, id: string, part?: string): Pr
         <Stack>
           <FoundingSteps
             of={shownConsortium}
-            members={await signersFor(visit, shownConsortium)}
+            members={await loadPaperSigners(visit, shownConsortium)}
             holdsShares={findOwnShares(visit, shownConsortium) !== undefined}
           />
           {firm && isOpen(shownConsortium) && <Contribution firm={firm} action={shownConsortium} />}
@@ -80,7 +80,7 @@ async function consortiumPage(visit: MemberVisit, id: string, part?: string): Pr
           <ShareTransfers of={shownConsortium} />
           <Results of={shownConsortium.years ?? []} />
           {shownConsortium.spending && <Excesses of={shownConsortium.spending} />}
-          {await businessOf(visit, id)}
+          {await loadBusinessSection(visit, id)}
           <Meetings of={shownConsortium} />
           <Officers of={shownConsortium} />
           <OfficerDecisions of={shownConsortium} />

@@ -8,7 +8,7 @@ import { useVisit, VisitContext } from '../../visit';
 import { offices } from './agenda';
 import type { MeetingCallData } from './call.query';
 import { nameOfRule } from './edit-statutes';
-import { fieldsOf, listChoices, MotionField, type FieldName } from './motion-fields';
+import { motionFieldsBySubject, listChoices, MotionField, type FieldName } from './motion-fields';
 import type { Item } from './query';
 
 type Motion = Item['motion'];
@@ -74,7 +74,7 @@ function FieldsOfSubject(props: FilledProps) {
     case 'APPROVE_EXCESS':
       return <MotionField field="amount" row={row} of={data} />;
     default:
-      return <UsualFields {...props} fields={fieldsOf[motion.subject]} />;
+      return <UsualFields {...props} fields={motionFieldsBySubject[motion.subject]} />;
   }
 }
 

@@ -12,7 +12,7 @@ import { Sign } from './sign';
  * The members whose signature a coordinator can record from a paper, as founders or to join later. A coordinator's own
  * enterprises sign for themselves.
  */
-export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
+export const loadPaperSigners = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
   isSigning(phase) || takesMembers(phase) ? membersOnPaper(visit) : [];
 
 /** In these phases, the founders sign the statutes. */

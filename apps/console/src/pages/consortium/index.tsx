@@ -11,7 +11,7 @@ import { newVote } from './new-vote';
 import { meetingDocument, type Meeting, type MeetingWithConsortium } from './query';
 import { FreeSeats, Steps } from './steps';
 import { Proxies } from './vote';
-import { onWall } from './wall';
+import { showItemOnWall } from './wall';
 
 /** `/meetings/<id>`: the items of a meeting, and the member's own votes. */
 export const meeting: Page = async (visit, id, subpage, action) => {
@@ -60,7 +60,9 @@ function showSubpage(visit: MemberVisit, shownMeeting: Meeting, subpage: string,
   const itemNumber = Number(subpage);
   const item = shownMeeting.items[itemNumber - 1];
   if (!item) return undefined;
-  return action === 'again' ? newVote(visit, shownMeeting, item) : onWall(visit, shownMeeting, item, itemNumber);
+  return action === 'again'
+    ? newVote(visit, shownMeeting, item)
+    : showItemOnWall(visit, shownMeeting, item, itemNumber);
 }
 
 function buildHeader(

@@ -3,7 +3,7 @@ import { PrintSheet, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { describeMotion } from './motion';
-import { Why } from './outcome';
+import { CountAndClause } from './outcome';
 import { meetingDocument } from './query';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { joinWithCommas } from '../../texts/join';
@@ -49,7 +49,7 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
               <p>
                 <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
               </p>
-              <Why result={item.result} />
+              <CountAndClause result={item.result} />
             </>
           )}
         </Stack>

@@ -8,10 +8,10 @@ import { useVisit, type Visit } from '../../visit';
 import { requireConsortium, type MeetingCallData } from './call.query';
 import { nameOfRule } from './edit-statutes';
 import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
-import { ruleValue } from './statutes';
+import { formatRuleValue } from './statutes';
 
 /** The fields to fill in for each subject of a motion. What the motion's label already names needs no field. */
-export const fieldsOf = {
+export const motionFieldsBySubject = {
   ADMIT: [],
   TRANSFER: [],
   DISMISS: [],
@@ -29,8 +29,8 @@ export const fieldsOf = {
   EXCLUDE: ['enterpriseId'],
   DISSOLVE: [],
 } as const;
-type Subject = keyof typeof fieldsOf;
-export type FieldName = (typeof fieldsOf)[Subject][number];
+type Subject = keyof typeof motionFieldsBySubject;
+export type FieldName = (typeof motionFieldsBySubject)[Subject][number];
 
 export interface Motion {
   readonly label: string;
@@ -59,7 +59,7 @@ const toChoice = ({ id, title }: { readonly id: string; readonly title: string }
 /** These subjects are about a particular signer or officer, so each of those gets a motion of their own. */
 type PersonalSubject = 'ADMIT' | 'TRANSFER' | 'DISMISS';
 
-const generalSubjects = (Object.keys(fieldsOf) as Subject[]).filter(
+const generalSubjects = (Object.keys(motionFieldsBySubject) as Subject[]).filter(
   (subject) => subject !== 'ADMIT' && subject !== 'TRANSFER' && subject !== 'DISMISS',
 );
 
@@ -76,7 +76,7 @@ export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion
     if (!isRegistered && subject !== 'CHANGE_STATUTES' && subject !== 'DISSOLVE') return false;
     if (subject === 'PAY_OUT' && !isAboveZero(books?.surplus)) return false;
     if (subject === 'GUARANTEE' && !rules.some(({ rule }) => rule === 'GUARANTEES_UP_TO')) return false;
-    const hasNothingToChoose = fieldsOf[subject].some((field) => choices[field]?.length === 0);
+    const hasNothingToChoose = motionFieldsBySubject[subject].some((field) => choices[field]?.length === 0);
     return !hasNothingToChoose;
   };
   const buildPersonalMotion = (subject: PersonalSubject, idField: string, party: Named | null): Motion => ({
@@ -94,7 +94,7 @@ export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion
   const generalMotions = generalSubjects.filter(isPossible).map((subject) => ({
     label: t(`meeting.subjects.${subject}`, { amount: netAssets }),
     values: { subject },
-    fields: fieldsOf[subject],
+    fields: motionFieldsBySubject[subject],
   }));
   return [...admissions, ...dismissals, ...generalMotions];
 }
@@ -163,7 +163,7 @@ function AmendmentFields({ row, of: data }: Omit<MotionFieldProps, 'field'>) {
   const { t } = visit;
   const options = withOfficersLimit(data.consortium?.rules ?? []).map(({ rule, subject, value, clause }) => {
     const fields = { 'rules.0.rule': rule, 'rules.0.clause': clause, ...(subject && { 'rules.0.subject': subject }) };
-    const text = `${clause}, ${nameOfRule(visit, { rule, subject })}: ${ruleValue(visit, { rule, value })}`;
+    const text = `${clause}, ${nameOfRule(visit, { rule, subject })}: ${formatRuleValue(visit, { rule, value })}`;
     return [new URLSearchParams(fields).toString(), text] as const;
   });
   return (

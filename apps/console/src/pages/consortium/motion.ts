@@ -1,7 +1,7 @@
 import { lastMomentBefore } from '../../texts/moments';
 import type { Visit } from '../../visit';
 import type { Item } from './query';
-import { ruleValue } from './statutes';
+import { formatRuleValue } from './statutes';
 
 /** A motion as a question in the reader's language. */
 export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): string {
@@ -24,6 +24,6 @@ function describeTopic(visit: Visit, motion: Item['motion']): string {
   const { office, part: guaranteedFraction, purpose, asset, purchase, action, rules } = motion;
   if (office) return visit.t(`consortium.offices.${office}`);
   const jointAction = asset ?? purchase ?? action;
-  const changedRules = rules?.map((rule) => `${rule.clause}: ${ruleValue(visit, rule)}`) ?? [];
+  const changedRules = rules?.map((rule) => `${rule.clause}: ${formatRuleValue(visit, rule)}`) ?? [];
   return guaranteedFraction ?? purpose ?? jointAction?.title ?? visit.format.list(changedRules);
 }

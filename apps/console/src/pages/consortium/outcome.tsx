@@ -3,7 +3,7 @@ import { useVisit } from '../../visit';
 import type { Item, Result } from './query';
 
 /** The count, and the clause by which a motion passed or failed. */
-export function Why({ result: { quorum, majority, ...count } }: { readonly result: Result }) {
+export function CountAndClause({ result: { quorum, majority, ...count } }: { readonly result: Result }) {
   const { t } = useVisit();
   return (
     <p>

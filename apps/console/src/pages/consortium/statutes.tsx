@@ -25,7 +25,7 @@ export async function loadLaws({ query }: MemberVisit, consortium: Founding) {
 }
 
 /** The value of a rule as people say it. */
-export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
+export function formatRuleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
   if (rule === 'VOTES_BY_SHARES')
     return t(Number(value) === 0 ? 'consortium.votes.byMember' : 'consortium.votes.byShare');
   const isFraction = value.includes('/');
@@ -48,7 +48,7 @@ export function Statutes({ of: consortium, laws }: StatutesProps) {
         {nameOfRule(visit, rule)} <small>{rule.clause}</small>
       </>
     );
-    return [label, ruleValue(visit, rule, exchange?.currency ?? currency)] as const;
+    return [label, formatRuleValue(visit, rule, exchange?.currency ?? currency)] as const;
   });
   return (
     <Card

@@ -1,6 +1,6 @@
 import { graphql } from '../../api/graphql';
 import { contributorList, fundingFigures, fundingSummaryFields } from '../../parts/funding/summary';
-import { listOf, moneyFields, type LoadSummary } from '../../parts/joint-actions/summary';
+import { defineSummaryList, moneyFields, type LoadSummary } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 
 const document = graphql(
@@ -78,15 +78,15 @@ export const consortiumSummary: LoadSummary = async (visit, id) => {
       ...fundingFigures(visit, fundings),
     ],
     lists: [
-      listOf(t('step.signStatutes.title'), consortium.signatures, holdingColumns),
-      listOf(t('consortium.shares.title'), capTable, holdingColumns),
+      defineSummaryList(t('step.signStatutes.title'), consortium.signatures, holdingColumns),
+      defineSummaryList(t('consortium.shares.title'), capTable, holdingColumns),
       contributorList(visit, fundings),
-      listOf(t('consortium.guarantees.title'), consortium.guarantees, {
+      defineSummaryList(t('consortium.guarantees.title'), consortium.guarantees, {
         member: { ...nameColumn(visit), note: ({ supplier }) => supplier?.name },
         part: { label: t('consortium.guarantees.part'), value: 'part' },
         debt: { label: t('field.debt'), value: 'debt', place: 'key' },
       }),
-      listOf(t('meeting.title'), consortium.meetings.nodes, {
+      defineSummaryList(t('meeting.title'), consortium.meetings.nodes, {
         title: { label: t('common.name'), value: 'title' },
         day: { label: t('common.date'), day: 'startsAt', place: 'key' },
         status: {

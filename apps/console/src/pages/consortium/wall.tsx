@@ -2,14 +2,14 @@ import { Card, Columns, Figure, LinkButton, PageHeader } from '../../components'
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { describeMotion } from './motion';
-import { Presence, SignedList, Votes, Why } from './outcome';
+import { Presence, SignedList, Votes, CountAndClause } from './outcome';
 import { waitsForOthers, type Item, type Meeting } from './query';
 
 /**
  * One item for everybody in the room, readable from the last row. The result is at the top, since people in front hide
  * the bottom of the screen.
  */
-export function onWall(visit: MemberVisit, meeting: Meeting, item: Item, itemNumber: number): PageContent {
+export function showItemOnWall(visit: MemberVisit, meeting: Meeting, item: Item, itemNumber: number): PageContent {
   const { t, format, linkTo } = visit;
   const { id, title, startsAt, items } = meeting;
   // `standing` is the turnout while the vote is open.
@@ -32,7 +32,7 @@ export function onWall(visit: MemberVisit, meeting: Meeting, item: Item, itemNum
         />
         <Card>
           {count && <Figure value={result ? t(`meeting.outcomes.${result.outcome}`) : t('meeting.voteOpen')} />}
-          {result && <Why result={result} />}
+          {result && <CountAndClause result={result} />}
           {!count && <p>{explainMissingCount(visit, meeting, item)}</p>}
         </Card>
         <Columns>

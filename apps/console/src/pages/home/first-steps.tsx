@@ -55,7 +55,7 @@ interface Step {
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
  * done.
  */
-export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
+export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[]> {
   const { t, linkTo, query, who } = visit;
   if (!isCoordinator(visit)) return [];
   const setup = await query(document);

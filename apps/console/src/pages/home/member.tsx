@@ -11,7 +11,7 @@ import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
-import { FirstSteps, firstSteps } from './first-steps';
+import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
 import { plus } from '../../parts/money/amounts';
@@ -53,7 +53,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   const [data, { toDos, waiting }, steps, record, uses] = await Promise.all([
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit),
-    firstSteps(visit),
+    loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
   ]);

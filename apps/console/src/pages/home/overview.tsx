@@ -13,7 +13,7 @@ import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
-import { FirstSteps, firstSteps } from './first-steps';
+import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -48,7 +48,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
   const [data, { toDos }, steps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
     loadOwnTasks(visit),
-    firstSteps(visit),
+    loadFirstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
     loadBackup(visit),

@@ -1,5 +1,5 @@
 /** Finds the price or the promise for one grade, which is a class of quality such as "Grade A". */
-export function inGrade<Entry extends { readonly grade: string }>(
+export function findForGrade<Entry extends { readonly grade: string }>(
   entries: readonly Entry[] | undefined,
   grade: string,
 ) {

@@ -4,7 +4,7 @@ import { FoldedForm, Input, SignedPaperInput } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import { actsFor } from './deliveries';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 import { PromiseFields } from './promise';
 import type { OfSale, StaffData, StaffSale } from './staff.query';
 
@@ -62,7 +62,7 @@ function CorrectPromise({ sale, part }: PartProps) {
       <PromiseFields sale={sale} promised={part.promised} />
       {sale.terms.grades.map((grade, index) => (
         <RecordedFigure
-          of={inGrade(part.promised, grade)?.quantity}
+          of={findForGrade(part.promised, grade)?.quantity}
           path={`promised.${index}.quantity.value`}
           unit={sale.item.unit}
         />

@@ -13,7 +13,7 @@ import { SaleStages } from './stage';
 import { TermFacts } from './terms';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 
 /** A joint sale for a member: its own part, the prices, and how much is promised. */
 export async function memberSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -115,7 +115,7 @@ type GradePrices = Sale['gatePrices'][number]['prices'];
 /** A column of prices by grade. The buyer may pay in another currency, and `rate` converts its prices. */
 function buildPriceColumn({ format }: Visit, prices: GradePrices, currency: string, rate = '1') {
   const value = (grade: string) => {
-    const price = inGrade(prices, grade)?.unitPrice;
+    const price = findForGrade(prices, grade)?.unitPrice;
     return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
   };
   const cell = (grade: string) => {
@@ -147,7 +147,7 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
         grade: { label: t('sale.fields.grade'), value: (grade) => grade },
         promised: part !== null && {
           label: t('sale.myPromise'),
-          value: (grade) => inGrade(part.promised, grade)?.quantity,
+          value: (grade) => findForGrade(part.promised, grade)?.quantity,
         },
         alone: { label: t('sale.alone'), ...buildPriceColumn(visit, latestGatePrices.prices, currency) },
         together: contract !== null && {

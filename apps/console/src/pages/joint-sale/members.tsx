@@ -9,7 +9,7 @@ import type { OfSale, StaffSale } from './staff.query';
 import type { TableColumns } from '../../components/table/columns';
 import { useMemberVisit, type Visit } from '../../visit';
 import { memberColumn, nameColumn } from '../../parts/members/member-column';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 import { MendPart } from './member-mending';
 import { MovePromise } from './move';
 
@@ -38,7 +38,7 @@ type Part = StaffSale['parts'][number];
  */
 function isBinding({ grade, leastPrice }: Part['promised'][number], contract: StaffSale['contract']): boolean {
   if (!contract) return true;
-  const buyersPrice = inGrade(contract.prices, grade)?.unitPrice;
+  const buyersPrice = findForGrade(contract.prices, grade)?.unitPrice;
   if (!buyersPrice) return false;
   // Members state their lowest price in the sale's currency, so the buyer's price is converted.
   const convertedPrice = Number(buyersPrice.amount) * Number(contract.exchange?.rate ?? 1);

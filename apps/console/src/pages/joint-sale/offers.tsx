@@ -7,7 +7,7 @@ import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
 import type { GradePrice, StaffData, StaffSale } from './staff.query';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 import { CorrectGatePrices, MendOffer, MoveDate } from './offer-mending';
 
 interface Row {
@@ -65,7 +65,7 @@ export function Offers(data: StaffData) {
   const rows = buildRows(visit, data);
   const gradeColumns = sale.terms.grades.map((grade, index): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {
-      const price = inGrade(prices, grade)?.unitPrice;
+      const price = findForGrade(prices, grade)?.unitPrice;
       return price && `${format.quoted(price)} ${price.currency}`;
     };
     return [`grade${index}`, { label: grade, cell }];

@@ -7,7 +7,7 @@ import { Exchange } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 import { onlyActive } from '../../parts/pickers/parties';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 import type { GradePrice, OfSale, StaffData, StaffSale } from './staff.query';
 
 export type Offer = StaffSale['offers'][number];
@@ -27,7 +27,7 @@ function Prices({ sale: { terms, item }, currency, recorded, expected }: PricesP
   return (
     <FieldGroup label={t('sale.fields.prices')}>
       {terms.grades.map((grade, index) => {
-        const recordedPrice = inGrade(recorded, grade)?.unitPrice;
+        const recordedPrice = findForGrade(recorded, grade)?.unitPrice;
         return (
           <>
             <Hidden values={{ [`prices.${index}.grade`]: grade }} />
@@ -36,7 +36,7 @@ function Prices({ sale: { terms, item }, currency, recorded, expected }: PricesP
               label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
               currency={currency}
               value={recordedPrice}
-              expected={inGrade(expected, grade)?.unitPrice ?? null}
+              expected={findForGrade(expected, grade)?.unitPrice ?? null}
             />
             {recordedPrice?.currency === currency && (
               <RecordedFigure of={recordedPrice} path={`prices.${index}.unitPrice.amount`} currency={currency} />

@@ -4,7 +4,7 @@ import { Card, FieldGroup, FoldedForm, Form, Hidden, Input, Notice } from '../..
 import type { GivenFigure } from '../../components/expected';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
-import { inGrade } from './grades';
+import { findForGrade } from './grades';
 
 interface PromiseFieldsProps {
   readonly sale: Pick<Sale, 'item' | 'currency'> & {
@@ -21,7 +21,7 @@ export function PromiseFields({ sale: { item, terms, currency, gatePrices }, pro
   const { t } = useVisit();
   const { unit } = item;
   return terms.grades.map((grade, index) => {
-    const { quantity, leastPrice } = inGrade(promised, grade) ?? {};
+    const { quantity, leastPrice } = findForGrade(promised, grade) ?? {};
     const name = `promised.${index}`;
     return (
       <FieldGroup label={grade}>
@@ -38,7 +38,7 @@ export function PromiseFields({ sale: { item, terms, currency, gatePrices }, pro
           label={t('sale.promise.minimumPrice', { per: t('common.currencyPerUnit', { currency, unit }) })}
           currency={currency}
           value={leastPrice}
-          expected={inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice ?? null}
+          expected={findForGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice ?? null}
         />
       </FieldGroup>
     );

@@ -1,6 +1,6 @@
 import { loadAll } from '../../api/all';
 import { sumValues } from '../../components/table/columns';
-import { listOf, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
+import { defineSummaryList, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import type { Visit } from '../../visit';
 import { shareColumns, sharesToShow, sumQuantities } from './members';
@@ -11,7 +11,7 @@ function buildLists(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
   const { t, format } = visit;
   const { unit } = sale.item;
   return [
-    listOf(t('common.members'), parts, {
+    defineSummaryList(t('common.members'), parts, {
       name: nameColumn(visit),
       promised: { label: t('sale.promisedTotal'), value: (part) => sumQuantities(part.promised, unit), total: true },
       delivered: {
@@ -20,21 +20,21 @@ function buildLists(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
         total: true,
       },
     }),
-    listOf(t('purchase.offers.title'), sale.offers, {
+    defineSummaryList(t('purchase.offers.title'), sale.offers, {
       buyer: { label: t('sale.fields.buyer'), value: ({ buyer }) => format.name(buyer) },
       value: { label: t('sale.offerValue'), value: 'value', place: 'key' },
     }),
-    listOf(t('sale.lots'), sale.lots, {
+    defineSummaryList(t('sale.lots'), sale.lots, {
       lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
       sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, unit), total: true },
       accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
       amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
     }),
-    listOf(t('sale.costs'), sale.costs, {
+    defineSummaryList(t('sale.costs'), sale.costs, {
       what: { label: t('sale.fields.costPurpose'), value: 'what', note: ({ supplier }) => supplier?.name },
       amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
     }),
-    listOf(t('sale.shares.title'), sharesToShow(sale.shares), shareColumns(visit, sale.shares)),
+    defineSummaryList(t('sale.shares.title'), sharesToShow(sale.shares), shareColumns(visit, sale.shares)),
   ];
 }
 

@@ -1,7 +1,7 @@
 // The summary of a round: its stage, its sums, and the lists of its articles, baskets and invoices.
 import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
-import { listOf, type LoadSummary, type SummaryFigure } from '../../parts/joint-actions/summary';
+import { defineSummaryList, type LoadSummary, type SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { priced } from '../../parts/money/amounts';
 import type { MemberVisit, Visit } from '../../visit';
@@ -26,7 +26,7 @@ function listFigures(visit: Visit, round: Round): SummaryFigure[] {
 function listArticles(visit: Visit, { order, orderedAt }: Round) {
   const { t } = visit;
   const rows = order?.lines.map((line) => ({ ...line, id: line.article.code }));
-  return listOf(t('round.articles'), rows, {
+  return defineSummaryList(t('round.articles'), rows, {
     article: articleColumn(visit),
     price: { label: t('common.price'), value: ({ unitPrice }) => priced(unitPrice), place: 'brief' },
     wanted: quantityColumn(t('round.wanted'), 'wanted'),
@@ -42,7 +42,7 @@ async function listBaskets(visit: MemberVisit, id: string, { billing }: Round) {
   const baskets = await loadAll(
     async (after) => (await visit.query(basketsDocument, { id, after })).orderRound?.baskets,
   );
-  return listOf(t('round.baskets'), baskets, {
+  return defineSummaryList(t('round.baskets'), baskets, {
     member: nameColumn(visit),
     status: { label: t('common.status'), value: ({ status }) => t(`round.answer.${status}`), place: 'brief' },
     goods: { label: t('round.sum.goods'), value: 'goods', total: true, place: 'key' },
@@ -51,7 +51,7 @@ async function listBaskets(visit: MemberVisit, id: string, { billing }: Round) {
 }
 
 const listInvoices = ({ t }: Visit, { invoices }: Round) =>
-  listOf(t('round.invoice.list'), invoices, {
+  defineSummaryList(t('round.invoice.list'), invoices, {
     number: {
       label: t('invoices.number'),
       value: ({ isCreditNote, number }) =>

@@ -6,7 +6,7 @@ import type { PageContent } from '../../frame';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
-import { ClusterHeader, type Chosen } from './header';
+import { ClusterHeader, type ChosenCluster } from './header';
 
 /**
  * `ties` counts the members that joint actions link. `withoutAgent` leaves out joint actions in which a development
@@ -117,7 +117,7 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
 }
 
 /** How a cluster developed in a period, and how closely its members work together. */
-export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageContent | undefined> {
+export async function cyclePage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent | undefined> {
   const chosenPeriod = readPeriod(visit);
   const end = chosenPeriod.end ?? visit.format.now;
   const localEnd = Temporal.Instant.from(end).toZonedDateTimeISO(visit.format.timeZone);

@@ -8,7 +8,7 @@ import type { Named } from '../../parts/pickers/parties';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
-import { ClusterHeader, mayPlan, type Chosen } from './header';
+import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
 import { describeBasis } from './targets';
 
 const headcounts = ['jobs', 'women', 'young'] as const;
@@ -198,7 +198,7 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
   );
 }
 
-export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageContent> {
+export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent> {
   const { t, format, address, firm } = visit;
   const lastYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
   const years = [lastYear, lastYear - 1, lastYear - 2];

@@ -26,7 +26,7 @@ const document = graphql(`
 `);
 
 /** Whoever was trained in any cluster can come again, or lead a later training. */
-export async function trainedPeople(visit: MemberVisit): Promise<Named[]> {
+export async function loadTrainedPeople(visit: MemberVisit): Promise<Named[]> {
   const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
   const people = compact(trainings.flatMap(({ guests, trainer }) => [guests, trainer].flat()));
   const { compare } = new Intl.Collator(visit.format.language);

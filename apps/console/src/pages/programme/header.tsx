@@ -9,7 +9,7 @@ export interface Named {
 }
 
 /** The cluster that a page is about, with the other clusters to which the viewer can switch. */
-export interface Chosen extends Named {
+export interface ChosenCluster extends Named {
   readonly others: readonly Named[];
   /** Whether the viewer has a role over all clusters. */
   readonly seesAll: boolean;
@@ -22,7 +22,7 @@ export const mayPlan = ({ who }: MemberVisit): boolean =>
   (who.me?.roles ?? []).some((role) => plannerRoles.includes(role));
 
 interface HeaderProps {
-  readonly cluster: Chosen;
+  readonly cluster: ChosenCluster;
   /** Whether the viewer may see totals of all members. */
   readonly seesTotals: boolean;
   readonly badge?: ComponentChildren;

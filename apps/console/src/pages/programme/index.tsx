@@ -9,13 +9,13 @@ import { isCoordinator, type MemberVisit } from '../../visit';
 import { overviewPage } from './all/overview';
 import { selectionPage } from './all/selection';
 import { Bodies } from './bodies';
-import { cycle } from './cycle';
+import { cyclePage } from './cycle';
 import { Duties } from './duties';
-import { firms } from './firms';
-import { ClusterHeader, mayPlan, type Chosen } from './header';
+import { firmsPage } from './firms';
+import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
 import { PlanTab } from './plan-tab';
 import { clustersDocument, programmeDocument, type ClusterProps, type Programme } from './query';
-import { report } from './report';
+import { reportPage } from './report';
 import { Stage } from './stage';
 import { Study } from './study';
 import { trainingPage } from './training';
@@ -29,19 +29,23 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
 
   const cluster = clusterId === undefined ? allClusters[0] : allClusters.find(({ id }) => id === clusterId);
   if (!cluster) return undefined;
-  const chosen: Chosen = {
+  const chosen: ChosenCluster = {
     ...cluster,
     others: allClusters.filter((candidate) => candidate !== cluster),
     seesAll: listing.clusterSelection !== null,
   };
-  if (part === 'firms') return firms(visit, chosen);
-  if (part === 'cycle') return cycle(visit, chosen);
-  if (part === 'report') return report(visit, chosen);
+  if (part === 'firms') return firmsPage(visit, chosen);
+  if (part === 'cycle') return cyclePage(visit, chosen);
+  if (part === 'report') return reportPage(visit, chosen);
   if (part === 'training') return trainingPage(visit, chosen.id, trainingId);
   return clusterPage(visit, chosen, part === 'organisation' ? 'organisation' : 'plan');
 };
 
-async function clusterPage(visit: MemberVisit, chosen: Chosen, tab: 'plan' | 'organisation'): Promise<PageContent> {
+async function clusterPage(
+  visit: MemberVisit,
+  chosen: ChosenCluster,
+  tab: 'plan' | 'organisation',
+): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const { id } = chosen;
   const version = Number(address.searchParams.get('version')) || null;

@@ -8,7 +8,7 @@ import { Seal, sealFields } from '../../parts/print/seal';
 import { Activities } from './activities';
 import { Totals } from './firms';
 import { totalsFields } from './firms.query';
-import { ClusterHeader, type Chosen } from './header';
+import { ClusterHeader, type ChosenCluster } from './header';
 import { planFields, trainingFields } from './query';
 import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
@@ -73,7 +73,7 @@ type Target = NonNullable<Cluster['targets']>[number];
 type ActionResult = NonNullable<Cluster['results']>[number];
 
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
-export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageContent | undefined> {
+export async function reportPage(visit: MemberVisit, chosen: ChosenCluster): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { id, name } = chosen;
   const { start, end } = readPeriod(visit);

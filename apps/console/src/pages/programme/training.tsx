@@ -5,7 +5,7 @@ import { Card, CheckboxList, Form, FormWithReason, Input, PageHeader, present, T
 import type { PageContent } from '../../frame';
 import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { GuestFields, trainedPeople } from './guests';
+import { GuestFields, loadTrainedPeople } from './guests';
 import type { Attendance, Training } from './query';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { joinWithDots } from '../../texts/join';
@@ -88,7 +88,7 @@ export async function trainingPage(
   const training = cluster?.trainings.find((candidate) => candidate.id === id);
   if (!cluster || (id && !training)) return undefined;
   const members = await membersByName(visit, clusterId);
-  const known = await trainedPeople(visit);
+  const known = await loadTrainedPeople(visit);
   const clusterLink = linkTo('clusters', clusterId);
   return {
     title: t('programme.training.record'),

@@ -1,6 +1,6 @@
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { listOf, type LoadSummary } from '../../parts/joint-actions/summary';
+import { defineSummaryList, type LoadSummary } from '../../parts/joint-actions/summary';
 import { holderColumns, isListed } from './mark';
 
 const document = graphql(`
@@ -42,6 +42,6 @@ export const markSummary: LoadSummary = async (visit, id) => {
   return {
     stage: t(mark.calledOffAt ? 'audit.replay.endedEarly' : 'qualityMark.standings.VALID'),
     figures: [],
-    lists: [listOf(t('qualityMark.holders'), holders.filter(isListed), holderColumns(visit))],
+    lists: [defineSummaryList(t('qualityMark.holders'), holders.filter(isListed), holderColumns(visit))],
   };
 };

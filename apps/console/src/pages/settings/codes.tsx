@@ -2,7 +2,7 @@ import { orThrow } from '@jointly/kernel';
 import { renderSVG } from 'uqr';
 import { Card, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { markOf } from '../../cookies/sent-sheets';
+import { identifySheet } from '../../cookies/sent-sheets';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { representedBy, type Sheet } from '../../parts/approvals/approve-codes';
 import { Send } from '../../parts/members/send';
@@ -63,7 +63,7 @@ function MarkAsSent({ sheets }: { readonly sheets: readonly Sheet[] }) {
   const { t, sentSheets = [] } = useMemberVisit();
   const ids = sheets
     .filter(({ codes }) => codes?.some(({ hasSignedIn, isSent }) => !hasSignedIn && !isSent))
-    .map(markOf);
+    .map(identifySheet);
   if (ids.length === 0) return null;
   if (ids.every((id) => sentSheets.includes(id))) return <Notice tone="good">{t('people.codes.markedSent')}</Notice>;
   return (

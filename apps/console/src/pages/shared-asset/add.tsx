@@ -5,7 +5,7 @@ import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
-import { otherRules, RulesFields, usualRules } from './rules';
+import { buildHiddenRuleValues, RulesFields, usualRules } from './rules';
 import { bookValue } from '../../parts/joint-actions/book';
 import { formPage } from '../../parts/page-content';
 
@@ -46,7 +46,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
     <Form
       mutation="registerAsset"
-      values={{ ...otherRules(usualRules), ...bookValue(visit) }}
+      values={{ ...buildHiddenRuleValues(usualRules), ...bookValue(visit) }}
       then={linkTo('equipment', '{id}')}
       submit={title}
       cancel={linkTo('equipment')}

@@ -28,7 +28,10 @@ import { shift } from '../../texts/moments';
 import { nameColumn } from '../../parts/members/member-column';
 
 /** Loads the bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
-export async function comingBookings({ query, firm, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
+export async function loadComingBookings(
+  { query, firm, format: { now } }: MemberVisit,
+  { id, rules, dueBackAt }: Asset,
+) {
   // `dueBackAt` is set while a member has the asset. That use may span several bookings, so the search goes further
   // back.
   const longestUse = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);

@@ -6,13 +6,13 @@ import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import type { AssetData, Asset } from './asset.query';
-import { Booked, comingBookings, Displaced } from './booked';
+import { Booked, loadComingBookings, Displaced } from './booked';
 import { Days } from './days';
 import { Downtime } from './downtime';
 import { HandOversAndReturns } from './exchanges';
 import { Figures, loadStatement } from './finances';
 import { Missed } from './missed';
-import { ChooseMember, findChosenMember, membersToBookFor, WaitingOnPaper } from './on-behalf';
+import { ChooseMember, findChosenMember, loadMembersToBookFor, WaitingOnPaper } from './on-behalf';
 import { Prices } from './prices';
 import { RecurringBooking } from './recurring';
 
@@ -28,8 +28,8 @@ interface TabOptions {
 export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: TabOptions) {
   const { t, firm } = visit;
   const [members, bookings, statement, billChanges] = await Promise.all([
-    membersToBookFor(visit),
-    comingBookings(visit, asset),
+    loadMembersToBookFor(visit),
+    loadComingBookings(visit, asset),
     isStaff(visit) ? loadStatement(visit, asset) : undefined,
     loadBillChanges(visit, asset.id, firm?.id),
   ]);

@@ -2,7 +2,7 @@ import { Card, Facts, Form, LinkButton, SignedPaperInput, Stack } from '../../co
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { isOverdue } from './downtime';
-import { buildChoice, joined, type Choice, type Slot } from './hours';
+import { buildChoice, joinAdjacentSlots, type Choice, type Slot } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
@@ -24,7 +24,7 @@ interface ShownDay {
 function listDays(visit: MemberVisit, asset: Asset, from: string): ShownDay[] {
   const daysAhead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
   // A booking can go on into the next day, so free times of several days are joined.
-  const freeTimes = joined(daysAhead.flatMap((day) => day.free));
+  const freeTimes = joinAdjacentSlots(daysAhead.flatMap((day) => day.free));
   // Nobody can book later than this.
   const horizon = visit.format.daysAfter(visit.format.now, asset.rules.horizonDays);
   const listedDays: ShownDay[] = [];

@@ -3,7 +3,7 @@ import { shift } from '../../texts/moments';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
-import { joined, listHours, type Slot } from './hours';
+import { joinAdjacentSlots, listHours, type Slot } from './hours';
 
 /**
  * Finds the open time after a booking, until something else takes the asset. The asset's free times can't tell this,
@@ -13,7 +13,7 @@ function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefin
   const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
   if (maintenancePlan?.due || (downtime && downtime.expectedEndAt <= now)) return undefined;
   const days = [...week.days, ...weekAfter.days];
-  const openTimes = joined(days.flatMap((day) => day.open));
+  const openTimes = joinAdjacentSlots(days.flatMap((day) => day.open));
   const openTime = openTimes.find(({ start, end }) => start <= booking.end && booking.end < end);
   if (!openTime) return undefined;
   const laterEntries = days.flatMap(({ entries }) => entries).filter(({ end }) => end > booking.end);

@@ -10,7 +10,7 @@ import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
 import { Costs, RecordCost } from './costs';
-import { suppliersFor } from './set-up';
+import { loadSuppliersForOfficer } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
@@ -43,7 +43,7 @@ export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asO
   return loadYearUntil(now).catch(() => loadYearUntil(now.with({ day: 1 }).startOfDay()));
 }
 
-export function statementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {
+export function listStatementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {
   const formatHours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
   const amount = format.money(withoutSign(result));
@@ -70,7 +70,7 @@ export function statementFigures({ t, format }: Visit, { uses, utilisation, cost
 
 export const Figures = ({ statement }: { readonly statement: Statement }) => (
   <Stats>
-    {statementFigures(useVisit(), statement).map((figure) => (
+    {listStatementFigures(useVisit(), statement).map((figure) => (
       <Stat {...figure} />
     ))}
   </Stats>
@@ -96,7 +96,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
   if (!statement) return <Notice>{t('frame.withheld')}</Notice>;
   const [costRows, suppliers] = await Promise.all([
     loadAll(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
-    suppliersFor(visit),
+    loadSuppliersForOfficer(visit),
   ]);
   const { costRecovery: sums, utilisation } = statement;
   const listNonZeroLines = (names: typeof incomeLines | typeof costLines) =>

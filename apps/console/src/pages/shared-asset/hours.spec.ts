@@ -1,4 +1,4 @@
-import { buildChoice, listHours, joined } from './hours';
+import { buildChoice, listHours, joinAdjacentSlots } from './hours';
 
 const addis = 'Africa/Addis_Ababa';
 /** A time of a January day in Addis Ababa, which is three hours ahead of UTC. */
@@ -23,7 +23,7 @@ describe('The start and end times that the booking form offers', () => {
 
   it('reach into later days if the asset stays free', () => {
     const days = [5, 6, 7].map((day) => ({ start: at(day, '00:00'), end: at(day + 1, '00:00') }));
-    const [whole] = joined(days);
+    const [whole] = joinAdjacentSlots(days);
     const { starts, ends } = buildChoice(days[0]!, whole!, limits, addis)!;
     expect([starts.length, starts.at(-1)]).toEqual([24, at(5, '23:00')]);
     expect([ends.length, ends[0], ends.at(-1)]).toEqual([72, at(5, '01:00'), at(8, '00:00')]);

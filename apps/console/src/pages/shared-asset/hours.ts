@@ -20,7 +20,7 @@ export function listHours({ start, end }: Slot, timeZone: string): string[] {
 const minutesBetween = (from: string, until: string): number => (Date.parse(until) - Date.parse(from)) / 60_000;
 
 /** Joins periods that follow each other without a gap, such as the free times of two days. */
-export function joined(slots: readonly Slot[]): Slot[] {
+export function joinAdjacentSlots(slots: readonly Slot[]): Slot[] {
   const spans: Slot[] = [];
   for (const slot of slots) {
     const last = spans.at(-1);

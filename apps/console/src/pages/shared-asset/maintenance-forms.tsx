@@ -13,7 +13,7 @@ import { SlotFields } from './slot-fields';
 /** Gives a form the same text for the link that opens it and for its heading. */
 const titled = (title: string) => ({ label: title, title });
 
-export const upkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan }: Upkeep): Some<RowForm> => {
+export const listUpkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan }: Upkeep): Some<RowForm> => {
   const sharedProps = { values: { assetId: asset.id }, submit: t('common.save') };
   return [
     maySend(asset, 'scheduleMaintenance') && {
@@ -50,7 +50,12 @@ export const upkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan 
 };
 
 /** The forms for one entry of maintenance work. Of the work that is done, only the latest record can be withdrawn. */
-export function workForms(visit: MemberVisit, asset: Asset, { lastMaintenanceId }: Upkeep, work: Work): Some<RowForm> {
+export function listWorkForms(
+  visit: MemberVisit,
+  asset: Asset,
+  { lastMaintenanceId }: Upkeep,
+  work: Work,
+): Some<RowForm> {
   const { t } = visit;
   if (!maySend(asset, 'scheduleMaintenance')) return [];
   const { id: maintenanceId, status } = work;
@@ -90,7 +95,7 @@ export function workForms(visit: MemberVisit, asset: Asset, { lastMaintenanceId 
  * Only a report of damage, whose id begins with `damage_`, can be withdrawn. A member's report of a breakdown is listed
  * as damage too, but it is dismissed by ending the downtime.
  */
-export const damageForms = (visit: MemberVisit, asset: Asset, damageId: string, name: string): Some<RowForm> => [
+export const listDamageForms = (visit: MemberVisit, asset: Asset, damageId: string, name: string): Some<RowForm> => [
   damageId.startsWith('damage_') &&
     maySend(asset, 'reportDamage') && {
       ...mendingWords(visit, 'withdraw', name),

@@ -4,7 +4,7 @@ import { Card, EmptyState, Facts, Table } from '../../components';
 import { FormLinks, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';
 import type { MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
-import { damageForms, upkeepForms, workForms } from './maintenance-forms';
+import { listDamageForms, listUpkeepForms, listWorkForms } from './maintenance-forms';
 import { upkeepDocument, type Upkeep } from './maintenance.query';
 
 const mostDamagesShown = 30;
@@ -19,12 +19,12 @@ function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
     note: entry.status === 'SCHEDULED' ? visit.format.span(entry) : entry.note,
     status: t(`equipment.work.${entry.status}`),
     isDue: entry.status === 'SCHEDULED',
-    forms: workForms(visit, asset, upkeep, entry),
+    forms: listWorkForms(visit, asset, upkeep, entry),
   }));
   const damage = (upkeep.damages ?? []).slice(-mostDamagesShown).map(({ id, at, summary }) => {
     const status = t('equipment.conditions.DAMAGED');
     const name = summary ?? status;
-    return { id, at, name, note: null, status, isDue: false, forms: damageForms(visit, asset, id, name) };
+    return { id, at, name, note: null, status, isDue: false, forms: listDamageForms(visit, asset, id, name) };
   });
   return sortBy([...work, ...damage], ['at']).toReversed();
 }
@@ -35,7 +35,7 @@ export async function maintenanceSection(visit: MemberVisit, asset: Asset) {
   if (!upkeep) return null;
   const { everyDays, everyUnits } = upkeep.maintenancePlan ?? {};
   const rows = listEntries(visit, asset, upkeep);
-  const forms = upkeepForms(visit, asset, upkeep);
+  const forms = listUpkeepForms(visit, asset, upkeep);
   return (
     <>
       <Card title={t('equipment.costs.MAINTENANCE')}>

@@ -14,7 +14,7 @@ interface ChoiceProps {
  * Loads the members that a coordinator can book for, once the coordinator asks for the list. The address then has the
  * parameter `member`, which is empty until a member is chosen.
  */
-export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps['members']> =>
+export const loadMembersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps['members']> =>
   visit.address.searchParams.has('member') && isCoordinator(visit) ? membersByName(visit) : undefined;
 
 /** Finds the member that the address names. */

@@ -21,7 +21,7 @@ import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
 import { invoiceTotal, PurchaseFields } from './purchase';
-import { fundingSection, suppliersFor } from './set-up';
+import { fundingSection, loadSuppliersForOfficer } from './set-up';
 import { hasRightTo } from '../../parts/funding/rights';
 
 interface OwnershipProps extends AssetProps {
@@ -31,7 +31,7 @@ interface OwnershipProps extends AssetProps {
 export async function fundingTab(visit: MemberVisit, asset: Asset) {
   const ownership = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset;
   if (!ownership) return null;
-  const suppliers = await suppliersFor(visit);
+  const suppliers = await loadSuppliersForOfficer(visit);
   const members = isOpened(visit, 'issueShare') || isOpened(visit, 'transferShare') ? await membersByName(visit) : [];
   return (
     <>

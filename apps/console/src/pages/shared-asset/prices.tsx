@@ -8,7 +8,7 @@ import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/c
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
-import { BasisInput, fees, findCurrent, isOver, rateInWords, TariffFields, type Per } from './tariff';
+import { BasisInput, fees, findCurrentTariff, isTariffReplaced, rateInWords, TariffFields, type Per } from './tariff';
 import { correctableSince } from './use-forms';
 
 type Tariff = Asset['tariffs'][number];
@@ -28,8 +28,8 @@ const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowFo
   maySend(asset, 'changeAccessRules') && {
     ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
     mutation: 'setTariff',
-    values: { assetId: asset.id, ...(isOver(visit, asset, wrong) && { corrects: wrong.id }) },
-    note: isOver(visit, asset, wrong) ? visit.t('equipment.prices.earlierHelp') : undefined,
+    values: { assetId: asset.id, ...(isTariffReplaced(visit, asset, wrong) && { corrects: wrong.id }) },
+    note: isTariffReplaced(visit, asset, wrong) ? visit.t('equipment.prices.earlierHelp') : undefined,
     fields: <TariffFields asset={asset} wrong={wrong} />,
   };
 
@@ -57,7 +57,7 @@ function listHireCorrections(visit: Visit, asset: Asset, hire: HirePrice): Some<
 export function Prices({ asset }: AssetProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const currentTariff = findCurrent(asset.tariffs, format.now);
+  const currentTariff = findCurrentTariff(asset.tariffs, format.now);
   const hirePrices = listHirePrices(asset);
   const describeRate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
   const comingTariffs = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);

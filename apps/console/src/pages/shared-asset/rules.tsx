@@ -36,7 +36,7 @@ export const usualRules: Rules = {
 };
 
 /** Returns the rules that `RulesFields` does not ask for, as values for hidden form fields. */
-export function otherRules({ quota, ...flatRules }: Rules): Record<string, string> {
+export function buildHiddenRuleValues({ quota, ...flatRules }: Rules): Record<string, string> {
   const rulesWithFields = [
     'openingHours',
     'maximumMinutes',

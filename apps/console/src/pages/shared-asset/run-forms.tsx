@@ -17,7 +17,7 @@ import { SlotFields } from './slot-fields';
 export const findOwnPart = ({ firm }: MemberVisit, { parts }: Run) =>
   firm && parts.find(({ enterprise }) => enterprise?.id === firm.id);
 
-export const scheduleForm = ({ t }: MemberVisit, asset: Asset): RowForm | false =>
+export const buildScheduleRunForm = ({ t }: MemberVisit, asset: Asset): RowForm | false =>
   maySend(asset, 'scheduleRun') && {
     mutation: 'scheduleRun',
     label: t('equipment.runs.schedule'),
@@ -68,7 +68,7 @@ function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wro
   );
 }
 
-export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
+export function listMemberRunForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
   const { t, firm } = visit;
   if (!firm || run.status !== 'JOINING' || !maySend(asset, 'requestBooking')) return [];
   const { title } = run;
@@ -91,7 +91,7 @@ export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<Ro
   ];
 }
 
-export function officerForms(
+export function listOfficerRunForms(
   visit: MemberVisit,
   asset: Asset,
   run: Run,

@@ -2,9 +2,9 @@ import { EmptyState, loadPage, Table } from '../../components';
 import { FormLinks, isOpened, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';
 import type { MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
-import { findOwnPart, memberForms, officerForms, scheduleForm } from './run-forms';
+import { findOwnPart, listMemberRunForms, listOfficerRunForms, buildScheduleRunForm } from './run-forms';
 import { runsDocument, type Run } from './runs.query';
-import { suppliersFor } from './set-up';
+import { loadSuppliersForOfficer } from './set-up';
 
 const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
 
@@ -17,10 +17,12 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
     async ({ first, after }) => (await visit.query(runsDocument, { id, first, after })).sharedAsset?.runs,
   );
   const suppliers =
-    isOpened(visit, 'completeRun') || isOpened(visit, 'correctCompletedRun') ? await suppliersFor(visit) : undefined;
-  const scheduleForms = [scheduleForm(visit, asset)];
+    isOpened(visit, 'completeRun') || isOpened(visit, 'correctCompletedRun')
+      ? await loadSuppliersForOfficer(visit)
+      : undefined;
+  const scheduleForms = [buildScheduleRunForm(visit, asset)];
   const listRunForms = (run: Run) =>
-    firm ? memberForms(visit, asset, run) : officerForms(visit, asset, run, suppliers?.nodes);
+    firm ? listMemberRunForms(visit, asset, run) : listOfficerRunForms(visit, asset, run, suppliers?.nodes);
   return (
     <>
       <OpenedForm rows={[asset]} formsOf={() => scheduleForms} />

@@ -9,7 +9,7 @@ import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
+import { AssetSteps, isToBeBought, priceWaits, listStepsBeforeService } from './steps';
 import { detailsCard } from './details';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
@@ -36,7 +36,7 @@ const suppliersDocument = graphql(`
 `);
 
 /** Loads the suppliers for the forms of officers. Somebody who acts for a member has no such forms. */
-export async function suppliersFor(visit: MemberVisit) {
+export async function loadSuppliersForOfficer(visit: MemberVisit) {
   if (visit.firm) return undefined;
   const { suppliers } = await visit.query(suppliersDocument, { search: searchedSupplier(visit) });
   return suppliers;
@@ -70,8 +70,8 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
  * the asset or pays for it. While money is to be raised, the officers' steps are folded below the funding.
  */
 export async function setUpTab(visit: MemberVisit, asset: Asset) {
-  const suppliers = await suppliersFor(visit);
-  const steps = stepsBeforeService(asset);
+  const suppliers = await loadSuppliersForOfficer(visit);
+  const steps = listStepsBeforeService(asset);
   // A consortium buys with its own money. Only a meeting can call for more.
   const isMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
   const officerSteps = !visit.firm && (

@@ -5,7 +5,7 @@ import type { Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
-import { otherRules, RulesFields } from './rules';
+import { buildHiddenRuleValues, RulesFields } from './rules';
 import { HirePriceFields } from './prices';
 import { PurchaseFields } from './purchase';
 import { TariffFields } from './tariff';
@@ -38,7 +38,7 @@ const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps
   declareHireBaseline: <HirePriceFields asset={asset} />,
   changeAccessRules: (
     <>
-      <Hidden values={{ rulesVersion: asset.rulesVersion, ...otherRules(asset.rules) }} />
+      <Hidden values={{ rulesVersion: asset.rulesVersion, ...buildHiddenRuleValues(asset.rules) }} />
       <RulesFields rules={asset.rules} />
     </>
   ),
@@ -71,7 +71,7 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
 }
 
 /** What a coordinator still does before members can book the asset, the next step first. */
-export const stepsBeforeService = (asset: Asset): Step[] =>
+export const listStepsBeforeService = (asset: Asset): Step[] =>
   offered({
     recordAcquisition: isToBeBought(asset) && !isOpen(asset) && !priceWaits(asset),
     setTariff: asset.phase === 'ACQUIRED' && asset.tariffs.length === 0,

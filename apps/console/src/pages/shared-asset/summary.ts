@@ -3,12 +3,12 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { writeValue } from '../../components/table/columns';
 import { contributorList, fundingFigures, fundingSummaryFields } from '../../parts/funding/summary';
-import { listOf, moneyFields, quantityFields, type LoadSummary } from '../../parts/joint-actions/summary';
+import { defineSummaryList, moneyFields, quantityFields, type LoadSummary } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import type { Visit } from '../../visit';
 import { getCostStatus } from './costs';
-import { loadStatement, statementFigures } from './finances';
+import { loadStatement, listStatementFigures } from './finances';
 import { getPhase } from './header';
 import { invoiceTotal } from './purchase';
 
@@ -80,7 +80,7 @@ type Asset = NonNullable<ResultOf<typeof document>['sharedAsset']>;
 
 function listUses(visit: Visit, { bookings }: Asset) {
   const { t } = visit;
-  return listOf(t('audit.replay.latestBookings'), bookings.nodes.toReversed(), {
+  return defineSummaryList(t('audit.replay.latestBookings'), bookings.nodes.toReversed(), {
     member: nameColumn(visit),
     day: { label: t('common.date'), day: 'start', place: 'brief' },
     quantity: { label: t('common.quantity'), value: ({ bill }) => bill?.quantity, place: 'brief' },
@@ -89,7 +89,7 @@ function listUses(visit: Visit, { bookings }: Asset) {
 }
 
 const listCosts = ({ t }: Visit, { costs }: Asset) =>
-  listOf(t('audit.replay.latestCosts'), costs?.nodes, {
+  defineSummaryList(t('audit.replay.latestCosts'), costs?.nodes, {
     category: {
       label: t('funding.cost'),
       value: ({ category }) => t(`equipment.costs.${category}`),
@@ -110,7 +110,7 @@ export const assetSummary: LoadSummary = async (visit, id, asOf) => {
   if (!asset) return undefined;
   const { acquisition, fundings } = asset;
   const statement = acquisition && (await loadStatement(visit, { id }, asOf));
-  const yearFigures = statement ? statementFigures(visit, statement) : [];
+  const yearFigures = statement ? listStatementFigures(visit, statement) : [];
   return {
     stage: t(`equipment.phases.${getPhase(asset)}`),
     saving: { label: t('saving.membersSaved'), of: unlessWithheld(() => asset.results) },
@@ -125,7 +125,7 @@ export const assetSummary: LoadSummary = async (visit, id, asOf) => {
       listUses(visit, asset),
       listCosts(visit, asset),
       contributorList(visit, fundings),
-      listOf(t('common.shares'), asset.shares, {
+      defineSummaryList(t('common.shares'), asset.shares, {
         holder: nameColumn(visit),
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
       }),

@@ -24,7 +24,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   const earliestStart = shift(format.now, noticeHours * 3_600_000);
   const futureStart = wrong && wrong.startsAt > format.now ? wrong.startsAt : undefined;
   const startInputProps = wrong ? { value: futureStart } : { day: 'start' as const, value: earliestStart };
-  const correctsReplacedTariff = wrong && isOver(visit, asset, wrong);
+  const correctsReplacedTariff = wrong && isTariffReplaced(visit, asset, wrong);
   const renderAmountInput = (name: 'member' | (typeof amounts)[number]) => {
     const input = {
       name,
@@ -59,7 +59,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
           renderAmountInput(name)
         ),
       )}
-      {wrong && wrong === findCurrent(tariffs, format.now) && (
+      {wrong && wrong === findCurrentTariff(tariffs, format.now) && (
         <Checkbox name="corrects" value={wrong.id} checked>
           {t('equipment.billAgain', { day: format.day(wrong.startsAt) })}
         </Checkbox>
@@ -69,7 +69,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
 }
 
 /** Whether a later tariff has begun, and so has taken this one's place. */
-export const isOver = ({ format }: Visit, { tariffs }: Asset, tariff: Tariff): boolean =>
+export const isTariffReplaced = ({ format }: Visit, { tariffs }: Asset, tariff: Tariff): boolean =>
   tariffs.some(({ startsAt }) => startsAt > tariff.startsAt && startsAt <= format.now);
 
 export type Per = 'HOUR' | 'METER' | 'BOOKING';
@@ -107,11 +107,11 @@ export const rateInWords = (
 
 type Tariff = Pick<Asset['tariffs'][number], 'startsAt' | 'member' | 'basis'>;
 
-export const findCurrent = <DatedTariff extends Tariff>(tariffs: readonly DatedTariff[], now: string) =>
+export const findCurrentTariff = <DatedTariff extends Tariff>(tariffs: readonly DatedTariff[], now: string) =>
   tariffs.findLast(({ startsAt }) => startsAt <= now);
 
 /** Describes what members pay at present. It returns undefined if no tariff is in force. */
 export function memberRateInWords(visit: Visit, asset: Pick<Asset, 'meterUnit'> & { tariffs: readonly Tariff[] }) {
-  const tariff = findCurrent(asset.tariffs, visit.format.now);
+  const tariff = findCurrentTariff(asset.tariffs, visit.format.now);
   return tariff && rateInWords(visit, asset, tariff.member, tariff.basis);
 }

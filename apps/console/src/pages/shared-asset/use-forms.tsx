@@ -16,10 +16,10 @@ import type { Use } from './uses.query';
 /** Uses of the last 400 days can still be corrected, and so can their meter readings and their prices. */
 export const correctableSince = ({ format }: Pick<MemberVisit, 'format'>): string => shift(format.now, days(-400));
 
-export const timesOf = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
+export const getActualTimes = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
 
 const describeUse = ({ format }: MemberVisit, use: Use): string =>
-  `${format.name(use.enterprise)}, ${format.day(timesOf(use).start)}`;
+  `${format.name(use.enterprise)}, ${format.day(getActualTimes(use).start)}`;
 
 interface EntryProps extends AssetProps {
   readonly members: readonly Named[];
@@ -30,7 +30,7 @@ interface EntryProps extends AssetProps {
 function EntryFields({ asset, members, wrong }: EntryProps) {
   const { t } = useAssetVisit();
   const { meterUnit: unit } = asset;
-  const times = wrong && timesOf(wrong);
+  const times = wrong && getActualTimes(wrong);
   const user = wrong?.enterprise;
   const options = user && !members.some(({ id }) => id === user.id) ? [user, ...members] : members;
   const renderReadingInput = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
@@ -54,7 +54,7 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
   );
 }
 
-export const entryForm = (visit: MemberVisit, asset: Asset, members: readonly Named[]): RowForm | false =>
+export const buildPastUseForm = (visit: MemberVisit, asset: Asset, members: readonly Named[]): RowForm | false =>
   isKeeper(visit, asset) &&
   !asset.retiredAt && {
     mutation: 'recordPastUse',
@@ -69,7 +69,7 @@ export const entryForm = (visit: MemberVisit, asset: Asset, members: readonly Na
 /** The times of a use that was booked are corrected with the member's signature. */
 function buildTimesForm(visit: MemberVisit, use: Use): RowForm {
   const { t, format } = visit;
-  const { start, end } = timesOf(use);
+  const { start, end } = getActualTimes(use);
   return {
     ...mendingWords(visit, 'correct', describeUse(visit, use)),
     mutation: 'correctUse',

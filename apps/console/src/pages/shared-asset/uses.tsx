@@ -7,7 +7,7 @@ import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset, AssetData } from './asset.query';
 import { isKeeper } from './missed';
 import { WaitingOnPaper } from './on-behalf';
-import { entryForm, listUseForms, timesOf } from './use-forms';
+import { buildPastUseForm, listUseForms, getActualTimes } from './use-forms';
 import { disputedUsesDocument, usesDocument, type Use } from './uses.query';
 
 /** Loads a page of uses, the latest first. The API lists them the other way round, so its pages are read backwards. */
@@ -37,9 +37,9 @@ function listColumns(visit: MemberVisit, rows: readonly Use[], listRowForms: For
   return {
     time: {
       label: t('equipment.booking.time'),
-      value: (use) => ({ at: timesOf(use).start }),
-      cell: (use) => format.day(timesOf(use).start),
-      note: (use) => format.span(timesOf(use)),
+      value: (use) => ({ at: getActualTimes(use).start }),
+      cell: (use) => format.day(getActualTimes(use).start),
+      note: (use) => format.span(getActualTimes(use)),
     },
     member: rows.some(({ enterprise }) => enterprise?.id !== firm?.id) && nameColumn(visit),
     origin: {
@@ -65,7 +65,7 @@ export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { read
     isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
   ]);
   const disputed = disputeData?.sharedAsset?.disputedUses ?? [];
-  const entryForms = [entryForm(visit, asset, members)];
+  const entryForms = [buildPastUseForm(visit, asset, members)];
   const listRowForms = (use: Use) => listUseForms(visit, asset, use, members);
   return (
     <>

@@ -76,7 +76,7 @@ function SendCode({ then }: { readonly then: string }) {
  * Sends a code to the contact in the form. The answer is the same for an unknown contact. A cookie keeps the next page
  * for an hour.
  */
-export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
+export function sendRequestedCode(visit: Visit, messages: MessageServer, form: FormData): Response {
   const then = readText(form, 'then');
   messages.sendCodes(readText(form, 'to'), then);
   const notice = (

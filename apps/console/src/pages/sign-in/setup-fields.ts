@@ -56,7 +56,7 @@ const mistakes: Readonly<Record<string, Key>> = {
 };
 
 /** Replaces the API's messages, which are written for programs, with one sentence for each field. */
-export const inOwnWords = (visit: Visit, refused: readonly Refusal[]): Refusal[] =>
+export const rewordRefusals = (visit: Visit, refused: readonly Refusal[]): Refusal[] =>
   uniqBy(refused, ({ path }) => path).map((refusal) => rewordRefusal(visit, refusal));
 
 function rewordRefusal({ t }: Visit, refusal: Refusal): Refusal {

@@ -13,7 +13,7 @@ import { renderPage, type PageContent } from '../../frame';
 import { Send } from '../../parts/members/send';
 import { withHeader } from '../../parts/page-content';
 import { useVisit, type Visit } from '../../visit';
-import { findMistakes, inOwnWords, readFounding } from './setup-fields';
+import { findMistakes, rewordRefusals, readFounding } from './setup-fields';
 import { setupForm } from './setup-form';
 
 const Command = ({ text }: { readonly text: string }) => (
@@ -51,7 +51,7 @@ export async function setupPage(
   const browser = /^[\w-]{36}$/.exec(readCookie(headers, 'setup') ?? '')?.[0] ?? randomUUID();
   const state = await (form ? submit(setup, { secret, browser }, form) : setup.stateOf({ secret, browser }));
   const reasons = state.is === 'OPEN' ? state.refused : undefined;
-  const shownVisit = form && reasons ? { ...visit, refused: { form, reasons: inOwnWords(visit, reasons) } } : visit;
+  const shownVisit = form && reasons ? { ...visit, refused: { form, reasons: rewordRefusals(visit, reasons) } } : visit;
   const secure = visit.address.protocol === 'https:' ? '; Secure' : '';
   const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secure}`;
   return withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);

@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Form, Hidden } from '../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { ApprovalCard } from '../../parts/approvals/approval-card';
-import { ApproveTogether, enteredTogether, type Proposal } from '../../parts/approvals/decisions';
+import { ApproveTogether, groupEnteredTogether, type Proposal } from '../../parts/approvals/decisions';
 import type { Sheet } from '../../parts/approvals/approve-codes';
 import type { Named } from '../../parts/pickers/parties';
 
@@ -29,7 +29,7 @@ interface PeopleProps {
 export function ApprovePeople({ proposals, sheets }: PeopleProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  return enteredTogether(proposals).map((group) => {
+  return groupEnteredTogether(proposals).map((group) => {
     const first = orThrow(group[0], 'the first proposal of a group');
     const kind = first.kind as (typeof kinds)[number];
     const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;

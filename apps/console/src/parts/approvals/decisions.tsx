@@ -122,7 +122,7 @@ function Progress({ of: { total, open }, shown }: ProgressProps) {
 }
 
 /** Groups the proposals of one kind that one person entered from one paper about one joint action. */
-export function enteredTogether<Item extends Proposal>(proposals: readonly Item[]) {
+export function groupEnteredTogether<Item extends Proposal>(proposals: readonly Item[]) {
   const buildKey = (proposal: Item) =>
     [proposal.kind, proposal.proposedBy?.name, proposal.evidence?.path, getAction(proposal)?.id].join();
   return [...groupBy(proposals, buildKey).values()];
@@ -142,7 +142,7 @@ interface DecisionsProps<Item> {
 export function ProposalsToDecide<Item extends Proposal>({ all: proposals, asideOf }: DecisionsProps<Item>) {
   const { t } = useVisit();
   const fromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
-  const lists = enteredTogether(fromPapers).filter((list) => list.length > 1);
+  const lists = groupEnteredTogether(fromPapers).filter((list) => list.length > 1);
   const inLists = new Set(lists.flat());
   return (
     <>

@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { Visit } from '../../visit';
-import { listOf, moneyFields, type SummaryFigure, type SummaryList } from '../joint-actions/summary';
+import { defineSummaryList, moneyFields, type SummaryFigure, type SummaryList } from '../joint-actions/summary';
 import { counts } from './query';
 import { raisedBy } from './raised';
 
@@ -81,7 +81,7 @@ const listContributors = ({ grants, pledges, outcome }: Funding) => [
 
 export function contributorList({ t, format }: Visit, fundings: readonly Funding[]): SummaryList {
   const countedFundings = fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
-  return listOf(t('funding.contributors'), countedFundings.flatMap(listContributors), {
+  return defineSummaryList(t('funding.contributors'), countedFundings.flatMap(listContributors), {
     name: { label: t('funding.contributor'), value: format.name },
     pledged: { label: t('funding.statuses.PLEDGED'), value: 'amount', total: true, place: 'key' },
     share: { label: t('funding.share'), value: 'share', total: true },

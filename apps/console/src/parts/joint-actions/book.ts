@@ -31,11 +31,11 @@ const kinds = ['purchases', 'rounds', 'equipment', 'sales', 'campaigns'];
 const pagesOfBook = ['new', 'import', 'prices', 'compare'];
 
 /** The id of whatever belongs to a consortium ends in the consortium's id. */
-export const consortiumOf = (id: string): string | undefined => /(?:^|_)(consortium_\w{1,60})$/.exec(id)?.[1];
+export const findConsortiumId = (id: string): string | undefined => /(?:^|_)(consortium_\w{1,60})$/.exec(id)?.[1];
 
 /** Whether a path has the form `<kind>/<consortium>/<page>`, such as `purchases/consortium_1/new`. */
 const namesBook = ([kind = '', id = '', page = '']: readonly string[]): boolean =>
-  kinds.includes(kind) && id === consortiumOf(id) && pagesOfBook.includes(page);
+  kinds.includes(kind) && id === findConsortiumId(id) && pagesOfBook.includes(page);
 
 /** `/purchases/<consortium>/new` is the page `/purchases/new`. */
 export const withoutBook = (path: readonly string[]): readonly string[] =>
@@ -50,7 +50,7 @@ function listIdsInAddress({ searchParams }: URL, [page = '', ...rest]: readonly 
 
 /** The visit with the consortium that the address names, by its own id or by that of one of its joint actions. */
 export function withBookOfPage(visit: MemberVisit, path: readonly string[]): Promise<MemberVisit> {
-  const consortiumIds = listIdsInAddress(visit.address, path).map((id) => consortiumOf(id ?? ''));
+  const consortiumIds = listIdsInAddress(visit.address, path).map((id) => findConsortiumId(id ?? ''));
   return withBook(visit, consortiumIds.find(Boolean));
 }
 

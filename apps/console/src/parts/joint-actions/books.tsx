@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { LinkButton } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { isStaff, type MemberVisit, type Visit } from '../../visit';
-import { consortiumOf } from './book';
+import { findConsortiumId } from './book';
 
 const document = graphql(`
   query BookOwners($after: String) {
@@ -35,7 +35,7 @@ export const loadBooks = async (visit: MemberVisit) =>
 
 export type Books = Awaited<ReturnType<typeof loadBooks>>;
 
-const findOwner = (books: Books, actionId: string) => books.find(({ id }) => id === consortiumOf(actionId));
+const findOwner = (books: Books, actionId: string) => books.find(({ id }) => id === findConsortiumId(actionId));
 
 /** The note on a row of a list. Rows in the association's own book have none. */
 export function whoseBook({ t }: Visit, books: Books, actionId: string): string | undefined {

@@ -46,7 +46,7 @@ export type LoadSummary = (visit: MemberVisit, id: string, asOf: string) => Prom
 export type SummaryLoaders = Readonly<Record<string, LoadSummary>>;
 
 /** Checks that the columns fit the rows, and lets lists of different rows stand together. */
-export const listOf = <Row>(
+export const defineSummaryList = <Row>(
   title: string,
   rows: readonly Row[] | null | undefined,
   columns: TableColumns<NoInfer<Row>>,

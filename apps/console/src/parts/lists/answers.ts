@@ -52,7 +52,7 @@ export const countEarlierExceptions = ({ answers }: ListChoices = {}): number =>
   Number(answers?.find(({ question }) => question === rowExceptions)?.answer ?? 0);
 
 /** The answers to remember for the next list. An earlier answer stays until it is replaced. */
-export function lastingAnswers(answers: readonly Answer[], earlier: readonly Answer[] = []): Answer[] {
+export function chooseAnswersToRemember(answers: readonly Answer[], earlier: readonly Answer[] = []): Answer[] {
   const count = answers.filter(({ question }) => isAboutOneRow(question)).length;
   const exceptions = count > 0 ? [{ question: rowExceptions, answer: `${count}` }] : [];
   const earlierAnswers = earlier.filter(({ question }) => question !== rowExceptions);

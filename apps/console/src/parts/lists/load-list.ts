@@ -7,9 +7,9 @@ import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
-import { countEarlierExceptions, isLasting, lastingAnswers, withoutSubject } from './answers';
-import { byHeadings, headingsIn, proposedAfterMove } from './moved-columns';
-import { changesIn, layoutIn, readSaid, takenProposals, toChoices, type Said } from './said';
+import { countEarlierExceptions, isLasting, chooseAnswersToRemember, withoutSubject } from './answers';
+import { collectMeaningsByHeading, mapColumnsToHeadings, proposeSettingsAfterMove } from './moved-columns';
+import { readChangedListFields, toLayoutSettings, readSaid, adoptProposedAnswers, toChoices, type Said } from './said';
 
 const rememberedDocument = graphql(`
   query RememberedListChoices($list: String!, $book: ID) {
@@ -97,7 +97,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
 
   // 2. If the person chose another sheet or heading row, carry their columns over to the new table, unless columns are
   // remembered for it.
-  const carriedOver = firstReading.remembered ? {} : proposedAfterMove(form, firstReading.columns, kind.several);
+  const carriedOver = firstReading.remembered ? {} : proposeSettingsAfterMove(form, firstReading.columns, kind.several);
   const proposed = { ...carriedOver, ...saidInForm };
   const secondReading = isEqual(proposed, saidInForm) ? firstReading : await readWith(proposed);
   if ('reason' in secondReading) return secondReading.reason;
@@ -106,7 +106,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   // preview has to read it with them too.
   const said = {
     ...rememberedAsSaid(secondReading),
-    ...takenProposals(secondReading.questions, proposed),
+    ...adoptProposedAnswers(secondReading.questions, proposed),
     ...proposed,
   };
   const reading = isEqual(said, proposed) ? secondReading : await readWith(said);
@@ -120,9 +120,9 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const carried = keepLongValues(isAlone, {
     ...content,
     ...(!isConfirmed && { isUnconfirmed: 'true' }),
-    layout: JSON.stringify(layoutIn(reading.columns)),
-    headings: JSON.stringify(headingsIn(reading.columns)),
-    meanings: JSON.stringify(byHeadings(form, reading.columns, said, kind.several)),
+    layout: JSON.stringify(toLayoutSettings(reading.columns)),
+    headings: JSON.stringify(mapColumnsToHeadings(reading.columns)),
+    meanings: JSON.stringify(collectMeaningsByHeading(form, reading.columns, said, kind.several)),
     said: JSON.stringify(said),
     questions: JSON.stringify(questions),
     remember: toRemember(reading, choices, key),
@@ -136,7 +136,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
  */
 function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
   const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
-  const hasOtherColumns = Object.keys(changesIn(form)).some((name) => name.startsWith('field.'));
+  const hasOtherColumns = Object.keys(readChangedListFields(form)).some((name) => name.startsWith('field.'));
   const lastQuestions = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
   return lastQuestions.filter(({ code, values }) => {
     if (!said[`answer.${code}`] || currentKinds.has(withoutSubject(code))) return false;
@@ -152,7 +152,7 @@ function isSettled({ columns, faults, questions }: Reading<unknown, unknown>, ch
   if (columns.length === 0) return true;
   if (faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'))) return false;
   const chosen = new Set(choices.columns?.map(({ column }) => `column.${column}`));
-  return Object.keys(layoutIn(columns)).every((name) => chosen.has(name));
+  return Object.keys(toLayoutSettings(columns)).every((name) => chosen.has(name));
 }
 
 /** Turns what a reading took from an earlier list into settings for this one. */
@@ -174,7 +174,7 @@ function rememberedAsSaid({ remembered, source, encoding }: Reading<unknown, unk
 /** Returns the choices to remember for the next list as JSON, or an empty text if there is nothing new to remember. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
   const { columns = [], answers = [] } = choices;
-  const next = { columns, answers: lastingAnswers(answers, remembered?.answers) };
+  const next = { columns, answers: chooseAnswersToRemember(answers, remembered?.answers) };
   const isRemembered =
     JSON.stringify(next) === JSON.stringify({ columns: remembered?.columns, answers: remembered?.answers });
   return layout && !isRemembered ? JSON.stringify({ ...key, layout, ...next }) : '';
@@ -186,7 +186,7 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
  */
 export async function requireShown(form: FormData, { query }: MemberVisit) {
   if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
-  if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
+  if (Object.keys(readChangedListFields(form)).length > 0) return unclear('LIST_CHANGED', {});
   if (form.has('isUnconfirmed')) return unclear('LIST_UNCONFIRMED', {});
   const choices = readText(form, 'remember');
   const idempotencyKey = `${readText(form, 'idempotencyKey')}-choices`;

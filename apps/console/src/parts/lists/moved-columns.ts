@@ -2,10 +2,18 @@
 // may have other letters. So the meanings that the person chose are carried over by heading. See said.ts.
 import { isEqual, omitBy } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
-import { changedLayout, changesIn, isMove, layoutIn, readField, saidOf, type Said } from './said';
+import {
+  applyColumnChanges,
+  readChangedListFields,
+  isMove,
+  toLayoutSettings,
+  readField,
+  listSettingsWithPrefix,
+  type Said,
+} from './said';
 
 /** Returns the heading of each column that has one, such as `{ 'column.C': 'Price' }`. */
-export function headingsIn(columns: readonly ListColumn[]): Said {
+export function mapColumnsToHeadings(columns: readonly ListColumn[]): Said {
   const withHeading = columns.filter(({ heading }) => heading);
   return Object.fromEntries(withHeading.map(({ column, heading }) => [`column.${column}`, heading]));
 }
@@ -25,29 +33,29 @@ function addMeanings(earlier: Said, headings: Said, layout: Said): Said {
 
 /** Reads the meanings that the person chose in this form and in the forms before it, by heading. */
 function chosenInForm(form: FormData, several: readonly string[]): Said {
-  const fields = saidOf(changesIn(form), 'field.');
-  const layout = fields.length > 0 ? changedLayout(form, fields, several) : {};
+  const fields = listSettingsWithPrefix(readChangedListFields(form), 'field.');
+  const layout = fields.length > 0 ? applyColumnChanges(form, fields, several) : {};
   return addMeanings(readField(form, 'meanings'), readField(form, 'headings'), layout);
 }
 
 /** Returns all chosen meanings by heading. Those of earlier tables stay, since a move may be taken back. */
-export const byHeadings = (
+export const collectMeaningsByHeading = (
   form: FormData,
   columns: readonly ListColumn[],
   said: Said,
   several: readonly string[] = [],
-) => addMeanings(chosenInForm(form, several), headingsIn(columns), said);
+) => addMeanings(chosenInForm(form, several), mapColumnsToHeadings(columns), said);
 
 /**
  * Proposes settings for the new table after a move. A column gets the meaning that the person chose for its heading. A
  * value for all rows stays, unless a column of the new table has its meaning.
  */
-export function proposedAfterMove(
+export function proposeSettingsAfterMove(
   form: FormData,
   columns: readonly ListColumn[],
   several: readonly string[] = [],
 ): Said {
-  const changes = changesIn(form);
+  const changes = readChangedListFields(form);
   if (!isMove(changes)) return {};
   const earlier = readField(form, 'said');
   const meaningByHeading = new Map(Object.entries(chosenInForm(form, several)));
@@ -57,12 +65,12 @@ export function proposedAfterMove(
     const guessedMeaning = takenMeanings.has(column.meaning) ? 'none' : column.meaning;
     return { ...column, meaning: meaningByHeading.get(column.heading) ?? guessedMeaning };
   });
-  const constants = saidOf({ ...earlier, ...changes }, 'answer.ALL:')
+  const constants = listSettingsWithPrefix({ ...earlier, ...changes }, 'answer.ALL:')
     .filter(([meaning]) => !proposedColumns.some((column) => column.meaning === meaning))
     .map(([meaning, value]) => [`answer.ALL:${meaning}`, value] as const);
   const changesColumns = !isEqual(proposedColumns, columns);
   return {
     ...Object.fromEntries(constants),
-    ...(changesColumns && { ...layoutIn(proposedColumns), unconfirmed: 'true' }),
+    ...(changesColumns && { ...toLayoutSettings(proposedColumns), unconfirmed: 'true' }),
   };
 }

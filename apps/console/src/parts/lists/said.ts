@@ -33,16 +33,18 @@ export const readField = (form: FormData, name: string): Said => parsedField(rea
 const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
 
 /** Lists the settings with this prefix. With "cell.", the settings `{ 'cell.C6': '4' }` give `[['C6', '4']]`. */
-export function saidOf(said: Said, prefix: string) {
+export function listSettingsWithPrefix(said: Said, prefix: string) {
   const matching = Object.entries(said).filter(([name]) => name.startsWith(prefix));
   return matching.map(([name, value]) => [name.slice(prefix.length), String(value)] as const);
 }
 
 /** Reads the fields that differ from what the preview showed. */
-export function changesIn(form: FormData): Said {
+export function readChangedListFields(form: FormData): Said {
   const fields = Object.fromEntries(form) as Said;
   const sentValue = (name: string) => String(fields[name] ?? '');
-  const changed = saidOf(fields, 'was.').filter(([name, shown]) => sentValue(name).trim() !== shown.trim());
+  const changed = listSettingsWithPrefix(fields, 'was.').filter(
+    ([name, shown]) => sentValue(name).trim() !== shown.trim(),
+  );
   return Object.fromEntries(changed.map(([name]) => [name, sentValue(name)]));
 }
 
@@ -53,7 +55,7 @@ export const confirmation: Said = { unconfirmed: '' };
  * Returns the layout: the meaning of each column, such as `{ 'column.C': 'price' }`. An empty column that is not used
  * gets no entry, since the next list may fill it.
  */
-export const layoutIn = (columns: readonly ListColumn[]): Said =>
+export const toLayoutSettings = (columns: readonly ListColumn[]): Said =>
   Object.fromEntries(
     columns
       .filter(({ meaning, examples }) => meaning !== 'none' || examples.length > 0)
@@ -68,7 +70,11 @@ const meaningOfField = (field: string) => field.split('.')[0] ?? '';
  * @param fields the changed fields with their new columns, such as `['price.0', 'D']`
  * @param several the meanings that several columns can have. Such a field gives up only the column that it showed.
  */
-export function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>, several: readonly string[]): Said {
+export function applyColumnChanges(
+  form: FormData,
+  fields: ReturnType<typeof listSettingsWithPrefix>,
+  several: readonly string[],
+): Said {
   const isGivenUp = (column: string, meaning: string) =>
     fields.some(([field]) => {
       if (meaningOfField(field) !== meaning) return false;
@@ -76,7 +82,7 @@ export function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>,
     });
 
   const layout: Record<string, string> = {};
-  for (const [column, meaning] of saidOf(readField(form, 'layout'), 'column.')) {
+  for (const [column, meaning] of listSettingsWithPrefix(readField(form, 'layout'), 'column.')) {
     layout[`column.${column}`] = isGivenUp(column, meaning) ? 'none' : meaning;
   }
   for (const [field, column] of fields) {
@@ -89,7 +95,9 @@ export function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>,
 export const isMove = (changes: Said): boolean => 'answer.SHEET' in changes || 'answer.HEADING_ROW' in changes;
 
 const copyAsOwnAnswers = (changes: Said): Said =>
-  Object.fromEntries(saidOf(changes, 'answer.').map(([question, answer]) => [`own.${question}`, answer]));
+  Object.fromEntries(
+    listSettingsWithPrefix(changes, 'answer.').map(([question, answer]) => [`own.${question}`, answer]),
+  );
 
 /** Matches the settings that hold for another sheet too: the sheet, hidden rows, and the person's own answers. */
 const holdsForOtherSheet = /^answer\.(SHEET|HIDDEN_ROWS)$|^own\./;
@@ -108,7 +116,7 @@ function keepAfterMove(earlier: Said, changes: Said): Said {
  * Adopts the answers that the reader of the list proposes. If the person gave another answer before a move, neither
  * answer is safe for the new table, so the question is open again.
  */
-export function takenProposals(questions: readonly Question[], said: Said): Said {
+export function adoptProposedAnswers(questions: readonly Question[], said: Said): Said {
   const adopted: Record<string, string> = {};
   for (const { code, answer: proposal } of questions) {
     const ownAnswer = said[`own.${code}`] ?? proposal;
@@ -130,13 +138,13 @@ export function isAnswered({ code, options }: Question, said: Said): boolean {
 export function readSaid(form: FormData, several: readonly string[] = []): Said {
   const earlier = readField(form, 'said');
   const byButton = readField(form, 'ask');
-  const changes = changesIn(form);
+  const changes = readChangedListFields(form);
   if (isMove(changes)) return keepAfterMove(earlier, changes);
-  const fields = saidOf(changes, 'field.');
+  const fields = listSettingsWithPrefix(changes, 'field.');
   const isAboutColumns = fields.length > 0 || 'unconfirmed' in byButton;
   return {
     ...earlier,
-    ...(isAboutColumns && { ...changedLayout(form, fields, several), unconfirmed: 'true' }),
+    ...(isAboutColumns && { ...applyColumnChanges(form, fields, several), unconfirmed: 'true' }),
     ...Object.fromEntries(Object.entries(changes).filter(([name]) => !name.startsWith('field.'))),
     ...copyAsOwnAnswers(changes),
     ...byButton,
@@ -145,18 +153,20 @@ export function readSaid(form: FormData, several: readonly string[] = []): Said 
 
 /** Turns the settings into the choices with which a list is read. Without chosen columns, remembered ones apply. */
 export function toChoices(said: Said, meanings: readonly string[]): ListChoices {
-  const columns = saidOf(said, 'column.')
+  const columns = listSettingsWithPrefix(said, 'column.')
     .filter(([column, meaning]) => isColumn(column) && [...meanings, 'none'].includes(meaning))
     .map(([column, meaning]) => ({ column, meaning }));
-  const cells = saidOf(said, 'cell.')
+  const cells = listSettingsWithPrefix(said, 'cell.')
     .filter(([cell]) => new RegExp(cellPattern).test(cell))
     .slice(0, mostChoices)
     .map(([cell, text]) => ({ cell, text: text.slice(0, longestCell) }));
-  const leftOut = saidOf(said, 'out.')
+  const leftOut = listSettingsWithPrefix(said, 'out.')
     .filter(([, isTicked]) => isTicked)
     .map(([place]) => place);
   // The answers about single rows come last, so that the limit drops them first.
-  const [aboutOneRow, aboutList] = partition(saidOf(said, 'answer.'), ([question]) => isAboutOneRow(question));
+  const [aboutOneRow, aboutList] = partition(listSettingsWithPrefix(said, 'answer.'), ([question]) =>
+    isAboutOneRow(question),
+  );
   const answers = [...aboutList, ...aboutOneRow]
     .filter(([, answer]) => answer)
     .slice(0, mostChoices)

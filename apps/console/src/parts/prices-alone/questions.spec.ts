@@ -1,6 +1,6 @@
 import type { Mutation } from '../../api/mutations';
 import { declaredForms } from '../../pages';
-import { findOpenQuestions } from '../../forms/questions';
+import { askQuestions } from '../../forms/questions';
 import { toForm } from '../../forms/requests';
 import { visitBy } from '../../shown-pages.fixture';
 
@@ -27,7 +27,7 @@ const ids = { purchaseId: 'id', assetId: 'id', saleId: 'id', campaignId: 'id', p
 
 async function ask(mutation: Mutation, fields: Record<string, string>, node?: object, priceList?: object) {
   const visit = visitBy([], () => ({ node, priceList }));
-  const questions = await findOpenQuestions(
+  const questions = await askQuestions(
     declaredForms.get(mutation) as never,
     toForm(Object.entries({ ...ids, ...fields })),
     visit,

@@ -3,7 +3,7 @@ import { isNull, omitBy } from 'es-toolkit';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Form, Notice, Task, TaskCard } from '../../components';
-import { consortiumOf } from '../joint-actions/book';
+import { findConsortiumId } from '../joint-actions/book';
 import { joinWithDots } from '../../texts/join';
 import { idOfBook, useMemberVisit, type MemberVisit } from '../../visit';
 
@@ -71,7 +71,7 @@ export async function loadNextRounds(visit: MemberVisit) {
   );
   const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
   const openRounds = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
-  const openInBook = openRounds?.filter(({ id }) => consortiumOf(id) === visit.book?.id) ?? [];
+  const openInBook = openRounds?.filter(({ id }) => findConsortiumId(id) === visit.book?.id) ?? [];
   // A round's reference begins with the code of its agreement, as in MILL-17.
   const hasOpenRound = (code: string) => openInBook.some(({ reference }) => reference.startsWith(`${code}-`));
   const next = ready.filter(({ code }) => !hasOpenRound(code));

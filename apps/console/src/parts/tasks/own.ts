@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
-import { markOf } from '../../cookies/sent-sheets';
+import { identifySheet } from '../../cookies/sent-sheets';
 import { printedLinkFields, printedLinkToDos } from './printed-links';
 import { listToDos, type ToDo } from './to-do';
 import { toDoFields, type Waiting } from './to-do.query';
@@ -79,7 +79,7 @@ const wholeCodeLength = 10;
 /** Officers send people one half of their sign-in code each. Only the first sheet with unsent halves is a task. */
 function listCodesToSend({ t, linkTo, sentSheets }: MemberVisit, { signInSheets }: OwnTasks): ToDo[] {
   const unsentSheet = signInSheets?.find((sheet) => {
-    if (sentSheets?.includes(markOf(sheet))) return false;
+    if (sentSheets?.includes(identifySheet(sheet))) return false;
     return sheet.codes?.some(
       ({ half, hasSignedIn, isSent }) => half.length !== wholeCodeLength && !hasSignedIn && !isSent,
     );

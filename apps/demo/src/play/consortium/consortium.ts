@@ -3,7 +3,7 @@ import { inParallel, type Nodes, type WithId } from '../../actor';
 import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
 import { statutes } from '../../story/consortia';
-import { payByBank, paymentsOf } from '../payments';
+import { payByBank, buildMemberPayments } from '../payments';
 import { readOpenItems } from '../questions';
 
 export interface ConsortiumInPlay extends Scene {
@@ -38,7 +38,7 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
   await payByBank(
     cast,
     clock,
-    paymentsOf(bills).map((payment) => ({ ...payment, book })),
+    buildMemberPayments(bills).map((payment) => ({ ...payment, book })),
   );
   await clock.pass(1);
   return { ...scene, consortiumId };
@@ -51,7 +51,12 @@ const agendaQuery = `query Agenda($id: ID!) {
 }`;
 
 /** Calls a meeting of two hours, waits until it begins, and returns the items of its agenda. */
-export async function meet(play: ConsortiumInPlay, title: string, agenda: readonly object[], otherFields: object = {}) {
+export async function callAndOpenMeeting(
+  play: ConsortiumInPlay,
+  title: string,
+  agenda: readonly object[],
+  otherFields: object = {},
+) {
   const { cast, clock, consortiumId } = play;
   // The statutes require 14 days' notice.
   const startsAt = clock.in(15);

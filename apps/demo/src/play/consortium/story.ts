@@ -2,8 +2,8 @@ import { orThrow } from '@jointly/kernel';
 import { requireMember, type Cast, type Member, type PlayScene, type Scene } from '../../founding';
 import { paper } from '../../evidence';
 import { carParts, founders, shoemakers } from '../../story/consortia';
-import { accessRules, register } from '../equipment/asset';
-import { foundConsortium, meet, report, vote, type ConsortiumInPlay } from './consortium';
+import { accessRules, registerSharedAsset } from '../equipment/asset';
+import { foundConsortium, callAndOpenMeeting, report, vote, type ConsortiumInPlay } from './consortium';
 import type { WithId } from '../../actor';
 
 /** An association and the consortium that its members founded. */
@@ -36,7 +36,7 @@ async function playCompany(scene: Scene): Promise<Founded> {
   });
   const [chair, leaver, treasurer] = cast.members as [Member, Member, Member];
   const { consortiumId } = play;
-  const founding = await meet(play, 'Founding meeting', [
+  const founding = await callAndOpenMeeting(play, 'Founding meeting', [
     { subject: 'ELECT', personId: await chair.by.person(), office: 'CHAIR' },
     { subject: 'ELECT', personId: await treasurer.by.person(), office: 'TREASURER' },
   ]);
@@ -47,7 +47,9 @@ async function playCompany(scene: Scene): Promise<Founded> {
 
   await clock.pass(100);
   // The net assets come from the books: 800,000 birr.
-  const yearly = await meet(play, 'Yearly meeting', [{ subject: 'APPROVE_ACCOUNTS' }], { byTellers: true });
+  const yearly = await callAndOpenMeeting(play, 'Yearly meeting', [{ subject: 'APPROVE_ACCOUNTS' }], {
+    byTellers: true,
+  });
   const approvalId = orThrow(yearly.items[0], 'the item that approves the accounts');
   await report(play, approvalId, { votesFor: 38, votesAgainst: 2, abstained: 0 }, chair);
   await leaver.by.do('leaveConsortium', { consortiumId, enterpriseId: leaver.enterpriseId });
@@ -60,7 +62,7 @@ async function buyRefinery(play: ConsortiumInPlay, chair: Member, treasurer: Mem
   const { cast, clock, consortiumId } = play;
   // The refinery belongs to the company, and what it costs is in the company's own book.
   const owned = { owner: { kind: 'CONSORTIUM' }, book: consortiumId };
-  const assetId = await register(
+  const assetId = await registerSharedAsset(
     cast,
     { title: 'Refinery', kind: 'FACILITY', ...owned, rules: accessRules() },
     chair.by,
@@ -68,7 +70,9 @@ async function buyRefinery(play: ConsortiumInPlay, chair: Member, treasurer: Mem
   const refinery = { subject: 'INVEST', assetId, amount: birr('900000.00') };
   // With the refinery's depreciation of 9,863.01 until the yearly meeting, that is a loss of 200,000.
   const trialSeason = { subject: 'SPEND', amount: birr('190136.99') };
-  const meeting = await meet(play, 'General meeting: a refinery', [refinery, trialSeason], { byTellers: true });
+  const meeting = await callAndOpenMeeting(play, 'General meeting: a refinery', [refinery, trialSeason], {
+    byTellers: true,
+  });
   for (const itemId of meeting.items)
     await report(play, itemId, { votesFor: 31, votesAgainst: 9, abstained: 3 }, chair);
   const bought = { price: birr('700000.00'), salvage: birr('100000.00'), lifeYears: 15 };
@@ -92,7 +96,7 @@ async function playBoardElection(scene: Scene): Promise<Founded> {
     personId,
     office: index === 0 ? 'CHAIR' : 'BOARD',
   }));
-  const { items, endsAt } = await meet(play, 'Founding meeting in the chamber', agenda);
+  const { items, endsAt } = await callAndOpenMeeting(play, 'Founding meeting in the chamber', agenda);
   for (const [index, itemId] of items.entries()) {
     await vote(play, itemId, cast.members.slice(0, 12 + index), 'FOR');
     await vote(play, itemId, cast.members.slice(12 + index, 16), 'AGAINST');
@@ -117,7 +121,7 @@ async function playGuarantee(scene: Scene): Promise<Founded> {
   const { consortiumId } = play;
   const { enterpriseId } = requireMember(cast, 2);
   const debt = { enterpriseId, supplierId: cast.suppliers['bank'], amount: francs('900000'), part: '7/10' };
-  const meeting = await meet(play, 'Monthly meeting', [{ subject: 'GUARANTEE', ...debt }]);
+  const meeting = await callAndOpenMeeting(play, 'Monthly meeting', [{ subject: 'GUARANTEE', ...debt }]);
   const otherMembers = cast.members.filter((member) => member.enterpriseId !== enterpriseId);
   await vote(play, orThrow(meeting.items[0], 'the item about the guarantee'), otherMembers, 'FOR');
   await clock.passTo(meeting.endsAt);

@@ -1,7 +1,7 @@
 import { instant, type Instant } from '@jointly/kernel';
 import { proposalSelection, type Proposing } from '../../actor';
 import type { Cast, Member, Scene } from '../../founding';
-import { pay, paymentsOf } from '../payments';
+import { pay, buildMemberPayments } from '../payments';
 import { itemsOf, readOpenItems } from '../questions';
 
 /** A scene in which members use one shared asset. */
@@ -42,7 +42,7 @@ export const accessRules = (overrides: Fields = {}) => ({
 export const workdays = (start: string, end: string) =>
   ['MO', 'TU', 'WE', 'TH', 'FR'].map((weekday) => ({ weekday, start, end }));
 
-export async function register(cast: Cast, asset: Fields, by = cast.by.coordinator): Promise<string> {
+export async function registerSharedAsset(cast: Cast, asset: Fields, by = cast.by.coordinator): Promise<string> {
   const custodians = [await cast.by.inspector.person()];
   return by.create('registerAsset', { clusterId: cast.clusterId, custodians, ...asset }, 'assetId');
 }
@@ -93,7 +93,7 @@ export async function request(
  * The custodian hands the asset over and takes it back, each at its time. `readings` are those of the meter, if there
  * is one.
  */
-export async function use(
+export async function useAsset(
   { cast, clock, step }: AssetInPlay,
   bookingId: string,
   when: When,
@@ -109,14 +109,14 @@ export async function use(
 }
 
 /** Each of these members pays what it owes for the asset, once it has `count` charges. */
-export async function collect(play: AssetInPlay, members: readonly Member[], count = 1): Promise<void> {
+export async function collectCharges(play: AssetInPlay, members: readonly Member[], count = 1): Promise<void> {
   for (const { enterpriseId } of members) {
     const owed = await readOpenItems(
       play.cast,
       { actionId: play.assetId },
       (open) => itemsOf(open, enterpriseId).length >= count,
     );
-    await pay(play, paymentsOf(itemsOf(owed, enterpriseId)));
+    await pay(play, buildMemberPayments(itemsOf(owed, enterpriseId)));
     play.step();
   }
 }

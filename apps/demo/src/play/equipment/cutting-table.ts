@@ -6,10 +6,10 @@ import {
   accessRules,
   at,
   book,
-  collect,
-  register,
+  collectCharges,
+  registerSharedAsset,
   slot,
-  use,
+  useAsset,
   workdays,
   declareHireRate,
   type AssetInPlay,
@@ -55,10 +55,10 @@ export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   await norte.by.do('releaseBooking', { bookingId: released });
   await punto.by.do('confirmBooking', { bookingId: promoted });
 
-  await use(play, orThrow(firstMonday, 'the first weekly booking'), monday, { before: '1240.5', after: '1244.2' });
-  await use(play, promoted, tuesday, { before: '1244.2', after: '1247.8' });
+  await useAsset(play, orThrow(firstMonday, 'the first weekly booking'), monday, { before: '1240.5', after: '1244.2' });
+  await useAsset(play, promoted, tuesday, { before: '1244.2', after: '1247.8' });
   // The custodian recorded 1258.2 by mistake.
-  await use(play, midweek, wednesday, { before: '1247.8', after: '1258.2' });
+  await useAsset(play, midweek, wednesday, { before: '1247.8', after: '1258.2' });
   await correctLastReading(play, '1251.5');
   await breakDown(play);
   await excuseNoShow(play, roque, missed);
@@ -66,19 +66,22 @@ export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   // The breakdown has displaced Andrade's booking on Friday and the second of the three Mondays.
   const replacement = slot(play, '03-18', '08:00', '11:00');
   const rebooked = await book(play, andrade, replacement);
-  await use(play, rebooked, replacement, { before: '1251.5', after: '1254' });
+  await useAsset(play, rebooked, replacement, { before: '1251.5', after: '1254' });
   const lastMonday = slot(play, '03-24', '08:00', '12:00');
-  await use(play, orThrow(thirdMonday, 'the third weekly booking'), lastMonday, { before: '1254', after: '1257.6' });
+  await useAsset(play, orThrow(thirdMonday, 'the third weekly booking'), lastMonday, {
+    before: '1254',
+    after: '1257.6',
+  });
   await recordCosts(play);
-  await collect(play, [imbabura], 2);
-  await collect(play, [punto, natabuela, andrade]);
+  await collectCharges(play, [imbabura], 2);
+  await collectCharges(play, [punto, natabuela, andrade]);
   return { cast, assets: { 'the cutting table': play.assetId } };
 }
 
 async function setUpCuttingTable(scene: Scene): Promise<string> {
   const { cast, clock } = scene;
   const { coordinator } = cast.by;
-  const assetId = await register(cast, {
+  const assetId = await registerSharedAsset(cast, {
     title: 'Automatic cutting table',
     kind: 'EQUIPMENT',
     owner: { kind: 'INSTITUTION', name: 'Cámara de Comercio de Antonio Ante' },

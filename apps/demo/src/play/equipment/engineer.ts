@@ -2,11 +2,11 @@ import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
 import {
   accessRules,
-  collect,
-  register,
+  collectCharges,
+  registerSharedAsset,
   request,
   slot,
-  use,
+  useAsset,
   workdays,
   declareHireRate,
   type AssetInPlay,
@@ -39,7 +39,7 @@ export async function shareEngineer(scene: Scene): Promise<Sharing> {
   for (const visit of requested) await cast.by.coordinator.decide(visit);
   await cast.by.coordinator.decide(refused, { verdict: 'AGAINST', reason: 'The engineer teaches on that day' });
 
-  for (const { bookingId, when } of requested) await use(play, bookingId, when);
+  for (const { bookingId, when } of requested) await useAsset(play, bookingId, when);
   const salary = {
     assetId: play.assetId,
     category: 'OPERATOR',
@@ -49,7 +49,7 @@ export async function shareEngineer(scene: Scene): Promise<Sharing> {
   };
   // The amount is above the limit that one person may record alone.
   await cast.by.treasurer.propose('recordAssetCost', salary, cast.by.coordinator);
-  await collect(play, [firat, nemrut, kahta]);
+  await collectCharges(play, [firat, nemrut, kahta]);
   await shareSurplus(play);
   return { cast, assets: { 'the engineer': play.assetId } };
 }
@@ -57,7 +57,7 @@ export async function shareEngineer(scene: Scene): Promise<Sharing> {
 async function setUpEngineer(scene: Scene): Promise<string> {
   const { cast, clock } = scene;
   const { coordinator } = cast.by;
-  const assetId = await register(cast, {
+  const assetId = await registerSharedAsset(cast, {
     title: 'Textile engineer of the university, part-time',
     kind: 'SPECIALIST',
     owner: { kind: 'INSTITUTION', name: 'University of Adıyaman' },

@@ -1,7 +1,17 @@
 import { paper } from '../../evidence';
 import { inParallel } from '../../actor';
 import { requireMember, type Cast, type Scene } from '../../founding';
-import { accessRules, at, book, collect, register, slot, use, type AssetInPlay, type Sharing } from './asset';
+import {
+  accessRules,
+  at,
+  book,
+  collectCharges,
+  registerSharedAsset,
+  slot,
+  useAsset,
+  type AssetInPlay,
+  type Sharing,
+} from './asset';
 
 /** The UTC offset of Nicaragua. */
 const offset = '-06:00';
@@ -22,7 +32,7 @@ export async function shareNursery(scene: Scene): Promise<Sharing> {
 }
 
 const registerNursery = (cast: Cast): Promise<string> =>
-  register(cast, {
+  registerSharedAsset(cast, {
     title: 'Nursery of Bonanza',
     kind: 'FACILITY',
     owner: { kind: 'SHAREHOLDERS' },
@@ -49,7 +59,7 @@ async function fund(play: AssetInPlay): Promise<void> {
   });
   await clock.pass(2);
   await coordinator.do('closeFunding', { actionId: assetId });
-  await collect(play, cast.members);
+  await collectCharges(play, cast.members);
 }
 
 async function acquireAndIssueShares({ assetId, cast }: AssetInPlay): Promise<void> {
@@ -93,14 +103,14 @@ async function raiseSeedlings(play: AssetInPlay): Promise<void> {
   });
   await clock.passTo(at(play, '04-24', '17:30'));
   await coordinator.do('completeRun', { runId, occurredAt: clock.now, cost: cordobas('28750.00') });
-  await collect(play, cast.members);
+  await collectCharges(play, cast.members);
 }
 
 /** Tools are free of charge, but it is recorded who has them and when they are back. */
 async function lendTools(scene: Scene): Promise<string> {
   const { cast } = scene;
   const { coordinator } = cast.by;
-  const assetId = await register(cast, {
+  const assetId = await registerSharedAsset(cast, {
     title: 'Grafting tools and sprayers',
     kind: 'EQUIPMENT',
     owner: { kind: 'ASSOCIATION' },
@@ -115,7 +125,7 @@ async function lendTools(scene: Scene): Promise<string> {
   const mondayBooking = await book(play, requireMember(cast, 0), monday);
   const tuesdayBooking = await book(play, requireMember(cast, 1), tuesday);
 
-  await use(play, mondayBooking, monday);
-  await use(play, tuesdayBooking, tuesday);
+  await useAsset(play, mondayBooking, monday);
+  await useAsset(play, tuesdayBooking, tuesday);
   return assetId;
 }

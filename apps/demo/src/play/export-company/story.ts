@@ -1,7 +1,7 @@
 import { morningOf } from '../../clock';
 import type { Member, PlayScene, Scene } from '../../founding';
 import { exportCompany, joiners, stools, varnish } from '../../story/exporters';
-import { foundConsortium, meet, vote } from '../consortium/consortium';
+import { foundConsortium, callAndOpenMeeting, vote } from '../consortium/consortium';
 import type { ExportCompany } from './company';
 import { buyVarnish } from './purchase';
 import { sellStools } from './sale';
@@ -15,7 +15,7 @@ async function foundAndElect(scene: Scene): Promise<ExportCompany> {
   const { cast, clock } = scene;
   const play = await foundConsortium(scene, exportCompany);
   const [chair, treasurer] = cast.members as [Member, Member];
-  const { items, endsAt } = await meet(play, 'Founding meeting', [
+  const { items, endsAt } = await callAndOpenMeeting(play, 'Founding meeting', [
     { subject: 'ELECT', personId: await chair.by.person(), office: 'CHAIR' },
     { subject: 'ELECT', personId: await treasurer.by.person(), office: 'TREASURER' },
   ]);

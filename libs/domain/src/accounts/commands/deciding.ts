@@ -18,7 +18,7 @@ import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
 import type { OnItem } from './entries';
 import { aboveBillRefusal } from './foreign-payment';
-import { loanItems } from './loan';
+import { buildLoanItems } from './loan';
 import { accountOfReplaced, formerPartyField, reversalRefusal, withoutReplaced } from './replacing';
 
 const getEntry = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
@@ -90,7 +90,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       postEntry(postings, entry, getRules(association).smallDifferenceLimit);
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
-      const repayments = loanItems(entry, postings.account.whose, association.state, now);
+      const repayments = buildLoanItems(entry, postings.account.whose, association.state, now);
       const [settlement, ...instalments] = repayments.map((part) => ({
         ...part,
         datedAt: orThrow(entry.paidAt, 'the day on which a loan was paid out'),

@@ -2,7 +2,7 @@
 import { ifSet, optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { idSchema } from '../../framework/schemas';
-import { disputeStream, disputeIdOf } from '../../framework/streams';
+import { disputeStream, buildDisputeId } from '../../framework/streams';
 import { effectsOfDispute } from '../rules/effects';
 import { findItem } from '../state/account';
 import { systemCommand } from './system-command';
@@ -15,7 +15,7 @@ export const DisputeItem = systemCommand({
   description: 'The system records that an item is disputed or, without `disputeId`, no longer disputed.',
   fields: { itemId: idSchema, disputeId: optional(idSchema), dueAt: optional(instantSchema) },
   lookups: ({ association, data: { party, itemId, action } }) => ({
-    dispute: disputeStream(association, disputeIdOf(party.id, itemId, action.id)),
+    dispute: disputeStream(association, buildDisputeId(party.id, itemId, action.id)),
   }),
   decide: ({ now, data }, state, { dispute }: DisputeLookups) => {
     const { itemId, disputeId, dueAt } = data;

@@ -1,6 +1,6 @@
 // The fields and rules that all entries share. An entry is a payment, write-off, transfer or reversal that a person
 // types in, and that counts once a second person confirms it.
-import { newIdOf, optional, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
+import { defineIdKind, optional, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
@@ -13,7 +13,7 @@ export interface OnItem {
 }
 
 /** The id of the item that this command enters. */
-export const newItemId = newIdOf('item');
+export const newItemId = defineIdKind('item');
 
 /** What a person changed in the bank statement that an entry is from. The second person sees it. */
 export const statementFields = {

@@ -1,5 +1,5 @@
 // Two people add evidence to a payment that was entered without it. The payment then counts from its own date.
-import { accept, described, money, newIdOf, orThrow } from '@jointly/kernel';
+import { accept, described, money, defineIdKind, orThrow } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -37,7 +37,7 @@ export const AddPaymentEvidence = accountCommand({
       amount: money(Math.abs(minor), currency),
       paidAt: orThrow(paidAt, 'the date of the payment'),
     };
-    const added = { partyId: party.id, evidenceId: newIdOf('evidence')(id), evidence };
+    const added = { partyId: party.id, evidenceId: defineIdKind('evidence')(id), evidence };
     return accept({ type: 'PaymentEvidenceAdded', data: { ...whose, ...payment, ...added } });
   },
 });

@@ -6,7 +6,7 @@ import type { AccountEvent, Action } from '../events';
 import { effectsOfFreedAdvances } from '../rules/effects';
 import type { Item, OpenAccount } from '../state/account';
 import { itemsOfAction } from '../state/items';
-import { netReceived } from '../state/takings';
+import { calculateNetReceived } from '../state/takings';
 import { systemCommand } from './system-command';
 import { isOver, waiverEvents, type PoolLookups } from './waiver';
 
@@ -18,7 +18,7 @@ import { isOver, waiverEvents, type PoolLookups } from './waiver';
 function hasAdvancesToFree(account: OpenAccount, action: Action, known: PoolLookups, cause?: Cause): boolean {
   const wasBound = ({ boundAt }: Item): boolean => boundAt !== undefined && (!cause || boundAt <= cause.recordedAt);
   if (itemsOfAction(account.items, action).some(wasBound)) return true;
-  return isOver(known) && netReceived(account, action, 'advance') !== 0;
+  return isOver(known) && calculateNetReceived(account, action, 'advance') !== 0;
 }
 
 export const FreeAdvances = systemCommand({

@@ -53,7 +53,7 @@ export const hasTermsOfLoan: AccountRule<PaymentInput & LoanTerms> = ({ now, dat
  * Builds the items for a loan that is paid out. The first settles the payment, so the member owes only the parts. If
  * the payment is reversed, this item settles the parts instead.
  */
-export function loanItems(
+export function buildLoanItems(
   { itemId: loan, amount, action, bound: isAdvance, dueAt: lastDueAt, ...terms }: Entered,
   { party }: Whose,
   association: AssociationState,

@@ -6,9 +6,9 @@ import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AssociationRules } from '../../party-states/association/rules';
 import type { AccountEvent } from '../events';
-import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
+import { buildItemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';
-import { amountToCancel } from '../rules/corrections';
+import { calculateAmountToCancel } from '../rules/corrections';
 import { findBillToDecide, isStandingDecision } from '../rules/dispute-reductions';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
@@ -35,7 +35,7 @@ export const PostObligation = systemCommand({
     const { now, data, cause } = command;
     const obligation = withCurrentBill(withoutPaidCredit(data, state), state);
     const cancelsItem = state.status === 'OPEN' && !isDecisionPosted(state, data, cause);
-    const amount = obligation.amount ?? (cancelsItem ? amountToCancel(state, obligation) : undefined);
+    const amount = obligation.amount ?? (cancelsItem ? calculateAmountToCancel(state, obligation) : undefined);
     if (!amount) return accept(...replacedReductionEvents(state, data));
     if (amount.minor === 0 || findItem(state, data.itemId)) return accept();
 
@@ -66,7 +66,7 @@ function postChanges(
     const itemId = nextItemId(postings, obligation);
     const debt = newDebt({ ...obligation, itemId }, money(rest, amount.currency), now, rules);
     // What an owner earns by using its own asset pays for that use, and for no older bill.
-    for (const item of itemsOfDebt(postings.account, obligation, debt, now))
+    for (const item of buildItemsOfDebt(postings.account, obligation, debt, now))
       postings.post(item, ownCharges(postings.account.items, itemId));
   }
   redateReplacement(postings, obligation, now);

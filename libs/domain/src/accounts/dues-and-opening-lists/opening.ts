@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
-import { firstRefusalIn } from '../../framework/first-refusal';
+import { findFirstRefusal } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
@@ -61,7 +61,7 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
 }
 
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
-  firstRefusalIn(lines, (line, index) => lineRefusal(line, `lines.${index}`, association.state));
+  findFirstRefusal(lines, (line, index) => lineRefusal(line, `lines.${index}`, association.state));
 
 /** Runs of dues, charges and credits have a period. An opening list has none. */
 export const isOpeningList = ({ period }: Batch): boolean => !period;

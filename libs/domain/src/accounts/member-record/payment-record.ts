@@ -1,5 +1,5 @@
 // A member's reliability by its account alone. A command can decide on it, since it needs no read model.
-import { noteObligation, reliabilityOf, reliabilityRules } from '@jointly/indicators';
+import { noteObligation, calculateReliability, reliabilityRules } from '@jointly/indicators';
 import type { Obligation, Obligations, Reliability } from '@jointly/indicators';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
@@ -32,4 +32,4 @@ export const computePaymentReliability = (
   member: EnterpriseId,
   asOf: Instant,
   rules: AssociationRules,
-): Reliability => reliabilityOf({ [member]: listObligations(account) }, member, asOf, reliabilityRules(rules));
+): Reliability => calculateReliability({ [member]: listObligations(account) }, member, asOf, reliabilityRules(rules));

@@ -8,14 +8,14 @@ import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
-import { debtIdOf, findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
-import { billPartId, cancellationId, isChangeByDispute, obligationIdOf, redatingId } from '../state/item-ids';
-import { decisionsOnBill, missingReduction } from './decided-amounts';
+import { findDebtId, findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
+import { billPartId, cancellationId, isChangeByDispute, toObligationId, redatingId } from '../state/item-ids';
+import { decisionsOnBill, calculateMissingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
 import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
 import { falseFirst } from './sort-keys';
-import { continuableAmount, lastTakenBack } from './taken-back';
+import { calculateContinuableAmount, findLastTakenBack } from './taken-back';
 import { isPrepayment } from './waiver';
 
 /** A part of a new bill, in minor units. */
@@ -56,7 +56,7 @@ function divideAmongEarlierBills(
   function fillShares(limitForBill: (bill: Item) => number): void {
     for (const share of shares) {
       const reduction = calculateReduction(share.earlier, rest + share.minor);
-      const room = continuableAmount(account, share.earlier, reduction, now) - share.minor;
+      const room = calculateContinuableAmount(account, share.earlier, reduction, now) - share.minor;
       const minor = Math.max(0, Math.min(rest, room, limitForBill(share.earlier)));
       share.minor += minor;
       rest -= minor;
@@ -64,7 +64,7 @@ function divideAmongEarlierBills(
   }
 
   // Each bill first gets what the latest correction took off it, and then as much as it has room for.
-  fillShares(lastTakenBack(account, latestOfEachDebt));
+  fillShares(findLastTakenBack(account, latestOfEachDebt));
   fillShares(() => Infinity);
   const parts = shares.filter(({ minor }) => minor > 0);
   return rest > 0 ? withIncrease(parts, rest, debt.dueAt ?? now, now) : parts;
@@ -116,12 +116,12 @@ function calculateComingReduction(
   if (decisions.length === 0) return 0;
   const restored = itemsForSameThing(items, obligation).filter(
     (item) =>
-      obligationIdOf(item.itemId) === obligation.itemId &&
+      toObligationId(item.itemId) === obligation.itemId &&
       item.minor > 0 &&
       !isChangeByDispute(item) &&
-      debtIdOf(items, item) === debtIdOf(items, bill),
+      findDebtId(items, item) === findDebtId(items, bill),
   );
-  const missing = sumBy(decisions, (decision) => missingReduction(items, obligation, decision, unposted));
+  const missing = sumBy(decisions, (decision) => calculateMissingReduction(items, obligation, decision, unposted));
   return Math.max(0, missing - sumMinor(restored));
 }
 
@@ -132,8 +132,8 @@ function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[
   const bills = billsForSameThing(items, obligation);
   if (obligation.document === undefined) return bills;
   const replaced = itemsForSameThing(items, obligation).filter((item) => sharesDocument(item, obligation));
-  const debtIds = replaced.map((item) => debtIdOf(items, item));
-  return bills.filter((bill) => debtIds.includes(debtIdOf(items, bill)));
+  const debtIds = replaced.map((item) => findDebtId(items, item));
+  return bills.filter((bill) => debtIds.includes(findDebtId(items, bill)));
 }
 
 /**
@@ -146,7 +146,7 @@ function replaceBatchLine({ items }: OpenAccount, line: Item, debt: NewItem): Ne
 }
 
 /** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
-export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
+export function buildItemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
   const replaced = findItem(account, obligation.replaces);
   if (replaced) {
     const item = replaceBatchLine(account, replaced, debt);

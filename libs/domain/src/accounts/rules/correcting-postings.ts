@@ -6,16 +6,22 @@ import { sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
-import { originalIdOf, type Item, type Items } from '../state/account';
-import { debtIdOf } from '../state/continued-bills';
-import { numberedId, obligationIdOf } from '../state/item-ids';
-import { itemsToReduce, reductionsToTakeBack } from './corrections';
-import { decisionsOnBill, listDecidedBills, listDecisions, missingReduction, type Decision } from './decided-amounts';
+import { findOriginalItemId, type Item, type Items } from '../state/account';
+import { findDebtId } from '../state/continued-bills';
+import { numberedId, toObligationId } from '../state/item-ids';
+import { listItemsToReduce, reductionsToTakeBack } from './corrections';
+import {
+  decisionsOnBill,
+  listDecidedBills,
+  listDecisions,
+  calculateMissingReduction,
+  type Decision,
+} from './decided-amounts';
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
 import { trueFirst } from './sort-keys';
-import { restorableAmount } from './taken-back';
+import { calculateRestorableAmount } from './taken-back';
 
 /** Correcting several items takes several postings. The first has the obligation's id, and the others are numbered. */
 export const nextItemId = ({ events }: Postings, { itemId }: Obligation): string =>
@@ -27,10 +33,10 @@ const nextReversal = (postings: Postings, obligation: Obligation, reversedId: st
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
   let rest = minor;
-  for (const id of itemsToReduce(postings.account.items, obligation, minor)) {
+  for (const id of listItemsToReduce(postings.account.items, obligation, minor)) {
     const lowersDebt = rest < 0 && getOrThrow(postings.account.items, id).minor > 0;
     if (lowersDebt) rest += useUpReductions(postings, obligation, id, -rest);
-    const limit = rest > 0 && obligation.corrects ? restorableAmount(postings.account, id, now) : Infinity;
+    const limit = rest > 0 && obligation.corrects ? calculateRestorableAmount(postings.account, id, now) : Infinity;
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(rest), limit));
     const hasDirectionOfRest = reversal.amount.minor * rest > 0;
     if (!hasDirectionOfRest) continue;
@@ -47,14 +53,14 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
  */
 function useUpReductions(postings: Postings, obligation: Obligation, id: string, lowering: number): number {
   const { items } = postings.account;
-  const billId = originalIdOf(items, id);
+  const billId = findOriginalItemId(items, id);
   if (getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0) return 0;
   // This is read anew each time, since every swap changes the account. `left` is the part that was not reversed.
   const leftOfItem = (): number => getOrThrow(postings.account.items, id).left;
   let rest = lowering;
   for (const decision of decisionsOnBill(items, obligation, billId))
     for (const { itemId, undoes = '' } of reductionsOfDecision(items, decision.itemId)) {
-      const excess = -missingReduction(postings.account.items, obligation, decision, -rest);
+      const excess = -calculateMissingReduction(postings.account.items, obligation, decision, -rest);
       // The item can be the voiding of a credit note, which has raised the reduced bill.
       const isRaise = id !== billId && undoes === billId;
       const limit = Math.min(rest, excess, isRaise ? leftOfItem() : Infinity);
@@ -88,7 +94,7 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
 export function adjustReductions(postings: Postings, obligation: Obligation): void {
   for (const decision of listDecisions(postings.account.items, obligation)) {
     const { items } = postings.account;
-    const missing = missingReduction(items, obligation, decision);
+    const missing = calculateMissingReduction(items, obligation, decision);
     // A reduction grows by reversing a part of a bill, and shrinks by being reversed itself.
     const mustGrow = missing > 0;
     const itemsToReverse = mustGrow
@@ -110,7 +116,7 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
 /** The disputed debt comes before what is due anew. Of its bills, the new one comes first, and then the decided one. */
 const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
   sortBy(listDecidedBills(items, obligation, decision), [
-    trueFirst((bill: Item) => debtIdOf(items, bill) === debtIdOf(items, decision)),
-    trueFirst((bill: Item) => obligationIdOf(bill.itemId) === obligation.itemId),
+    trueFirst((bill: Item) => findDebtId(items, bill) === findDebtId(items, decision)),
+    trueFirst((bill: Item) => toObligationId(bill.itemId) === obligation.itemId),
     trueFirst((bill: Item) => bill.itemId === decision.undoes),
   ]);

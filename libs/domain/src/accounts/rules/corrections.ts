@@ -4,8 +4,8 @@
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
-import { debtIdOf, firstBill } from '../state/continued-bills';
-import { isChangeByDispute, obligationIdOf, wholeBillId } from '../state/item-ids';
+import { findDebtId, firstBill } from '../state/continued-bills';
+import { isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
 import { listDecisions } from './decided-amounts';
 import { findCurrentBill, reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
@@ -25,7 +25,7 @@ const cancelledTogether = (items: Items, id: string): string[] =>
  * Lists the ids of the earlier items that the obligation reduces, in the order in which it reduces them.
  * @param minor the obligation's amount. An increase reduces earlier credits, and a decrease reduces bills.
  */
-export function itemsToReduce(items: Items, obligation: Obligation, minor: number): string[] {
+export function listItemsToReduce(items: Items, obligation: Obligation, minor: number): string[] {
   const { undoes, corrects } = obligation;
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return named.flatMap((id) => cancelledTogether(items, id));
@@ -53,7 +53,7 @@ function listBillsToLower(items: Items, obligation: Obligation, named: readonly 
  */
 function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
   const credits = itemsForSameThing(items, obligation).filter((item) => item.minor < 0 && !isChangeByDispute(item));
-  if (!obligation.revises) return credits.filter(({ itemId }) => obligationIdOf(itemId) === obligation.undoes);
+  if (!obligation.revises) return credits.filter(({ itemId }) => toObligationId(itemId) === obligation.undoes);
   return listDecisions(items, obligation).flatMap((decision) => {
     const billId = findCurrentBill(items, decision.undoes);
     return credits.filter(({ nth, undoes, document }) => nth > decision.nth && undoes === billId && !document);
@@ -73,7 +73,7 @@ function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[
   const debts = itemsForSameThing(items, obligation).filter(
     (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
-  const isPrepaid = (item: Item) => isPrepayment(debtIdOf(items, item));
+  const isPrepaid = (item: Item) => isPrepayment(findDebtId(items, item));
   // A voided credit note restores a bill, and can also post a new one. Both come first, the newest before the others.
   const restoredFrom = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
   const followsVoidedCreditNote = (item: Item) => isRestored(item) && item.nth >= restoredFrom;
@@ -98,7 +98,7 @@ export function reductionsToTakeBack(items: Items, { corrects, amount, leaves }:
  * The amount to post if the obligation names none: what is left of the item that it cancels. Reductions that a dispute
  * gave are cancelled too. Otherwise a new decision on the dispute would undo them, and the party would owe them again.
  */
-export function amountToCancel(account: OpenAccount, obligation: Obligation): Money | undefined {
+export function calculateAmountToCancel(account: OpenAccount, obligation: Obligation): Money | undefined {
   const { items, currency } = account;
   const { itemId, undoes: cancelledId, leaves: stillOwed } = obligation;
   if (cancelledId === undefined || !items.has(cancelledId)) return undefined;

@@ -9,8 +9,8 @@
 import { sumBy } from 'es-toolkit';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { originalIdOf, type OpenAccount } from '../state/account';
-import { debtIdOf } from '../state/continued-bills';
+import { findOriginalItemId, type OpenAccount } from '../state/account';
+import { findDebtId } from '../state/continued-bills';
 import { findDecisionId, isChangeByDispute, redatingId } from '../state/item-ids';
 import { itemsOfDecisions, type Item, type Items } from '../state/items';
 import {
@@ -21,7 +21,7 @@ import {
   reductionsOfDecision,
 } from './dispute-reductions';
 import type { Obligation } from './obligation';
-import { billsForSameThing, documentsOf, isForSameThing, itemsForSameThing } from './same-thing';
+import { billsForSameThing, listDocumentNumbers, isForSameThing, itemsForSameThing } from './same-thing';
 
 /** The first reduction of a decision, which names the disputed bill. */
 export type Decision = Item & { readonly undoes: string };
@@ -41,30 +41,37 @@ export function listDecisions(items: Items, obligation: Obligation): Decision[] 
 export function listDecidedBills(items: Items, obligation: Obligation, decision: Decision): Item[] {
   const sameThing = itemsForSameThing(items, obligation);
   const reductions = sameThing.filter(({ itemId }) => findDecisionId(itemId) === decision.itemId);
-  const debtIds = new Set(reductions.map((reduction) => debtIdOf(items, reduction)));
+  const debtIds = new Set(reductions.map((reduction) => findDebtId(items, reduction)));
   const laterItems = sameThing.filter((item) => item.nth > decision.nth && !isChangeByDispute(item));
   // The numbers of the documents that have lowered a decided bill since the decision.
   const loweredBy = new Set<string | undefined>();
   for (const item of laterItems) {
-    const lowersDecidedBill = item.minor < 0 && debtIds.has(debtIdOf(items, item));
-    if (lowersDecidedBill) for (const document of documentsOf(item)) loweredBy.add(document);
+    const lowersDecidedBill = item.minor < 0 && debtIds.has(findDebtId(items, item));
+    if (lowersDecidedBill) for (const document of listDocumentNumbers(item)) loweredBy.add(document);
     // A bill that keeps the due date belongs to the same debt anyway. One that is due anew is known by its document.
     const isDueAnew = item.minor > 0 && item.undoes === undefined && !item.continues;
-    if (isDueAnew && documentsOf(item).some((document) => loweredBy.has(document))) debtIds.add(item.itemId);
+    if (isDueAnew && listDocumentNumbers(item).some((document) => loweredBy.has(document))) debtIds.add(item.itemId);
   }
   // The right invoice can be approved before the wrong one is taken back.
   const isReplaced = loweredBy.has(obligation.document) && isBillTakenBack(items, decision.undoes);
   const replacing = isReplaced ? (obligation.replacedBy ?? []) : [];
   const isReplacing = ({ document = '', nth }: Item): boolean =>
     replacing.includes(document) && nth > getOrThrow(items, decision.undoes).nth;
-  return billsForSameThing(items, obligation).filter((bill) => debtIds.has(debtIdOf(items, bill)) || isReplacing(bill));
+  return billsForSameThing(items, obligation).filter(
+    (bill) => debtIds.has(findDebtId(items, bill)) || isReplacing(bill),
+  );
 }
 
 /**
  * What a decision still has to take off its bills, in minor units. Below zero if it takes off too much.
  * @param unposted a change of these bills that is not on the account yet
  */
-export function missingReduction(items: Items, obligation: Obligation, decision: Decision, unposted = 0): number {
+export function calculateMissingReduction(
+  items: Items,
+  obligation: Obligation,
+  decision: Decision,
+  unposted = 0,
+): number {
   const changes = changesSinceDecision(items, obligation, decision);
   // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
   const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
@@ -78,13 +85,13 @@ export function missingReduction(items: Items, obligation: Obligation, decision:
 function changesSinceDecision(items: Items, obligation: Obligation, decision: Decision): Item[] {
   const bills = listDecidedBills(items, obligation, decision);
   const isPartOfDisputedDebt = (bill: Item): boolean => {
-    if (debtIdOf(items, bill) !== debtIdOf(items, decision)) return false;
+    if (findDebtId(items, bill) !== findDebtId(items, decision)) return false;
     // A bill that was given the old due date after the decision joined the debt only then.
     const redatingNumber = items.get(redatingId(bill.itemId))?.nth ?? 0;
     return redatingNumber < decision.nth;
   };
   return itemsForSameThing(items, obligation).filter((item) => {
-    const bill = bills.find(({ itemId }) => itemId === originalIdOf(items, item.itemId));
+    const bill = bills.find(({ itemId }) => itemId === findOriginalItemId(items, item.itemId));
     return bill !== undefined && !isChangeByDispute(item) && (item.nth > decision.nth || !isPartOfDisputedDebt(bill));
   });
 }

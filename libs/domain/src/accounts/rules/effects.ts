@@ -9,7 +9,7 @@ import {
   currentDueDate,
   findItem,
   isMembersPayment,
-  originalIdOf,
+  findOriginalItemId,
   type OpenAccount,
 } from '../state/account';
 import { withSuccessors } from '../state/continued-bills';
@@ -42,7 +42,7 @@ export function computePosting(
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
-  const originalId = undoes === undefined ? undefined : originalIdOf(before.items, undoes);
+  const originalId = undoes === undefined ? undefined : findOriginalItemId(before.items, undoes);
 
   // A bill that `continues` an earlier one gets back the payments of that bill.
   if (continues) settleAsBefore(draft, originalId ?? itemId, now);

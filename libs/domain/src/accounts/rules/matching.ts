@@ -5,7 +5,7 @@ import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
-import { currentDueDate, isOfAction, originalIdOf, type Item, type OpenAccount } from '../state/account';
+import { currentDueDate, isOfAction, findOriginalItemId, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
 import { isOnHold } from '../state/continued-bills';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
@@ -18,7 +18,7 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   for (const change of draft.item(reversedId).changed.toReversed())
     if (change.minor < 0) draft.restore({ ...change, minor: -change.minor });
     else draft.reduce(change, change.minor);
-  const originalId = originalIdOf(draft.account.items, reversedId);
+  const originalId = findOriginalItemId(draft.account.items, reversedId);
   // The original's open amount is below zero as long as it is matched for more than is left of it.
   const excess = (): number => -draft.item(originalId).open;
   const latestFirst = draft.getMatches(originalId).toReversed();

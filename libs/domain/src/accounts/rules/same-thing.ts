@@ -21,11 +21,11 @@ export const billsForSameThing = (items: Items, obligation: Obligation): Item[] 
  * Lists the number of an item's document, and the numbers of those that it credits or replaces. The first entry is
  * undefined for an item without a document, such as the difference after a hand-out.
  */
-export const documentsOf = ({ document, formerDocuments = [] }: Pick<Obligation, 'document' | 'formerDocuments'>) => [
+export const listDocumentNumbers = ({
   document,
-  ...formerDocuments,
-];
+  formerDocuments = [],
+}: Pick<Obligation, 'document' | 'formerDocuments'>) => [document, ...formerDocuments];
 
 /** Whether both go back to the same invoice. */
 export const sharesDocument = (item: Item, obligation: Obligation): boolean =>
-  item.document !== undefined && intersection(documentsOf(item), documentsOf(obligation)).length > 0;
+  item.document !== undefined && intersection(listDocumentNumbers(item), listDocumentNumbers(obligation)).length > 0;

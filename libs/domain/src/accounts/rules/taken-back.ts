@@ -9,10 +9,10 @@
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { currentDueDate, originalIdOf, type Item, type Match, type OpenAccount } from '../state/account';
+import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
-import { billsOfSameDebt, debtIdOf } from '../state/continued-bills';
-import { isPostedByDecision, obligationIdOf, redatingId } from '../state/item-ids';
+import { billsOfSameDebt, findDebtId } from '../state/continued-bills';
+import { isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
@@ -34,7 +34,7 @@ const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redati
  * Finds the latest voided invoice or credit note that lowered any of these bills. Returns a function that tells how
  * much this document took off a bill's debt since that bill was posted.
  */
-export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
+export function findLastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
   const correctionsSince = (bill: Item) =>
     listCorrections(account, bill).filter(({ nth, left }) => nth > bill.nth && left > 0);
   const latestDocument = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth)?.document;
@@ -48,11 +48,11 @@ export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bi
  */
 function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
   if (findSwappedDecision(items, correction)) return [];
-  const billId = originalIdOf(items, correction.itemId);
+  const billId = findOriginalItemId(items, correction.itemId);
   return correction.changed
     .filter(
       ({ debit, minor, by }) =>
-        debit === billId && minor < 0 && obligationIdOf(by) !== obligationIdOf(correction.itemId),
+        debit === billId && minor < 0 && toObligationId(by) !== toObligationId(correction.itemId),
     )
     .map((match) => ({ ...match, minor: -match.minor }))
     .reverse();
@@ -66,7 +66,7 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
-    if (debtIdOf(items, bill) === debtIdOf(items, correction)) return false;
+    if (findDebtId(items, bill) === findDebtId(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
@@ -108,7 +108,7 @@ function calculateAmountsNotRebilled(
  * only what was overdue already or is settled again at once. So a correction never makes a member late.
  * @param reduction what a decision on a dispute will take off the debt again
  */
-export function continuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
+export function calculateContinuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
   const dueAt = currentDueDate(account.items, bill) ?? now;
   const corrections = listCorrections(account, bill).filter((correction) => !isRedating(correction));
   const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
@@ -142,10 +142,10 @@ function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt
  * When a credit note is voided, its amount returns to the bill. This calculates how much can return without making the
  * member late. The result is Infinity if all of it can.
  */
-export function restorableAmount(account: OpenAccount, creditId: string, now: Instant): number {
+export function calculateRestorableAmount(account: OpenAccount, creditId: string, now: Instant): number {
   const { items } = account;
   const credit = getOrThrow(items, creditId);
-  const bill = getOrThrow(items, originalIdOf(items, creditId));
+  const bill = getOrThrow(items, findOriginalItemId(items, creditId));
   const dueAt = currentDueDate(items, bill) ?? now;
   const canMakeLate = bill.observed !== undefined && dueAt < now && (credit.datedAt ?? now) <= dueAt;
   const isDecidedSince = itemsOfDecisions(items).some(

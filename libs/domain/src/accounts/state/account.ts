@@ -156,7 +156,7 @@ function withContinuation(
   continues: NonNullable<Item['continues']>,
   dueAt: Instant,
 ): Items {
-  const billId = originalIdOf(items, postedId);
+  const billId = findOriginalItemId(items, postedId);
   const { continuedBy = [] } = getOrThrow(items, continues.billId);
   const lapsed = findLapsedDate(items, continues.billId);
   const linked = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
@@ -205,7 +205,7 @@ export function reversalChain(items: Items, id: string): string[] {
   return undoes === undefined ? [id] : [id, ...reversalChain(items, undoes)];
 }
 
-export const originalIdOf = (items: Items, id: string): string => reversalChain(items, id).at(-1) ?? id;
+export const findOriginalItemId = (items: Items, id: string): string => reversalChain(items, id).at(-1) ?? id;
 
 /** Makes advances and deposits for a joint action available for any item. */
 export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {

@@ -1,6 +1,6 @@
 // A bill that is issued again continues the one that was taken back. These functions follow such links.
 import { getOrThrow } from '../../framework/get-or-throw';
-import { originalIdOf } from './account';
+import { findOriginalItemId } from './account';
 import { billPartId, chargeOfOwnersPart } from './item-ids';
 import type { Item, Items } from './items';
 
@@ -35,8 +35,8 @@ export function firstBill(items: Items, item: Item): Item {
 }
 
 /** Names the debt that an item bills or corrects, by the id of its first bill. */
-export const debtIdOf = (items: Items, { itemId }: Item): string =>
-  firstBill(items, getOrThrow(items, originalIdOf(items, itemId))).itemId;
+export const findDebtId = (items: Items, { itemId }: Item): string =>
+  firstBill(items, getOrThrow(items, findOriginalItemId(items, itemId))).itemId;
 
 /** All items that ever stood for the same debt, beginning with the first. */
 export const billsOfSameDebt = (items: Items, item: Item): Item[] => withSuccessors(items, firstBill(items, item));

@@ -40,7 +40,7 @@ export const numberedId = (firstId: string, number: number): string => `${firstI
 export const replacedReversalId = (entryId: string): string => numberedId(entryId, 0);
 
 /** The id of the obligation that posted an item. One obligation can post several items, so their number is cut off. */
-export const obligationIdOf = (itemId: string): string => wholeBillId(itemId).replace(/_\d{1,3}$/, '');
+export const toObligationId = (itemId: string): string => wholeBillId(itemId).replace(/_\d{1,3}$/, '');
 
 /** Whether an item's id is made from another one by one of the functions above. */
 export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);

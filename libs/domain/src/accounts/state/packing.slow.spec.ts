@@ -13,7 +13,7 @@ import { withPackedItems } from './packing';
 import { listObligations } from '../member-record/payment-record';
 import { beginnings, history, stepsOf } from '../settlement/any-history.fixture';
 import type { OpenAccount } from './account';
-import { netReceived } from './takings';
+import { calculateNetReceived } from './takings';
 
 const isOfAccount = ({ stream }: RecordedEvent): boolean => parseStreamId(stream).category === account.category;
 
@@ -55,7 +55,7 @@ function answersOf(state: OpenAccount, { now }: World) {
     forLender: computeAccountFigures(state, 'ETB', now),
     reserve: freeReserve(state),
     documents: all.map(({ document = '' }) => hasDocument(state, document)),
-    advances: actions.map((action) => [totalAdvanced(state, action), netReceived(state, action, 'advance')]),
+    advances: actions.map((action) => [totalAdvanced(state, action), calculateNetReceived(state, action, 'advance')]),
   };
 }
 

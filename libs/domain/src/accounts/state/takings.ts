@@ -37,14 +37,14 @@ export function changedTakings(before: OpenAccount, after: OpenAccount, touched:
       candidates.set(`${total} ${action.kind} ${action.id}`, { action, of: total });
   }
   return [...candidates.values()].flatMap(({ action, of: total }) => {
-    const minor = netReceived(after, action, total);
-    const isChanged = minor !== netReceived(before, action, total);
+    const minor = calculateNetReceived(after, action, total);
+    const isChanged = minor !== calculateNetReceived(before, action, total);
     return isChanged ? [{ action, of: total, amount: money(minor, after.currency) }] : [];
   });
 }
 
 /** Calculates in minor units what came in from this party for a joint action. It is below zero if money went out. */
-export function netReceived(account: AccountState, action: Action, total: TakingKind): number {
+export function calculateNetReceived(account: AccountState, action: Action, total: TakingKind): number {
   if (account.status === 'ABSENT') return 0;
   if (total === 'waiver') return account.waivers?.get(action.id) ?? 0;
   const items = itemsOfAction(account.items, action);

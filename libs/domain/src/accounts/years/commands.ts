@@ -5,7 +5,7 @@ import {
   described,
   moneySchema,
   named,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   recordAs,
@@ -36,7 +36,7 @@ interface OfYear {
 }
 
 const yearEndsAt = described(instantSchema, 'The year, by the first moment after it, as `financialYears` gives it.');
-const newYearChangeId = newIdOf('yearChange');
+const newYearChangeId = defineIdKind('yearChange');
 
 const yearEndingAt = (end: Instant, { closed }: YearsState, { association }: AssociationLookups) =>
   findFinancialYear(momentBefore(end), requireExisting(association.state), closed);

@@ -6,11 +6,11 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { priceListStream } from '../../framework/streams';
 import { agreedAndInvoiced } from '../../kinds/bulk-purchase/rules/contract';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
-import { articlesIn } from '../../kinds/order-round/extras/articles';
+import { getRoundArticles } from '../../kinds/order-round/extras/articles';
 import type { PriceListLookups } from '../../kinds/order-round/price-list/price-list';
-import { agreedLine, isHigher } from '../../kinds/order-round/rules/invoice';
-import { takenOf } from '../../kinds/order-round/rules/quantities';
-import { sharedLinesOf } from '../../kinds/order-round/rules/invoice';
+import { agreedLine, isHigherPrice } from '../../kinds/order-round/rules/invoice';
+import { getTakenQuantity } from '../../kinds/order-round/rules/quantities';
+import { listSharedLines } from '../../kinds/order-round/rules/invoice';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import type { Known, TriedEvent } from './trial';
@@ -33,13 +33,15 @@ function findTakersBelowAgreed(round: Round, { event }: TriedEvent, known: Known
   const invoice = round.invoices.at(-1);
   if (!invoice) return [];
   const members = [...round.baskets.keys()];
-  if (sharedLinesOf(invoice).some(({ amount }) => amount.minor < 0)) return members;
+  if (listSharedLines(invoice).some(({ amount }) => amount.minor < 0)) return members;
   const stream = priceListStream(event.association, round.priceListId);
-  const articles = articlesIn(round, lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
+  const articles = getRoundArticles(round, lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
   const cheaperLines = invoice.lines.filter(({ article, unitPrice }) =>
-    isHigher(agreedLine(round, getOrThrow(articles, article)).unitPrice, unitPrice),
+    isHigherPrice(agreedLine(round, getOrThrow(articles, article)).unitPrice, unitPrice),
   );
-  return members.filter((id) => cheaperLines.some(({ article }) => new Decimal(takenOf(round, id, article)).gt(0)));
+  return members.filter((id) =>
+    cheaperLines.some(({ article }) => new Decimal(getTakenQuantity(round, id, article)).gt(0)),
+  );
 }
 
 /** The members that count as having come to a run, or that pay nothing for one that has begun. */

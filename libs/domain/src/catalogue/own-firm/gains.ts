@@ -10,7 +10,7 @@ import {
   type Money,
 } from '@jointly/kernel';
 import type { AnyCommandDefinition, Command, Decision } from '@jointly/kernel';
-import { amountToCancel } from '../../accounts/rules/corrections';
+import { calculateAmountToCancel } from '../../accounts/rules/corrections';
 import type { Obligation } from '../../accounts/rules/obligation';
 import type { AccountState } from '../../accounts/state/account';
 import { chargeOfOwnersPart } from '../../accounts/state/item-ids';
@@ -22,7 +22,7 @@ import { findShortMembers, isReleased, participants } from '../../kinds/joint-sa
 import type { Sale } from '../../kinds/joint-sale/state';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
-import { factsOf } from '../facts';
+import { translateToFacts } from '../facts';
 import { findGainersByFirstBill } from './first-bills';
 import { Trial, type Known, type TriedEvent } from './trial';
 
@@ -85,7 +85,8 @@ function effectsOnAccounts(postings: readonly Obligation[], association: Associa
   const debts = new Map<EnterpriseId, Money>();
   for (const obligation of obligations) {
     const account = accounts[accountStreamFor(obligation)]?.state;
-    const owed = obligation.amount ?? (account?.status === 'OPEN' ? amountToCancel(account, obligation) : undefined);
+    const owed =
+      obligation.amount ?? (account?.status === 'OPEN' ? calculateAmountToCancel(account, obligation) : undefined);
     const id = obligation.party.id as EnterpriseId;
     if (owed) debts.set(id, money((debts.get(id)?.minor ?? 0) + owed.minor, owed.currency));
   }
@@ -100,7 +101,7 @@ const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
 
 /** The members for which a result that counted against them would be replaced. */
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
-  const facts = factsOf(before, event, after);
+  const facts = translateToFacts(before, event, after);
   // A sale states each member's result again whenever it changes, so its facts don't say what they replace.
   if (parseStreamId(event.stream).category === 'jointSale' && facts.some(({ fact }) => fact === 'obligationDue'))
     return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));

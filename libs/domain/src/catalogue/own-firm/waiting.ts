@@ -5,7 +5,7 @@ import {
   accept,
   firstRefusal,
   ifSet,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   type AnyCommandDefinition,
@@ -38,7 +38,7 @@ export function proposeOwnFirmChange(
   const rejections = replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } }));
   return accept<DomainEvent>(...rejections, {
     type: 'ChangeProposed',
-    data: { changeId: newIdOf('change')(id), command, said, ...details },
+    data: { changeId: defineIdKind('change')(id), command, said, ...details },
   });
 }
 

@@ -1,12 +1,12 @@
 import { ConfirmItem } from '../../accounts';
 import { committee, coordinator, PurchaseStory, secondTreasurer, supplierId, treasurer } from '../../testing';
-import { ApproveAward, AwardDirectly, phaseOf } from '.';
+import { ApproveAward, AwardDirectly, derivePurchasePhase } from '.';
 
 describe('a bulk purchase', () => {
   it('goes from its opening to its closing, one phase after another', () => {
     const story = new PurchaseStory();
     const phases: (string | undefined)[] = [];
-    const note = () => phases.push(phaseOf(story.state));
+    const note = () => phases.push(derivePurchasePhase(story.state));
     story.open();
     note();
     story.order();
@@ -38,6 +38,6 @@ describe('a bulk purchase', () => {
       return [treasurer, secondTreasurer].map(confirms);
     });
     expect(confirmed).toEqual(owed.flatMap(() => ['SAME_PERSON', undefined]));
-    expect([phaseOf(story.state), story.balance('bank'), story.balance('loss')]).toEqual(['CLOSED', 0, 0]);
+    expect([derivePurchasePhase(story.state), story.balance('bank'), story.balance('loss')]).toEqual(['CLOSED', 0, 0]);
   });
 });

@@ -4,7 +4,7 @@ import { progressDeadline, progressDeadlines, progressPublished } from '../../pa
 import { purchaseFailedEvent } from './commands/confirmation';
 import { demandClosedEvent } from './commands/pooling/demand';
 import type { BulkPurchaseEvent } from './events';
-import { outlookOf } from './rules/outlook';
+import { calculatePurchaseOutlook } from './rules/outlook';
 import { expectedPool } from './rules/pool';
 import { restDueDates, prepaymentReturnEvents } from './rules/prepayment';
 import type { BulkPurchaseState, Purchase } from './state/purchase';
@@ -63,7 +63,7 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
 
 /** A purchase that can't go ahead fails at this deadline. */
 function closeCommitments(purchase: Purchase): readonly BulkPurchaseEvent[] {
-  const { failure } = outlookOf(purchase);
+  const { failure } = calculatePurchaseOutlook(purchase);
   const thresholdMet = failure === undefined;
   const closed = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
   return thresholdMet ? [closed] : [closed, purchaseFailedEvent(purchase, failure)];

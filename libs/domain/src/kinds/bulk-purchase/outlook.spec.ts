@@ -4,7 +4,7 @@ import { amountRoundedDown } from '../../framework/price';
 import { delegateOf, PurchaseStory } from '../../testing';
 import { ConfirmPurchase, WithdrawFromPurchase } from './commands';
 import { orderPrices } from './rules/order-prices';
-import { outlookOf } from './rules/outlook';
+import { calculatePurchaseOutlook } from './rules/outlook';
 import { awardedOffer, committedPool } from './rules/pool';
 import { highestShare, poolCost, sumQuantities } from './rules/pricing';
 
@@ -37,7 +37,7 @@ it('a purchase can’t be confirmed if a withdrawal raises its price above the l
   ];
   const rules = { directAwardLimit: { minor: 50_000_00, currency: 'ETB' }, awardApprovals: 2 };
   const story = new PurchaseStory({ members: 4, tiers, rules }).commit(['300', '190', '110', '20']);
-  expect(outlookOf(story.purchase).failure).toBeUndefined();
+  expect(calculatePurchaseOutlook(story.purchase).failure).toBeUndefined();
   const enterpriseId = story.members[2]!;
   story.does(WithdrawFromPurchase, { enterpriseId, reason: 'Less.' }, delegateOf(enterpriseId));
   expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('DIRECT_AWARD_LIMIT_EXCEEDED');
@@ -53,7 +53,7 @@ describe('orderPrices', () => {
     expect(prices.map(({ unitPrice }) => unitPrice.amount)).toEqual(['97', '97', '97']);
     for (const { enterpriseId, unitPrice } of prices.slice(0, 2))
       story.commitmentOf(enterpriseId, '150', unitPrice.amount);
-    expect(outlookOf(story.purchase).failure).toBeUndefined();
+    expect(calculatePurchaseOutlook(story.purchase).failure).toBeUndefined();
     expect(held(story)).toEqual([false, false, false]);
   });
 
@@ -71,7 +71,7 @@ describe('for any commitments and withdrawals, the outlook', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);
-        const { bound, pool } = outlookOf(purchase);
+        const { bound, pool } = calculatePurchaseOutlook(purchase);
         for (const { quantity, maximumLandedUnitPrice } of bound.values()) {
           const cost = poolCost(awardedOffer(purchase)!, purchase, pool.quantity);
           const most = amountRoundedDown(maximumLandedUnitPrice, quantity);
@@ -86,7 +86,7 @@ describe('for any commitments and withdrawals, the outlook', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);
-        const { bound, released, pool, failure } = outlookOf(purchase);
+        const { bound, released, pool, failure } = calculatePurchaseOutlook(purchase);
         expect([...bound.keys(), ...released.keys()].sort()).toEqual([...purchase.commitments.keys()].sort());
         const enough = bound.size >= 2 && pool.quantity.gte(300);
         expect(failure).toBe(enough ? undefined : 'THRESHOLD_NOT_MET');

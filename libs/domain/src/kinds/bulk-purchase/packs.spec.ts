@@ -1,7 +1,7 @@
 import { Decimal, type JsonObject } from '@jointly/kernel';
 import { committee, coordinator, delegateOf, memberId, paper, PurchaseStory, supplierId } from '../../testing';
 import * as commands from './commands';
-import { packSizeOf } from './rules/packs';
+import { calculatePackSize } from './rules/packs';
 import { quote, quoteRefusal } from './rules/quote';
 
 const inBags = () => new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '25', '225'] });
@@ -104,7 +104,7 @@ describe('an offer in bags of 25 kg', () => {
   });
 
   it('makes the pack size 50 kg if the terms name bags of 10 kg', () => {
-    expect(packSizeOf(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
+    expect(calculatePackSize(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
   });
 
   it('is not ordered for 105 kg to which members committed under an earlier award', () => {

@@ -1,5 +1,5 @@
 import { Decimal, type EventId } from '@jointly/kernel';
-import { stepOf } from '../../parts/progress';
+import { calculateProgressStep } from '../../parts/progress';
 import { enterpriseStream } from '../../framework/streams';
 import {
   coordinator,
@@ -76,7 +76,8 @@ describe('The published progress of a purchase towards its threshold', () => {
   });
 
   it('has steps whose thresholds are raised by a secret amount of up to 5 %', () => {
-    const reached = (pool: number, secret: string) => stepOf(new Decimal(pool), new Decimal(1000), secret as EventId);
+    const reached = (pool: number, secret: string) =>
+      calculateProgressStep(new Decimal(pool), new Decimal(1000), secret as EventId);
     expect(['00000000', 'ffffffff'].map((secret) => reached(500, secret))).toEqual([50, 25]);
     expect(['00000000', 'ffffffff'].map((secret) => reached(525, secret))).toEqual([50, 50]);
     expect([0, 249, 1e9].map((pool) => reached(pool, '00000000'))).toEqual([0, 0, 800]);

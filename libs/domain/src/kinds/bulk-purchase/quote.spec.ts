@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { kg, memberId, PurchaseStory, type PurchaseSetting } from '../../testing';
 import { orderPrices } from './rules/order-prices';
-import { outlookOf } from './rules/outlook';
+import { calculatePurchaseOutlook } from './rules/outlook';
 import { quote } from './rules/quote';
 
 const first = memberId(1);
@@ -132,7 +132,7 @@ describe('the price quote for a member', () => {
     const { present } = quote(story.purchase, first, story.kg(1), open)!;
     expect(present).toEqual({ unitPrice: story.price('1'), total: story.money(1) });
     expect(story.commitmentOf(first, '1', present.unitPrice.amount).refusal).toBeUndefined();
-    expect(outlookOf(story.purchase).released.size).toBe(0);
+    expect(calculatePurchaseOutlook(story.purchase).released.size).toBe(0);
   });
 
   it('names a unit price with which a commitment is never released, whatever the rounding', () => {
@@ -164,7 +164,7 @@ describe('the price quote for a member', () => {
             quote(story.purchase, member, story.kg(quantities[index]!), open)!.present.unitPrice.amount,
         );
         story.members.forEach((member, index) => story.commitmentOf(member, quantities[index]!, shown[index]));
-        expect(outlookOf(story.purchase).released.size).toBe(0);
+        expect(calculatePurchaseOutlook(story.purchase).released.size).toBe(0);
       }),
       { numRuns: 60 },
     );

@@ -3,7 +3,7 @@
 import {
   Decimal,
   latest,
-  quantityOf,
+  quantityFromDecimal,
   sumAmounts,
   type EnterpriseId,
   type Instant,
@@ -65,7 +65,7 @@ function billedQuantity(purchase: Purchase, enterprise: EnterpriseId): Quantity 
   const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
   const received = purchase.accepted?.get(enterprise)?.value ?? invoicedQuantity;
   const billed = billings.length > 0 ? invoicedQuantity : received;
-  return quantityOf(Decimal.min(received, billed), purchase.item.unit);
+  return quantityFromDecimal(Decimal.min(received, billed), purchase.item.unit);
 }
 
 /** When goods arrived of which some were accepted. */

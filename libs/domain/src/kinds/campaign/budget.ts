@@ -23,7 +23,7 @@ import {
 } from '../../authority';
 import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { requireExisting } from '../../framework/existing';
-import { firstRefusalIn } from '../../framework/first-refusal';
+import { findFirstRefusal } from '../../framework/first-refusal';
 import { bookField, withAssociation, withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
@@ -97,7 +97,7 @@ type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ 
 
 const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) => {
   if (new Set(lines.map(({ name }) => name)).size < lines.length) return refusal('LINE_TWICE');
-  return firstRefusalIn(
+  return findFirstRefusal(
     lines,
     ({ amount, alone }, index) =>
       moneyRefusal(campaign, amount, `lines.${index}.amount`) ?? moneyRefusal(campaign, alone, `lines.${index}.alone`),

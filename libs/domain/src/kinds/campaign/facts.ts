@@ -2,7 +2,7 @@ import {
   campaignSales,
   Decimal,
   money,
-  quantityOf,
+  quantityFromDecimal,
   type EnterpriseId,
   type EventId,
   type Money,
@@ -83,7 +83,7 @@ const verifiedFactId = (event: EventId): string => `${event}/verified`;
 /** Facts about savings need a quantity. Here it is always one part for each member. */
 const savingFields = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
   ...({ fact: 'saving', stage, enterprise, baseline: id } as const),
-  quantity: quantityOf(new Decimal(1), 'part'),
+  quantity: quantityFromDecimal(new Decimal(1), 'part'),
   action: { kind: 'campaign', id },
 });
 

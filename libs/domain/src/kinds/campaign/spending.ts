@@ -1,6 +1,6 @@
 // Costs of a campaign. After its end, each change to them changes everybody's part.
 import { compact, omit } from 'es-toolkit';
-import { accept, ifSet, newIdOf, described, refuse, type Money } from '@jointly/kernel';
+import { accept, ifSet, defineIdKind, described, refuse, type Money } from '@jointly/kernel';
 import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch } from '../../framework/refusals';
@@ -33,7 +33,7 @@ import { recountEvents, totalSpent, withCampaignFunding } from './savings';
 import { spentOn, type Campaign, type CampaignCost } from './state';
 
 /** The id of the cost that this command records. */
-export const newCampaignCostId = newIdOf('cost');
+export const newCampaignCostId = defineIdKind('cost');
 
 const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Money }> = ({ lines }, { data }) => {
   if (!lines.some(({ name }) => name === data.line)) return noSuch('budget line', 'line');

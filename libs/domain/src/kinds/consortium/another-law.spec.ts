@@ -1,7 +1,7 @@
 import type { Rule } from '../../book-owner/schemas';
 import { ConsortiumStory, memberId } from '../../testing';
 import { DraftStatutes } from '.';
-import { founders } from './rules/members';
+import { listFounders } from './rules/members';
 
 function signed() {
   const story = new ConsortiumStory({ until: 'PROPOSED' });
@@ -21,16 +21,16 @@ describe('The law of a proposed consortium', () => {
     const { story, drafts } = signed();
     expect([drafts('ohada_scoops'), drafts('ohada_scoops', rules)]).toEqual(['LOOSER_THAN_LAW', undefined]);
     expect(story.consortium.law).toContainEqual({ rule: 'FEWEST_MEMBERS', value: '5', clause: 'art. 204' });
-    expect(founders(story.consortium)).toEqual([]);
+    expect(listFounders(story.consortium)).toEqual([]);
   });
 
   it('is removed, and choosing the same again keeps the signatures', () => {
     const { story, drafts } = signed();
     drafts('none');
     story.signs(memberId(2), 1, { statutesVersion: story.consortium.version });
-    const before = founders(story.consortium);
+    const before = listFounders(story.consortium);
     drafts('none');
-    expect([story.consortium.law, founders(story.consortium)]).toEqual([[], before]);
+    expect([story.consortium.law, listFounders(story.consortium)]).toEqual([[], before]);
     expect(before).not.toEqual([]);
   });
 

@@ -3,7 +3,7 @@ import { requireExisting } from '../../framework/existing';
 import type { ConsortiumEvent } from './events';
 import { abandonedEvent, sharesRedeemedEvent } from './rules/decisions';
 import { countVotes } from './rules/members';
-import { voteEnded } from './rules/votes';
+import { voteEndedEvents } from './rules/votes';
 import type { Consortium, ConsortiumState, Meeting } from './state/consortium';
 
 /** A deadline with the events that are recorded when it passes. */
@@ -49,7 +49,7 @@ function listMeetingDeadlines(consortium: Consortium, meetingId: string, meeting
   return undecidedItems.map(([itemId]) => ({
     name: itemId,
     due: endsAt,
-    passed: (now) => voteEnded(consortium, meetingId, itemId, now),
+    passed: (now) => voteEndedEvents(consortium, meetingId, itemId, now),
   }));
 }
 

@@ -8,7 +8,7 @@ export * from './packs/schema';
 export { laws } from './packs/laws';
 export { leverageRefusal } from './rules/guarantees';
 export { afterAccounts, freeSurplus, redemptionValue } from './state/share-value';
-export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
+export { listBallotsOnItem, isCounted, calculateTurnout } from './rules/votes';
 export { withdrawableClaim, withdrawableDecisions } from './state/withdrawing';
 export { listExcesses } from './state/excesses';
 export { compareWithRule } from './state/statutes';

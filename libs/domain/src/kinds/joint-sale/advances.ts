@@ -4,13 +4,13 @@ import { isEqual } from 'es-toolkit';
 import { Decimal, ifSet, partId, roundMoney, subtractMoney, sumMoney, type CommandId } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import type { JointSaleEvent } from './events';
-import { noPrices, priceOf } from './rules';
+import { noPrices, findGradePrice } from './rules';
 import { ownerRisksAdvances, saleSpendingRefusal } from './spending';
 import type { Delivery, Sale } from './state';
 
 /** The price in the contract. It is zero for a grade that the buyer does not take. */
 export const contractPrice = ({ contract }: Sale, grade: string): Decimal =>
-  priceOf(contract ?? noPrices, grade) ?? new Decimal(0);
+  findGradePrice(contract ?? noPrices, grade) ?? new Decimal(0);
 
 /** What the member is credited once the delivery is confirmed. */
 export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Delivery, 'grade' | 'quantity'>) =>

@@ -25,7 +25,7 @@ type BuyerPrices = PriceList & Pick<Contract, 'buyerId'>;
  * Calculates the bill for a lot. `worth` is the price of the accepted quantity in the buyer's currency. `owed` is what
  * is left of it after the buyer's deduction, in the sale's currency.
  */
-export function billBuyer(sale: Sale, grade: string, contract: BuyerPrices, result: LotResult) {
+export function calculateLotBill(sale: Sale, grade: string, contract: BuyerPrices, result: LotResult) {
   const { accepted, deduction, exchange: rate } = result;
   const price = contract.prices.find((gradePrice) => gradePrice.grade === grade)?.unitPrice;
   const nothing = money(0, listCurrency(sale, contract));
@@ -52,7 +52,7 @@ export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sal
   sale.lots.map((lot) => {
     const { correctedContract: _, ...billed } = lot;
     if (!lot.result || !hasPresentPrices(sale, lot)) return lot;
-    const { owed, buyerId } = billBuyer(sale, lot.grade, corrected, lot.result);
+    const { owed, buyerId } = calculateLotBill(sale, lot.grade, corrected, lot.result);
     const isSameBill = buyerId === lot.contract?.buyerId && isEqual(roundMoney(owed, sale.currency), lot.result.amount);
     return isSameBill ? { ...billed, contract: corrected } : { ...billed, correctedContract: corrected };
   });
@@ -62,7 +62,7 @@ export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sal
  */
 function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: Lot): Money | undefined {
   if (!result || !correctedContract?.prices.some((price) => price.grade === grade)) return undefined;
-  const { worth, owed } = billBuyer(sale, grade, correctedContract, result);
+  const { worth, owed } = calculateLotBill(sale, grade, correctedContract, result);
   const fits = owed.gte(0) && (result.deduction ?? worth).currency === worth.currency;
   return fits ? roundMoney(owed, sale.currency) : undefined;
 }

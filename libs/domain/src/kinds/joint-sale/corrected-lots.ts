@@ -12,7 +12,7 @@ interface Correction {
 }
 
 /** Finds the lot that contains a delivery, and the lot's id. */
-export function findLotOf({ lots }: Sale, id: string): { lotId: string; lot: Lot } | undefined {
+export function findLotWithDelivery({ lots }: Sale, id: string): { lotId: string; lot: Lot } | undefined {
   const entry = lots.findEntry(({ deliveries }) => deliveries.some(({ deliveryId }) => deliveryId === id));
   if (!entry) return undefined;
   const [lotId, lot] = entry;
@@ -26,7 +26,7 @@ export function findLotOf({ lots }: Sale, id: string): { lotId: string; lot: Lot
 export function lotsAfterCorrection(sale: Sale, correction: Correction): Sale['lots'] {
   const { deliveryId, grade, quantity } = correction;
   const wrongId = correction.corrects ?? correction.movedFrom;
-  const containingLot = wrongId && findLotOf(sale, wrongId);
+  const containingLot = wrongId && findLotWithDelivery(sale, wrongId);
   if (!containingLot) return sale.lots;
   const { lotId, lot } = containingLot;
   const firstWeight = getOrThrow(sale.deliveries, wrongId).quantity.value;

@@ -2,7 +2,7 @@ import type { Deadline } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
 import type { JointSaleEvent } from './events';
-import { totalOf } from './rules';
+import { sumGradedQuantities } from './rules';
 import type { JointSaleState } from './state';
 
 /**
@@ -20,6 +20,6 @@ export function passSaleDeadline(state: JointSaleState, { name }: Deadline): rea
   const { saleId, promises, terms, openedIn } = requireExisting(state);
   // No member knows the event id `openedIn`. It shifts the steps a little, so that they reveal no exact quantity.
   return name === progressDeadline
-    ? [progressPublished(totalOf([...promises.values()].flat()), terms.target, openedIn)]
+    ? [progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn)]
     : [{ type: 'SaleHandOverEnded', data: { saleId } }];
 }

@@ -3,7 +3,7 @@ import {
   gatePrice,
   money,
   neutral,
-  quantityOf,
+  quantityFromDecimal,
   quantityOutcome,
   type EnterpriseId,
   type NewFact,
@@ -15,7 +15,14 @@ import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList, SaleData } from './events';
 import { isComplete } from './phase';
-import { findBindingPromises, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
+import {
+  findBindingPromises,
+  isReleased,
+  participants,
+  noPrices,
+  sumGradedQuantities,
+  calculateGradedWorth,
+} from './rules';
 import { expectedCosts } from './sharing';
 import { latestShares, requireContract, type JointSaleState, type Sale } from './state';
 
@@ -90,7 +97,13 @@ function promiseFacts(
   const facts: NewFact[] = [];
   if (!earlierPromises.has(enterprise))
     facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'JOINED' }));
-  facts.push(saleFact(sale, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }));
+  facts.push(
+    saleFact(sale, {
+      fact: 'intended',
+      enterprise,
+      quantity: quantityFromDecimal(sumGradedQuantities(promised), item.unit),
+    }),
+  );
   // The promise was entered for this member by mistake, so the member has not responded after all.
   if (movedTo) facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'NONE' }));
   // Under a contract, a promise changes only by a correction.
@@ -148,13 +161,13 @@ function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent,
 function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList): Gain {
   const { saleId, item } = sale;
   const bindingPromises = findBindingPromises(sale, prices, enterpriseId);
-  const alone = worthOf(sale, bindingPromises, gatePricesFor(sale, prices));
+  const alone = calculateGradedWorth(sale, bindingPromises, gatePricesFor(sale, prices));
   return {
     saleId,
     enterpriseId,
-    quantity: quantityOf(totalOf(bindingPromises), item.unit),
+    quantity: quantityFromDecimal(sumGradedQuantities(bindingPromises), item.unit),
     alone,
-    due: worthOf(sale, bindingPromises, prices),
+    due: calculateGradedWorth(sale, bindingPromises, prices),
   };
 }
 
@@ -229,7 +242,9 @@ function deliveryObligation(
   );
   const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && inTime.length === 0);
   if (!ended && !isNeutral) return [due];
-  const outcome = isNeutral ? neutral : quantityOutcome(quantityOf(totalOf(inTime), item.unit), quantity);
+  const outcome = isNeutral
+    ? neutral
+    : quantityOutcome(quantityFromDecimal(sumGradedQuantities(inTime), item.unit), quantity);
   // The outcome is about the whole obligation, so its share is 1.
   const observation = { outcome, share: '1', observedAt: dueAt };
   return [due, saleFact(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];

@@ -7,7 +7,7 @@ import { isReleased } from './rules';
 import { hasSomethingToShare } from './sharing';
 import { creditedTo, type Delivery, type Sale } from './state';
 
-export const deliveriesOf = ({ deliveries }: Sale, member: EnterpriseId): [string, Delivery][] => [
+export const listMemberDeliveries = ({ deliveries }: Sale, member: EnterpriseId): [string, Delivery][] => [
   ...deliveries.filter(({ enterpriseId }) => enterpriseId === member),
 ];
 
@@ -20,7 +20,7 @@ export const isSharedAgain = (sale: Sale, { fromEnterpriseId }: MovedBetween): b
 
 /** Shows the person who confirms the move what passes to the right member. */
 export function describeMovedPromise(move: MovedBetween, sale: Sale): Values {
-  const deliveries = deliveriesOf(sale, move.fromEnterpriseId).map(([, delivery]) => {
+  const deliveries = listMemberDeliveries(sale, move.fromEnterpriseId).map(([, delivery]) => {
     const { grade, quantity, weighedAt } = delivery;
     return { grade, quantity, weighedAt, advance: advanceFor(sale, delivery) };
   });

@@ -14,7 +14,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import { firstRefusalIn } from '../../framework/first-refusal';
+import { findFirstRefusal } from '../../framework/first-refusal';
 import type { ByEnterprise } from '../../framework/lookups';
 import type { ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../joint-action/amounts';
@@ -72,9 +72,9 @@ export const listCurrency = ({ currency }: Pick<Sale, 'currency'>, { prices, exc
 export function arePrices(options: { readonly needsEveryGrade?: true } = {}): SaleRule<PriceList> {
   return (sale, { data: list }) =>
     gradesRefusal(sale.terms.grades, list.prices, { field: 'prices', ...options }) ??
-    firstRefusalIn(list.prices, ({ grade, unitPrice }, index) => {
+    findFirstRefusal(list.prices, ({ grade, unitPrice }, index) => {
       const field = `prices.${index}.unitPrice`;
-      const amount = orThrow(priceOf(list, grade), 'the price of a listed grade').toFixed();
+      const amount = orThrow(findGradePrice(list, grade), 'the price of a listed grade').toFixed();
       const converted = { amount, currency: sale.currency };
       return (
         moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field)
@@ -83,7 +83,7 @@ export function arePrices(options: { readonly needsEveryGrade?: true } = {}): Sa
 }
 
 /** The price of a grade in the sale's currency. */
-export function priceOf({ prices, exchange }: PriceList, grade: string): Decimal | undefined {
+export function findGradePrice({ prices, exchange }: PriceList, grade: string): Decimal | undefined {
   const gradePrice = prices.find((price) => price.grade === grade);
   return gradePrice && toBookCurrency(new Decimal(gradePrice.unitPrice.amount), exchange);
 }
@@ -99,7 +99,7 @@ export const gatePricesNow = ({ gatePrices }: Sale): PriceList => gatePrices.at(
 
 /** A grade that was added after the traders' prices were noted has none yet. */
 export const hasAllGatePrices = (sale: Sale): boolean =>
-  sale.terms.grades.every((grade) => priceOf(gatePricesNow(sale), grade));
+  sale.terms.grades.every((grade) => findGradePrice(gatePricesNow(sale), grade));
 
 interface Graded {
   readonly grade: string;
@@ -107,12 +107,12 @@ interface Graded {
 }
 
 /** The value of these quantities at these prices. */
-export const worthOf = ({ currency }: Sale, graded: readonly Graded[], prices: PriceList): Money => {
-  const amounts = graded.map(({ grade, quantity }) => priceOf(prices, grade)?.times(quantity.value) ?? 0);
+export const calculateGradedWorth = ({ currency }: Sale, graded: readonly Graded[], prices: PriceList): Money => {
+  const amounts = graded.map(({ grade, quantity }) => findGradePrice(prices, grade)?.times(quantity.value) ?? 0);
   return roundMoney(Decimal.sum(0, ...amounts), currency);
 };
 
-export const totalOf = (entries: readonly Pick<Graded, 'quantity'>[]): Decimal =>
+export const sumGradedQuantities = (entries: readonly Pick<Graded, 'quantity'>[]): Decimal =>
   sumDecimalsBy(entries, ({ quantity }) => quantity.value);
 
 /** The part of a promise that binds the member at these prices. Grades below its least price do not. */
@@ -122,7 +122,7 @@ export const findBindingPromises = (
   enterprise: EnterpriseId,
 ): readonly Promised[] =>
   (promises.get(enterprise) ?? []).filter(({ grade, leastPrice }) =>
-    priceOf(prices, grade)?.gte(leastPrice?.amount ?? 0),
+    findGradePrice(prices, grade)?.gte(leastPrice?.amount ?? 0),
   );
 
 /** Whether a shortfall has no consequence: it is excused, or the member has not accepted a moved deadline. */
@@ -134,8 +134,8 @@ export const findShortMembers = (sale: Sale): EnterpriseId[] => {
   const deliveriesByMember = sale.deliveries.groupBy(({ enterpriseId }) => enterpriseId);
   return [...sale.promises.keys()].filter((member) => {
     if (sale.excused.has(member) || sale.dateStandings?.get(member) === 'WITHDRAWN') return false;
-    const delivered = totalOf([...(deliveriesByMember.get(member)?.values() ?? [])]);
-    const promised = totalOf(findBindingPromises(sale, requireContract(sale), member));
+    const delivered = sumGradedQuantities([...(deliveriesByMember.get(member)?.values() ?? [])]);
+    const promised = sumGradedQuantities(findBindingPromises(sale, requireContract(sale), member));
     return delivered.lt(promised);
   });
 };
@@ -162,7 +162,7 @@ export function changesOnlyPrices(sale: Sale, offer: Omit<Offer, 'expiresAt'>): 
 /** The value at these prices of everything that members have promised. */
 export const poolValue = (sale: Sale, prices: PriceList): Money =>
   sumMoney(
-    [...sale.promises.keys()].map((id) => worthOf(sale, findBindingPromises(sale, prices, id), prices)),
+    [...sale.promises.keys()].map((id) => calculateGradedWorth(sale, findBindingPromises(sale, prices, id), prices)),
     sale.currency,
   );
 

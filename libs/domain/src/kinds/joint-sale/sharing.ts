@@ -6,7 +6,7 @@ import {
   allocate,
   Decimal,
   money,
-  quantityOf,
+  quantityFromDecimal,
   quantityToDecimal,
   subtractMoney,
   type EnterpriseId,
@@ -15,7 +15,15 @@ import {
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
 import { isComplete, isOpen } from './phase';
-import { findBindingPromises, gatePricesAt, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
+import {
+  findBindingPromises,
+  gatePricesAt,
+  isReleased,
+  participants,
+  noPrices,
+  sumGradedQuantities,
+  calculateGradedWorth,
+} from './rules';
 import { creditedTo, type Cost, type Credit, type Delivery, type Lot, type Sale } from './state';
 
 /** An amount or a quantity for each member. */
@@ -74,7 +82,7 @@ function shareProceeds(sale: Sale): Parts {
 
 /** The quantity that each member has to hand over at these prices. */
 const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
-  [...sale.promises.keys()].map((id): Part => [id, totalOf(findBindingPromises(sale, prices, id))]);
+  [...sale.promises.keys()].map((id): Part => [id, sumGradedQuantities(findBindingPromises(sale, prices, id))]);
 
 /** The costs that these members bear, or all costs, in minor units. */
 export const totalCost = ({ costs }: Sale, bearer?: Cost['borneBy']): number =>
@@ -127,7 +135,7 @@ function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart>
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
   const valueAtGate = byMember((delivery) => {
     const gatePrices = gatePricesAt(sale, delivery.weighedAt);
-    return new Decimal(worthOf(sale, [delivery], gatePrices).minor);
+    return new Decimal(calculateGradedWorth(sale, [delivery], gatePrices).minor);
   });
   const allProceeds = shareProceeds(sale);
   const allCosts = shareCosts(sale, handedOver);
@@ -158,7 +166,7 @@ export const listShares = (sale: Sale) =>
   [...calculateMemberParts(sale)].map(([enterpriseId, part]) => ({
     enterpriseId,
     ...part,
-    quantity: quantityOf(part.quantity, sale.item.unit),
+    quantity: quantityFromDecimal(part.quantity, sale.item.unit),
     amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
   }));
 

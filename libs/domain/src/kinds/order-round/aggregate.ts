@@ -4,14 +4,14 @@ import { daysAfter, Decimal, orThrow, type Aggregate, type Deadline, type Instan
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
-import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';
+import { progressDeadline, progressDeadlines, calculateProgressStep } from '../../parts/progress';
 import { collectCommands } from '../../framework/collect';
 import * as commands from './commands';
 import { phoneOrderDeadlines, unopposedOrder } from './commands/phone-order';
 import { roundApproval } from './commands/round-command';
 import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
-import { basketsIn, type Round, type RoundState } from './state';
+import { listCountingBaskets, type Round, type RoundState } from './state';
 
 const daysToPlaceOrder = 14;
 
@@ -31,8 +31,8 @@ function deadlines(state: RoundState): Deadline[] {
 /** Publishes, in coarse steps, how near the baskets are to the supplier's minimum order. */
 function progressEvent(round: Round): RoundEvent {
   const minimumOrder = orThrow(round.terms.minimumOrder, 'the minimum order of the round');
-  const goods = new Decimal(sumBy(basketsIn(round), (basket) => basket.goods));
-  const progress = stepOf(goods, new Decimal(minimumOrder.minor), round.openedIn);
+  const goods = new Decimal(sumBy(listCountingBaskets(round), (basket) => basket.goods));
+  const progress = calculateProgressStep(goods, new Decimal(minimumOrder.minor), round.openedIn);
   return { type: 'PoolProgressTold', data: { progress } };
 }
 

@@ -82,7 +82,7 @@ function tryAndBill(story: RoundStory, { does, at, code, freeLine }: LaterStep, 
   const takes = (quantity: string) => [{ enterpriseId, lines: [{ article: code, quantity }] }];
   const records = (expected: rounds.Invoiced, from: object) => {
     const freeLines = freeLinesOf([freeLine]);
-    const total = money(Math.abs(rounds.grossAmountOf(round, { ...expected, freeLines })), 'ETB');
+    const total = money(Math.abs(rounds.calculateInvoiceGross(round, { ...expected, freeLines })), 'ETB');
     story.invoice({ number: `L${story.events.length}`, freeLines, total, ...from });
     approveLast(story);
   };
@@ -101,7 +101,7 @@ function tryAndBill(story: RoundStory, { does, at, code, freeLine }: LaterStep, 
 }
 
 const atLeastOrdered = (round: rounds.Round, code: string): number =>
-  Math.max(Number(rounds.orderedOf(round, code)), Number(rounds.receivedOf(round, code)));
+  Math.max(Number(rounds.getOrderedQuantity(round, code)), Number(rounds.getReceivedQuantity(round, code)));
 
 /** Records an invoice or a credit note with these prices, has it approved if needed, and bills. */
 function billedAt(story: RoundStory, minorOf: (at: number) => number, free: Plan['free']): void {
@@ -112,9 +112,12 @@ function billedAt(story: RoundStory, minorOf: (at: number) => number, free: Plan
   }));
   const [first] = round.invoices;
   const freeLines = freeLinesOf(free);
-  const after = rounds.restated(round, articles, first ?? rounds.uninvoiced(round, articles), { lines, freeLines });
-  const gross = rounds.grossAmountOf(round, after);
-  const total = money(Math.abs(gross - (first ? rounds.grossAmountOf(round, first) : 0)), 'ETB');
+  const after = rounds.applyStatedFigures(round, articles, first ?? rounds.uninvoiced(round, articles), {
+    lines,
+    freeLines,
+  });
+  const gross = rounds.calculateInvoiceGross(round, after);
+  const total = money(Math.abs(gross - (first ? rounds.calculateInvoiceGross(round, first) : 0)), 'ETB');
   story.invoice({
     number: `N${round.invoices.length}`,
     lines,
@@ -129,7 +132,7 @@ function billedAt(story: RoundStory, minorOf: (at: number) => number, free: Plan
 function expectFairShares({ round, articles }: RoundStory): void {
   for (const { article: code, quantity, rest } of round.order!.lines.values()) {
     const { step, caseSize } = articles.get(code)!;
-    const shares = rounds.basketsIn(round).map(({ enterpriseId, lines }) => {
+    const shares = rounds.listCountingBaskets(round).map(({ enterpriseId, lines }) => {
       const line = lines.find((basketLine) => basketLine.article === code);
       return { got: new Decimal(rounds.allottedTo(round, enterpriseId, code)), most: line?.most ?? 0 };
     });
@@ -158,7 +161,7 @@ function expectBalancedBooks(story: RoundStory, suppliers = [supplierId]): void 
 /** The verifier checks the same. */
 function expectPlanWithinOrder({ round, articles }: RoundStory): void {
   for (const [code, shares] of round.replanned) {
-    const most = rounds.heaviestFor(articles.get(code)!, rounds.orderedOf(round, code));
+    const most = rounds.heaviestFor(articles.get(code)!, rounds.getOrderedQuantity(round, code));
     expect(Decimal.sum(0, ...shares.values()).toNumber()).toBeLessThanOrEqual(most.toNumber());
   }
 }
@@ -166,7 +169,7 @@ function expectPlanWithinOrder({ round, articles }: RoundStory): void {
 function expectListPricesAtMost({ round, articles }: RoundStory): void {
   for (const [member, { sums }] of round.bills) {
     const basket = round.baskets.get(member)!;
-    const lines = [...rounds.takenBy(round, basket)].map(([code, taken], at) => ({
+    const lines = [...rounds.listTakenQuantities(round, basket)].map(([code, taken], at) => ({
       article: code,
       quantity: Decimal.max(taken, basket.lines[at]?.most ?? 0).toFixed(),
     }));
@@ -183,12 +186,12 @@ it('in any round, members get whole steps within their limits, and the books bal
     fc.pre(story !== undefined);
     expectFairShares(story);
     const arrived = (code: string, at: number) =>
-      Math.floor(Number(rounds.orderedOf(story.round, code)) * plan.arrives[at]!) / 100;
+      Math.floor(Number(rounds.getOrderedQuantity(story.round, code)) * plan.arrives[at]!) / 100;
     story.received(Object.fromEntries(codes.map((code, at) => [code, arrived(code, at)])));
     const invoiced = (at: number): number => (plan.articles[at]!.price * plan.invoiced[at]!) / 100;
     billedAt(story, invoiced, plan.free);
     expectBalancedBooks(story);
-    if (plan.returns) story.handedOut(rounds.basketsIn(story.round)[0]!.enterpriseId, { A: 0, B: 0, C: 0 });
+    if (plan.returns) story.handedOut(rounds.listCountingBaskets(story.round)[0]!.enterpriseId, { A: 0, B: 0, C: 0 });
     billedAt(story, (at) => (invoiced(at) * (at === 0 ? plan.credited : 100)) / 100, []);
     expectBalancedBooks(story);
     expectListPricesAtMost(story);

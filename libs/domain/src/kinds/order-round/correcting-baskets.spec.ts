@@ -16,7 +16,7 @@ import {
 import { orderRound } from './aggregate';
 import { CorrectBasket, PlaceRoundOrder } from './commands';
 import { listOrderChanges } from './correction-effects';
-import { takenOf } from './rules/quantities';
+import { getTakenQuantity } from './rules/quantities';
 import type { SupplyTerms } from './agreement/events';
 
 type Wanted = Parameters<typeof basketLines>[0];
@@ -98,7 +98,10 @@ describe('A basket that is corrected after the order', () => {
     const story = ordered({ RICE: 20 }).received({ RICE: 5 }).billed();
     expect(refusalOf(story, { RICE: 2 })).toBe('BASKET_BELOW_GOODS');
     corrects(story.handedOut(wrong, { RICE: 2 }), { RICE: 2 });
-    expect([story.round.order?.lines.get('RICE')?.quantity, takenOf(story.round, other, 'RICE')]).toEqual(['5', '1']);
+    expect([story.round.order?.lines.get('RICE')?.quantity, getTakenQuantity(story.round, other, 'RICE')]).toEqual([
+      '5',
+      '1',
+    ]);
   });
 
   it('is neither recorded by its member, nor confirmed by whoever recorded it', () => {

@@ -1,6 +1,6 @@
 import { ApproveRoundInvoice } from '.';
 import { article, etb, idIn, memberId, price, RoundStory, secondTreasurer } from '../../testing';
-import { billDifferences } from './rules/billing';
+import { calculateBillDifferences } from './rules/billing';
 
 describe('correcting the invoice of a round', () => {
   const received = () =>
@@ -20,7 +20,7 @@ describe('correcting the invoice of a round', () => {
     const corrects = idIn(story.invoice(atPrice(9)), 'invoiceId');
     const { events } = story.billed().invoice({ corrects });
     expect(events.map(({ type }) => type)).toEqual(['RoundInvoiceVoided', 'RoundInvoiceRecorded']);
-    expect(billDifferences(story.round, story.articles)).toMatchObject([
+    expect(calculateBillDifferences(story.round, story.articles)).toMatchObject([
       { enterpriseId: memberId(1), before: { total: 90_00 }, after: { total: 100_00 } },
     ]);
   });

@@ -5,22 +5,25 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { wantedLines } from './commands/basket';
 import { withAllotment } from './evolve';
 import type { Articles } from './price-list/price-list';
-import { changedArticles, followingRound, type BasketCorrection } from './rules/corrected-basket';
-import { orderedOf, receivedOf, takenInAll, takenOf } from './rules/quantities';
+import { listChangedArticles, applyBasketCorrection, type BasketCorrection } from './rules/corrected-basket';
+import { getOrderedQuantity, getReceivedQuantity, sumTakenQuantities, getTakenQuantity } from './rules/quantities';
 import { isInOrder, type Round } from './state';
 
 function describeOrder(round: Round, articles: Articles, codes: readonly string[], member: EnterpriseId): Values {
   const { order, terms } = round;
-  const takenByAll = takenInAll(round);
+  const takenByAll = sumTakenQuantities(round);
   const orderLines = codes.map((code) => {
     const { name, unit } = getOrThrow(articles, code);
-    const leftovers = Decimal.max(0, new Decimal(receivedOf(round, code)).minus(takenByAll.get(code) ?? 0));
+    const leftovers = Decimal.max(0, new Decimal(getReceivedQuantity(round, code)).minus(takenByAll.get(code) ?? 0));
     return {
       name,
-      ordered: { value: orderedOf(round, code), unit },
+      ordered: { value: getOrderedQuantity(round, code), unit },
       unitPrice: order?.lines.get(code)?.unitPrice,
-      memberGets: { value: takenOf(round, member, code), unit },
-      othersGet: { value: new Decimal(takenByAll.get(code) ?? 0).minus(takenOf(round, member, code)).toFixed(), unit },
+      memberGets: { value: getTakenQuantity(round, member, code), unit },
+      othersGet: {
+        value: new Decimal(takenByAll.get(code) ?? 0).minus(getTakenQuantity(round, member, code)).toFixed(),
+        unit,
+      },
       leftovers: { value: leftovers.toFixed(), unit },
     };
   });
@@ -33,12 +36,12 @@ function describeOrder(round: Round, articles: Articles, codes: readonly string[
 export function listOrderChanges(round: Round, articles: Articles, entered: BasketCorrection): FieldChange[] {
   if (!isInOrder(round.baskets.get(entered.enterpriseId)) || round.allotting) return [];
   const correction = { ...entered, lines: wantedLines(entered.lines) };
-  const { corrected, events } = followingRound(round, articles, correction);
+  const { corrected, events } = applyBasketCorrection(round, articles, correction);
   const after = events.reduce(
     (state, event) => (event.type === 'ArticleAllotted' ? withAllotment(state, event.data) : state),
     corrected,
   );
-  const codes = changedArticles(round, correction);
+  const codes = listChangedArticles(round, correction);
   const describe = (state: Round) => describeOrder(state, articles, codes, entered.enterpriseId);
   return listChanges(describe(round), describe(after), {});
 }

@@ -4,8 +4,8 @@ import { Map } from 'immutable';
 import { ifSet, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { RoundData } from './events';
 import type { ArticleQuantity } from './events/billing';
-import { withRecorderOf } from './extras/folds';
-import { takenOf } from './rules/quantities';
+import { withFigureRecorder } from './extras/folds';
+import { getTakenQuantity } from './rules/quantities';
 import type { HandedOut, Round } from './state';
 
 /** The hand-outs or the empties of a round, by member and article. */
@@ -31,8 +31,10 @@ export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>
     ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
   }));
   const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-  const changedLines = lines.filter(({ article, quantity }) => quantity !== takenOf(round, enterpriseId, article));
-  return withRecorderOf({ ...round, handOuts, isUnbilled: true }, [...byArticle(changedLines).keys()], by);
+  const changedLines = lines.filter(
+    ({ article, quantity }) => quantity !== getTakenQuantity(round, enterpriseId, article),
+  );
+  return withFigureRecorder({ ...round, handOuts, isUnbilled: true }, [...byArticle(changedLines).keys()], by);
 }
 
 export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
@@ -40,7 +42,7 @@ export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'
   const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
   const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
   const unlistedCodes = [...stated.keys()].filter((code) => round.extras?.has(code));
-  return { ...withRecorderOf(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
+  return { ...withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
 }
 
 /** The person who confirms entries becomes their recorder, so that the first recorder can bill them. */

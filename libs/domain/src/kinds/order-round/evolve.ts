@@ -15,7 +15,7 @@ import {
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
-import { grossAmountsOf } from '../../invoices/decision-lines';
+import { calculateGrossAmounts } from '../../invoices/decision-lines';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
 import { asBilled, byArticle, withConfirmation, withEmpties, withHandOut, withTaker } from './evolve-hand-outs';
@@ -27,10 +27,10 @@ import {
   withExtra,
   withoutAsked,
   withoutBilledRecorders,
-  withRecorderOf,
+  withFigureRecorder,
   withSkippedOrder,
 } from './extras/folds';
-import { withNewerPrices, withoutRepricingOf } from './newer-prices/state';
+import { withNewerPrices, withoutPendingRepricing } from './newer-prices/state';
 import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
@@ -57,7 +57,11 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
     number,
     ...(number > 0 && { statedIn: eventId }),
   });
-  return { ...withoutRepricingOf(round, basket.enterpriseId), baskets, numbered: Math.max(number, round.numbered) };
+  return {
+    ...withoutPendingRepricing(round, basket.enterpriseId),
+    baskets,
+    numbered: Math.max(number, round.numbered),
+  };
 }
 
 const pendingAllotment = (stage: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
@@ -111,7 +115,7 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
   const isBilledOrInvoiced = round.billing !== undefined || round.invoices.length > 0;
   const hasLateGoods = isPlanFixed(round) && replanned.length > 0 && isBilledOrInvoiced;
   return {
-    ...withRecorderOf(round, recountedArticles(round, lines), recordedBy),
+    ...withFigureRecorder(round, recountedArticles(round, lines), recordedBy),
     status: round.billing ? 'BILLED' : 'RECEIVED',
     receipt: {
       receivedAt: round.receipt?.receivedAt ?? at,
@@ -144,7 +148,7 @@ function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   };
   if (memberInvoice.taxes.length === 0) return billed;
   const itemId = partId('item', memberInvoice.billingId, enterpriseId);
-  return { ...billed, taxedItems: (round.taxedItems ?? Map()).set(itemId, grossAmountsOf(memberInvoice)) };
+  return { ...billed, taxedItems: (round.taxedItems ?? Map()).set(itemId, calculateGrossAmounts(memberInvoice)) };
 }
 
 /** A second person has seen the receipt, by approving an invoice or by billing. */

@@ -6,8 +6,8 @@ import { baselineClass } from '../../joint-action/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';
-import { takenBy } from './rules/quantities';
-import { isInOrder, takersIn, type Basket, type Round, type RoundState } from './state';
+import { listTakenQuantities } from './rules/quantities';
+import { isInOrder, listTakerBaskets, type Basket, type Round, type RoundState } from './state';
 import { factIds } from '../../parts/fact-ids';
 
 const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
@@ -50,9 +50,10 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
  * A tie says which members took goods together. It is stated with the first invoices, so only then can it be corrected.
  */
 function correctedTie(round: Round): NewFact[] {
-  const tookGoods = (basket: Basket) => [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  const tookGoods = (basket: Basket) =>
+    [...listTakenQuantities(round, basket).values()].some((quantity) => quantity !== '0');
   if (round.bills.isEmpty()) return [];
-  const parties = takersIn(round)
+  const parties = listTakerBaskets(round)
     .filter(tookGoods)
     .map(({ enterpriseId }) => enterpriseId);
   return [roundFact(round, { fact: 'tie', parties, isCorrection: true })];

@@ -62,7 +62,7 @@ describe('a member’s basket in an order round', () => {
       [bekele, { SOAP: 3 }],
     ] as const)
       story.fill(member, wanted);
-    expect(rounds.basketsIn(story.round).map(({ enterpriseId }) => enterpriseId)).toEqual([bekele, ama]);
+    expect(rounds.listCountingBaskets(story.round).map(({ enterpriseId }) => enterpriseId)).toEqual([bekele, ama]);
     const commitments = story.facts('committed').map(({ enterprise, binding, value }) => [enterprise, binding, value]);
     expect(commitments).toEqual([
       [bekele, true, etb(10)],

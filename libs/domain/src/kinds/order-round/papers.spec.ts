@@ -245,7 +245,7 @@ describe('Goods that come late', () => {
 
   const cheese = article('CHEESE', '10', { unit: 'kg', unitDecimals: 3 });
   const taken = ({ round }: RoundStory) =>
-    [ama, bekele].map((member) => Number(rounds.takenOf(round, member, 'CHEESE')));
+    [ama, bekele].map((member) => Number(rounds.getTakenQuantity(round, member, 'CHEESE')));
 
   it('are added to what was handed out, up to each member’s part of the order', () => {
     const story = ordered([cheese], [{ CHEESE: 2 }, { CHEESE: 2 }]).received({ CHEESE: 2 });

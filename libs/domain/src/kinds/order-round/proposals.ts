@@ -10,8 +10,8 @@ import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
 import { describeEmptiedBasket } from './rules/emptied-basket';
 import { describeMovedBasket } from './rules/moved-basket';
-import { receivedOf } from './rules/quantities';
-import { netAmountOf, standingPapers } from './rules/invoice';
+import { getReceivedQuantity } from './rules/quantities';
+import { calculateInvoiceNet, standingPapers } from './rules/invoice';
 import type { Round } from './state';
 
 export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
@@ -70,7 +70,7 @@ export function describeFormerPrices(
   return {
     lines: lines.map(({ article }) => ({
       article,
-      quantity: invoiced.get(article)?.quantity ?? receivedOf(round, article),
+      quantity: invoiced.get(article)?.quantity ?? getReceivedQuantity(round, article),
       unitPrice: (invoiced.get(article) ?? round.order?.lines.get(article))?.unitPrice,
     })),
     freight: credited ? money(credited.freight, round.currency) : round.order?.freight,
@@ -119,7 +119,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
       // Both amounts are about all papers of the round.
       effects: ({ freight, excess, agreed, ...paper }, round) => {
         const { currency } = agreed;
-        const difference = excess?.minor ?? netAmountOf({ ...paper, freight: freight.minor }) - agreed.minor;
+        const difference = excess?.minor ?? calculateInvoiceNet({ ...paper, freight: freight.minor }) - agreed.minor;
         const sums = { invoiced: money(agreed.minor + difference, currency), difference: money(difference, currency) };
         return { ...sums, ...describeRelatedPapers(round, paper.credits) };
       },

@@ -162,7 +162,7 @@ describe('leftovers', () => {
     const story = delivered({ slipFrom: etb(100) });
     const answers = [4, 3, 2].map((SALT) => unsigned(story, ama, { SALT }, { isAdded: true }));
     expect(answers).toEqual([undefined, 'MORE_THAN_RECEIVED', undefined]);
-    expect(rounds.takenOf(story.round, ama, 'SALT')).toBe('8');
+    expect(rounds.getTakenQuantity(story.round, ama, 'SALT')).toBe('8');
   });
 
   it('go only to members, and need a slip from one whose basket was left out', () => {
@@ -199,7 +199,7 @@ it.each([
   story.closedWith({ HAM: 10 }, { HAM: 10 }).ordered().received({ HAM: first });
   handedOut?.forEach((HAM, at) => story.handedOut(story.members[at]!, { HAM }));
   const { round } = story.billed().received({ HAM: inAll });
-  expect(story.members.map((member) => rounds.takenOf(round, member, 'HAM'))).toEqual(takes);
+  expect(story.members.map((member) => rounds.getTakenQuantity(round, member, 'HAM'))).toEqual(takes);
 });
 
 it.each([0, 4])('Late goods don’t go to a member that took only %d of the goods that were there for it', (takes) => {

@@ -6,8 +6,8 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../joint-action/baseline';
 import type { RoundEvent } from './events';
 import { isDepositOnly } from './extras/articles';
-import { takenBy } from './rules/quantities';
-import { takersIn, type Basket, type MemberBill, type Round, type RoundState } from './state';
+import { listTakenQuantities } from './rules/quantities';
+import { listTakerBaskets, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
 export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
@@ -48,12 +48,14 @@ const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });
 /** Who gets goods is known once all that arrived is allotted. */
 function receiptFacts(round: Round): ResultFact[] {
   if (!round.receipt || round.allotting) return [];
-  const taking = takersIn(round).map((basket) => takingFact(round, basket));
+  const taking = listTakerBaskets(round).map((basket) => takingFact(round, basket));
   return [{ fact: 'happened', action: actionOf(round), at: round.receipt.receivedAt }, ...taking];
 }
 
 function takingFact(round: Round, basket: Basket): ResultFact {
-  const getsGoods = [...takenBy(round, basket)].some(([code, taken]) => taken !== '0' && !isDepositOnly(round, code));
+  const getsGoods = [...listTakenQuantities(round, basket)].some(
+    ([code, taken]) => taken !== '0' && !isDepositOnly(round, code),
+  );
   const times = getsGoods && round.receipt ? [round.receipt.receivedAt] : [];
   return { fact: 'tookPart', action: actionOf(round), enterprise: basket.enterpriseId, times };
 }

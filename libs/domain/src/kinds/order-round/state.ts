@@ -156,14 +156,14 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
 export type RoundState = Round | Absent;
 
 /** The baskets that count, in the order of their numbers. */
-export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
+export const listCountingBaskets = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
   sortBy([...baskets.values()].filter(isInOrder), ['number']);
 
 /**
  * The baskets that count, and those of the members that only take leftovers or return empties, in the order of their
  * numbers.
  */
-export const takersIn = ({ baskets, handOuts, empties }: Round): Basket[] =>
+export const listTakerBaskets = ({ baskets, handOuts, empties }: Round): Basket[] =>
   sortBy(
     [...baskets.values()].filter(
       (basket) => handOuts.has(basket.enterpriseId) || empties?.has(basket.enterpriseId) || isInOrder(basket),

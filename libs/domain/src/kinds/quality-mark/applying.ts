@@ -1,6 +1,6 @@
 // Quality marks, and members' applications for a licence to use them.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
+import { accept, defineCommand, defineIdKind, described, type EnterpriseId } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { requiresMembership, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
@@ -10,10 +10,10 @@ import { nameSchema, objectSchema, reasonSchema } from '../../framework/schemas'
 import { qualityMarkStream } from '../../framework/streams';
 import { criteriaFields, licenceFields, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt, wasLicensed, type QualityMark, type QualityMarkState } from './state';
+import { getMarkHolder, licenceAt, wasLicensed, type QualityMark, type QualityMarkState } from './state';
 
 /** The id of the mark that this command sets up. */
-export const newMarkId = newIdOf('mark');
+export const newMarkId = defineIdKind('mark');
 
 const criteria = { ...criteriaFields, evidence: described(evidenceSchema, 'The criteria in full.') };
 const settingUp = objectSchema({ title: described(nameSchema, 'The name of the mark.'), ...criteria });
@@ -93,7 +93,7 @@ type Applying = { readonly enterpriseId: EnterpriseId; readonly products: readon
 /** A former member can't apply, but can withdraw its application or give up its licence. */
 const isMemberOrGivesUp: MarkRule<Applying, MemberLookups> = (mark, command, known) => {
   const refused = requiresMembership(command, mark, known);
-  const { application, licences } = holderIn(mark, command.data.enterpriseId);
+  const { application, licences } = getMarkHolder(mark, command.data.enterpriseId);
   const hasNothing = !application && licences.length === 0;
   if (!refused || hasNothing) return refused;
   const isApplying = command.data.products.length > 0;
@@ -109,7 +109,7 @@ export const ApplyForMark = memberMarkCommand({
   rules: [isMemberOrGivesUp, isByLatestCriteria],
   decide: ({ data, now }, mark) => {
     const { markId, enterpriseId, consent } = data;
-    const { application, licences } = holderIn(mark, enterpriseId);
+    const { application, licences } = getMarkHolder(mark, enterpriseId);
     if (data.products.length > 0 || application) return accept({ type: 'MarkAppliedFor', data });
     const standing = licenceAt(licences, now)?.standing;
     return standing === 'VALID' || standing === 'SUSPENDED'
@@ -122,7 +122,7 @@ export const EndApplicationOfLeaver = leaverMarkCommand({
   type: 'EndApplicationOfLeaver',
   description: 'The system ends a former member’s application for a licence.',
   ends: (mark, { enterpriseId }) =>
-    holderIn(mark, enterpriseId).application
+    getMarkHolder(mark, enterpriseId).application
       ? [{ type: 'MarkApplicationLapsed', data: { markId: mark.markId, enterpriseId } }]
       : [],
 });

@@ -25,7 +25,14 @@ import { evidenceSchema } from '../../parts/evidence';
 import { memberMarkCommand, markCommand, markApproval, type MarkRule } from './applying';
 import { auditFields, type MarkDecision, type MarkSubject, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt, withoutOpenAudit, type MarkHolder, type MarkLicence, type QualityMark } from './state';
+import {
+  getMarkHolder,
+  licenceAt,
+  withoutOpenAudit,
+  type MarkHolder,
+  type MarkLicence,
+  type QualityMark,
+} from './state';
 
 /** The time in which a member can answer before its licence is suspended or revoked. */
 const timeToAnswer = days(14);
@@ -55,7 +62,7 @@ const afterPassing: Consequences = { SUSPENDED: 'RESTORE', REVOKED: 'RESTORE' };
 const afterFailing: Consequences = { VALID: 'SUSPEND', SUSPENDED: 'REVOKE' };
 
 const licenceStanding = (mark: QualityMark, { enterpriseId }: Audit, now: Instant) =>
-  licenceAt(holderIn(mark, enterpriseId).licences, now)?.standing;
+  licenceAt(getMarkHolder(mark, enterpriseId).licences, now)?.standing;
 
 function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDecision | undefined {
   if (audit.subject === 'APPLICATION') return audit.passed ? 'GRANT' : undefined;
@@ -65,7 +72,7 @@ function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDec
 }
 
 const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
-  const holder = holderIn(mark, data.enterpriseId);
+  const holder = getMarkHolder(mark, data.enterpriseId);
   const isCorrected = data.corrects !== undefined && holder.openAudit?.auditId === data.corrects;
   const { application } = isCorrected ? withoutOpenAudit(holder) : holder;
   if (data.subject === 'APPLICATION') return application ? undefined : refusal('NOT_APPLIED_FOR');
@@ -82,7 +89,7 @@ const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) => {
   // A first applicant has no licence, and so no standing.
   const standing = licenceStanding(mark, data, now);
   const isSuspendedOrRevoked = standing === 'SUSPENDED' || standing === 'REVOKED';
-  const hasFoundTheFault = isSuspendedOrRevoked && holderIn(mark, data.enterpriseId).auditedBy === actor;
+  const hasFoundTheFault = isSuspendedOrRevoked && getMarkHolder(mark, data.enterpriseId).auditedBy === actor;
   return hasFoundTheFault ? refusal('SAME_PERSON') : undefined;
 };
 
@@ -120,7 +127,7 @@ export const RecordMarkAudit = markCommand({
 });
 
 const hasNotice: MarkRule<ByEnterprise> = (mark, { data }) => {
-  const decision = holderIn(mark, data.enterpriseId).pending.get('LICENCE')?.decision;
+  const decision = getMarkHolder(mark, data.enterpriseId).pending.get('LICENCE')?.decision;
   return decision === 'SUSPEND' || decision === 'REVOKE' ? undefined : refusal('NO_NOTICE');
 };
 
@@ -141,7 +148,7 @@ interface OnAudit {
 }
 
 const hadTimeToAnswer: MarkRule<OnAudit> = (mark, { now, data }) => {
-  const { decidableAt: until } = getOrThrow(holderIn(mark, data.enterpriseId).pending, data.subject);
+  const { decidableAt: until } = getOrThrow(getMarkHolder(mark, data.enterpriseId).pending, data.subject);
   return until <= now ? undefined : refusal('NOTICE_RUNS', { until });
 };
 
@@ -171,7 +178,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
   allowed: [requiresRole('COORDINATOR', 'COMMISSION'), isNotClusterAgent],
   rules: [notInOwnMatter],
   findProposal: (mark, data) => {
-    const audit = holderIn(mark, data.enterpriseId).pending.get(data.subject);
+    const audit = getMarkHolder(mark, data.enterpriseId).pending.get(data.subject);
     return audit?.auditId === data.auditId
       ? { by: audit.auditedBy, delegates: mark.delegates }
       : noSuch('audit', 'auditId');
@@ -182,7 +189,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
       'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit. It takes two people.',
     rules: [hadTimeToAnswer],
     decide: ({ id, now, data }, mark) => {
-      const holder = holderIn(mark, data.enterpriseId);
+      const holder = getMarkHolder(mark, data.enterpriseId);
       const { licences, pending, code = newCode(id) } = holder;
       const { decision } = getOrThrow(pending, data.subject);
       const { products, criteriaVersion, endsAt } =
@@ -196,7 +203,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
     description: 'A person other than the auditor decides that an audit has no consequence. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why not. Stored encrypted.') },
     decide: ({ actor, data }, mark) => {
-      const { auditedBy } = getOrThrow(holderIn(mark, data.enterpriseId).pending, data.subject);
+      const { auditedBy } = getOrThrow(getMarkHolder(mark, data.enterpriseId).pending, data.subject);
       const withdrawal = auditedBy === actor && { isWithdrawn: true as const };
       return accept({ type: 'MarkDecisionTurnedDown', data: { ...data, ...withdrawal } });
     },

@@ -9,7 +9,7 @@ import { notInOwnMatter } from '../../joint-action/another-person';
 import { markCommand, type MarkRule } from './applying';
 import { criteriaFields, licenceFields } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt } from './state';
+import { getMarkHolder, licenceAt } from './state';
 
 /** The people who check products or decide on licences. One of them proposes an edit, and another approves it. */
 export const certifiers = [requiresRole('COORDINATOR', 'COMMISSION', 'INSPECTOR', 'VERIFIER'), isNotClusterAgent];
@@ -18,7 +18,7 @@ type Edit = { readonly enterpriseId: EnterpriseId; readonly products: readonly s
 
 /** A further product needs a check, so an edit only renames or removes. */
 const editsRunningLicence: MarkRule<Edit> = (mark, { data, now }) => {
-  const licence = licenceAt(holderIn(mark, data.enterpriseId).licences, now);
+  const licence = licenceAt(getMarkHolder(mark, data.enterpriseId).licences, now);
   if (licence?.standing !== 'VALID' && licence?.standing !== 'SUSPENDED')
     return refusal('NOT_LICENSED', { field: 'enterpriseId' });
   return data.products.length > licence.products.length ? refusal('PRODUCT_NOT_CHECKED') : undefined;
@@ -29,7 +29,7 @@ const endsInGrantedTime: MarkRule<Edit & { readonly endsAt?: Instant }> = (mark,
   const { enterpriseId, endsAt } = data;
   if (endsAt === undefined) return undefined;
   if (endsAt <= now) return refusal('DEADLINE_PASSED', { field: 'endsAt' });
-  const isGranted = holderIn(mark, enterpriseId).licences.some((licence) => endsAt <= licence.endsAt);
+  const isGranted = getMarkHolder(mark, enterpriseId).licences.some((licence) => endsAt <= licence.endsAt);
   return isGranted ? undefined : refusal('TIME_NOT_GRANTED');
 };
 
@@ -50,7 +50,7 @@ export const EditMarkProducts = needsSecondPerson(
     allowed: certifiers,
     rules: [notInOwnMatter, editsRunningLicence, endsInGrantedTime],
     decide: ({ data }, mark) => {
-      const { products, endsAt } = holderIn(mark, data.enterpriseId).licences.at(-1) ?? {};
+      const { products, endsAt } = getMarkHolder(mark, data.enterpriseId).licences.at(-1) ?? {};
       const keepsEnd = data.endsAt === undefined || data.endsAt === endsAt;
       const isSame = keepsEnd && isEqual(products, data.products);
       return isSame ? accept() : accept({ type: 'MarkProductsEdited', data });

@@ -1,6 +1,6 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import type { QualityMarkEvent } from './events';
-import { holderIn, markDecisionId, type QualityMark } from './state';
+import { getMarkHolder, markDecisionId, type QualityMark } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /** What a second person decides on in a quality mark. */
@@ -21,7 +21,7 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   changes: {
     MarkAudited: {
       effects: ({ enterpriseId, decision }, mark) => {
-        const { application, licences } = holderIn(mark, enterpriseId);
+        const { application, licences } = getMarkHolder(mark, enterpriseId);
         if (decision === 'GRANT') {
           if (!application) return {};
           const { products, criteriaVersion } = application;
@@ -37,7 +37,7 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   changesOfPapers: {
     WithdrawMarkLicence: {
       effects: ({ enterpriseId }, mark) => {
-        const { licences, latestGrant } = holderIn(mark, enterpriseId as EnterpriseId);
+        const { licences, latestGrant } = getMarkHolder(mark, enterpriseId as EnterpriseId);
         const replaced = licences.slice(0, latestGrant?.place ?? 0).at(-1);
         const productsLicensedAgain = replaced?.standing === 'VALID' ? replaced.products : undefined;
         return { products: licences.at(-1)?.products, productsLicensedAgain };
@@ -45,7 +45,7 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
     },
     EditMarkProducts: {
       before: ({ enterpriseId, endsAt }, mark) => {
-        const licence = holderIn(mark, enterpriseId as EnterpriseId).licences.at(-1);
+        const licence = getMarkHolder(mark, enterpriseId as EnterpriseId).licences.at(-1);
         return { products: licence?.products, ...(endsAt !== undefined && { endsAt: licence?.endsAt }) };
       },
     },

@@ -91,7 +91,7 @@ export type QualityMarkState = Absent | QualityMark;
 
 const emptyHolder: MarkHolder = { pending: Map(), licences: [] };
 
-export const holderIn = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
+export const getMarkHolder = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
   holders.get(enterprise, emptyHolder);
 
 /** A licence that was given by mistake does not count. */

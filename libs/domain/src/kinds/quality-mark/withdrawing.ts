@@ -9,7 +9,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { markCommand, type MarkRule } from './applying';
 import { certifiers } from './editing';
 import { refusal } from './refusals';
-import { holderIn, type MarkHolder } from './state';
+import { getMarkHolder, type MarkHolder } from './state';
 
 /** A withdrawal must not wipe out findings against the licence. */
 export const canWithdrawLicence = ({ latestGrant, licences, pending }: MarkHolder): boolean =>
@@ -19,7 +19,7 @@ export const canWithdrawLicence = ({ latestGrant, licences, pending }: MarkHolde
 
 /** At the approval, `now` is the time of the proposal. A licence that was given since is not the one that was meant. */
 const isWithdrawable: MarkRule<ByEnterprise> = (mark, { data, now }) => {
-  const holder = holderIn(mark, data.enterpriseId);
+  const holder = getMarkHolder(mark, data.enterpriseId);
   const granted = holder.latestGrant && holder.licences[holder.latestGrant.place];
   if (!granted || granted.decidedAt > now) return refusal('NOTHING_TO_WITHDRAW');
   return canWithdrawLicence(holder) ? undefined : refusal('LICENCE_HAS_FINDINGS');

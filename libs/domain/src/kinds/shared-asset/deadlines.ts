@@ -2,18 +2,18 @@
 import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
-import { feeFor, billEvents } from './rules/billing';
+import { bookingFeeEvents, billEvents } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
-import { allActForEnterprise, minutesDown } from './state/downtimes';
+import { allActForEnterprise, countDowntimeMinutes } from './state/downtimes';
 import { isUnderway } from './state/phase';
-import { joiningEnded } from './rules/runs';
+import { joiningEndedEvent } from './rules/runs';
 import { nextFreeSlots } from './rules/slots';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
 import { upkeepDeadlines, maintenanceDueEvents } from './rules/upkeep';
 import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
-import { otherUse } from './rules/excuses';
+import { findOtherUse } from './rules/excuses';
 import { findContinuation, findUseToContinue } from './rules/extension';
 import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
 import { requireUsage } from './state/usage';
@@ -88,7 +88,7 @@ export function passAssetDeadline(
 
 function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedAssetEvent[] {
   const [kind, id = ''] = name.split(':');
-  if (kind === 'joining') return [joiningEnded(asset, getOrThrow(asset.runs, id))];
+  if (kind === 'joining') return [joiningEndedEvent(asset, getOrThrow(asset.runs, id))];
   if (kind === 'maintenance') return maintenanceDueEvents(asset, 'DATE');
   if (kind === 'depreciation') return depreciationEvents(asset, now);
   if (kind === 'invoice') return [invoiceEvent(asset)];
@@ -132,15 +132,15 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
   const alternatives = nextFreeSlots(asset, start, end, now);
   const { downtime } = asset;
   const isReportedByOthers = downtime !== undefined && !allActForEnterprise(asset, booking, downtime.reporters);
-  if (isReportedByOthers || minutesDown(asset, booking, waited) > 0)
+  if (isReportedByOthers || countDowntimeMinutes(asset, booking, waited) > 0)
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', downtime?.downtimeId, alternatives)];
-  const previousUse = currentUse(asset) ?? otherUse(asset, booking, waited);
+  const previousUse = currentUse(asset) ?? findOtherUse(asset, booking, waited);
   // A use as booked ends at this very moment at the latest.
   if (previousUse && !requireUsage(previousUse).isAsBooked)
     return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', previousUse.bookingId, alternatives)];
   if (booking.isBilledAsBooked)
     return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start, countsAsKept: true } }];
-  return [{ type: 'BookingMissed', data: ids }, ...feeFor(asset, booking, 'NO_SHOW', now)];
+  return [{ type: 'BookingMissed', data: ids }, ...bookingFeeEvents(asset, booking, 'NO_SHOW', now)];
 }
 
 /** A use that began as booked also ends as booked. Any other return is overdue. */

@@ -5,8 +5,8 @@ import type { Slot } from './events/schemas';
 import { quoteChange } from './commands/booking/change';
 import { quoteEntry } from './commands/use/kept-booking';
 import { bookingWithReading } from './commands/use/meter';
-import { useToCorrect } from './commands/use/use-correction';
-import { priceOf } from './rules/depreciation';
+import { findUseToCorrect } from './commands/use/use-correction';
+import { sumPriceAndGrants } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
@@ -83,7 +83,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       id: priceProposalId(assetId),
       kind: 'INVOICE',
       assetId,
-      amount: priceOf(bill),
+      amount: sumPriceAndGrants(bill),
       approve: 'ApproveAssetPrice',
       reject: 'RejectAssetPrice',
       ...ifSet({ supplierId }),
@@ -127,7 +127,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     AcquisitionRecorded: {
-      effects: (bill, { acquisition }) => ({ total: priceOf(bill), isCorrection: acquisition && true }),
+      effects: (bill, { acquisition }) => ({ total: sumPriceAndGrants(bill), isCorrection: acquisition && true }),
       before: (_, { acquisition }) => {
         const { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt } = acquisition ?? {};
         return { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt };
@@ -227,9 +227,9 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     CorrectUse: {
-      effects: ({ wordId }, asset, now) => ({ bill: useToCorrect(asset, wordId as string, now)?.correctedAmount }),
+      effects: ({ wordId }, asset, now) => ({ bill: findUseToCorrect(asset, wordId as string, now)?.correctedAmount }),
       before: ({ wordId }, asset, now) => {
-        const { start, end, amount } = useToCorrect(asset, wordId as string, now) ?? {};
+        const { start, end, amount } = findUseToCorrect(asset, wordId as string, now) ?? {};
         return { start, end, bill: amount };
       },
     },

@@ -10,8 +10,8 @@ import {
 } from '../../accounts/settlement/postings';
 import { cancellationId, ownersPartId } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
-import { priceItemOf, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
-import { priceOf } from './rules/depreciation';
+import { buildPriceItemId, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
+import { sumPriceAndGrants } from './rules/depreciation';
 
 /**
  * Connects shared assets with accounts, as a table of reactions without state: users owe charges, fees and their part
@@ -139,7 +139,7 @@ type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = assetAction(assetId);
-  const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
+  const cost = { ...bill, costId: buildPriceItemId(bill), amount: sumPriceAndGrants(bill), incurredAt };
   const cancellation = replaces && {
     itemId: cancellationId(replaces.itemId),
     action,

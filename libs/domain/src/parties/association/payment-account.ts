@@ -1,6 +1,6 @@
 // The account that members pay to. A person who could change it alone could receive all payments, so each change needs
 // a second person.
-import { newIdOf, described, recordAs, recordWithId, type Policy } from '@jointly/kernel';
+import { defineIdKind, described, recordAs, recordWithId, type Policy } from '@jointly/kernel';
 import { roleRefusal } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
@@ -10,7 +10,7 @@ import { paymentAccountFields } from '../../party-states/association/events';
 import { associationCommand, associationApproval } from './define';
 
 /** The id of the account that this command proposes. */
-export const newPaymentAccountId = newIdOf('payTo');
+export const newPaymentAccountId = defineIdKind('payTo');
 
 const keepsBooks: Policy<unknown, AssociationState, unknown> = (command, association) =>
   roleRefusal(association, command, ['COORDINATOR', 'TREASURER']);

@@ -7,7 +7,7 @@ import {
   Decimal,
   defineCommand,
   ifSet,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   type Policy,
@@ -23,7 +23,7 @@ import { isInForce, isLimited, type Role } from '../../party-states/association/
 import {
   foreignAmount,
   someRulesSchema,
-  statedRulesOf,
+  flattenRuleSettings,
   withRules,
   type SomeRules,
   type StatedRules,
@@ -88,7 +88,7 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
   policies: [byCoordinator, inItsCurrency],
   decide: ({ id, data }, state) => {
     const association = requireExisting(state);
-    const present = statedRulesOf(association.rules);
+    const present = flattenRuleSettings(association.rules);
     const changed = changedRules(data, present);
     const waiting = changed.filter((name) => !mayBeChangedAlone(name, data, present));
     if (waiting.length === 0) return accept(rulesChangedEvent(association, data));
@@ -97,7 +97,7 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
     // The proposal comes last, because RulesChanged ends the one that waits.
     return accept(...immediateChange, {
       type: 'RulesProposed',
-      data: { ruleChangeId: newIdOf('ruleChange')(id), rules: pick(data, waiting) },
+      data: { ruleChangeId: defineIdKind('ruleChange')(id), rules: pick(data, waiting) },
     });
   },
 });

@@ -17,12 +17,12 @@ import {
   treasurer,
 } from '../../testing';
 import { RevokeRole } from './officers';
-import { foundingRules, statedRulesOf, type SomeRules } from '../../party-states/association/rules';
+import { foundingRules, flattenRuleSettings, type SomeRules } from '../../party-states/association/rules';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import type { ActiveAssociation } from '../../party-states/association/state';
 
 const rulesIn = ({ world }: Story) =>
-  statedRulesOf(world.state<ActiveAssociation>(associationStream(testAssociation)).rules);
+  flattenRuleSettings(world.state<ActiveAssociation>(associationStream(testAssociation)).rules);
 const usual = { rules: { awardApprovals: 2, directAwardLimit: etb(100), sealedBidsAbove: etb(9_000) } };
 
 /** One change of each rule that needs a second person. */

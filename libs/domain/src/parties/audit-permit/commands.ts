@@ -6,7 +6,7 @@ import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { objectSchema } from '../../framework/schemas';
 import { auditPermitStream } from '../../framework/streams';
-import { permitOf } from '../../party-states/association/roles';
+import { findAuditPermit } from '../../party-states/association/roles';
 import { lookFields, type AuditPermitEvent, type AuditPermitState } from './state';
 import { grantsIn } from '../../party-states/association/state';
 import { unchanged } from '../../framework/fold-table';
@@ -17,7 +17,7 @@ type Input = Static<typeof input>;
 const limitedViews: readonly Input['view'][] = ['FINDINGS', 'EXPORT', 'REPORT'];
 
 const isPermitted: Policy<Input, AuditPermitState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
-  const permit = permitOf(grantsIn(association.state), actor, now);
+  const permit = findAuditPermit(grantsIn(association.state), actor, now);
   if (!permit) return refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
   // A permit can be limited to some joint actions. What the auditor looks at (`about`) must then be one of them.
   const { actions } = permit.scope;

@@ -1,5 +1,5 @@
 // A second person confirms or rejects the telephone numbers and e-mail addresses to which sign-in codes are sent.
-import { accept, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
+import { accept, defineIdKind, described, recordAs, type Policy } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
@@ -9,7 +9,7 @@ import { contactSchema } from '../../party-states/contact/events';
 import { personCommand, personApproval } from '../person/define';
 
 /** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */
-export const newContactId = newIdOf('contact');
+export const newContactId = defineIdKind('contact');
 
 const thisContactFields = {
   personId: personIdSchema,

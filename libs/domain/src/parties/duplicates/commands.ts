@@ -2,7 +2,7 @@
 // and the "duplicate" leaves all lists. The commands are decided on the stream of the duplicate.
 import {
   accept,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   recordAs,
@@ -136,7 +136,7 @@ export const JoinEntries = joinCommand({
     ({ data, now }, _duplicate, known) => holderRefusal(data, now, known),
   ],
   decide: ({ id, data: { withHistory: _, ...data } }) =>
-    accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
+    accept({ type: 'JoinProposed', data: { joinId: defineIdKind('join')(id), ...data } }),
 });
 
 const rejectionFields = { joinId: idSchema, duplicateId: duplicateIdSchema };

@@ -3,7 +3,7 @@
 import {
   accept,
   described,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   recordAs,
@@ -104,7 +104,7 @@ const replacedMandates = (
     .map(({ mandateId }) => ({ type: 'MandateEnded', data: { enterpriseId, mandateId } }));
 
 /** The id of the mandate that this command gives. */
-export const newMandateId = newIdOf('mandate');
+export const newMandateId = defineIdKind('mandate');
 
 export const AppointDelegate = enterpriseCommand({
   type: 'AppointDelegate',

@@ -1,7 +1,13 @@
 // Moves a joint action of any kind to the right cluster.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, type EventOf, type Policy, type StreamId } from '@jointly/kernel';
-import { hasRoleOrOffice, needsSecondPerson, placeOf, roleRefusal, type AssociationLookups } from '../../authority';
+import {
+  hasRoleOrOffice,
+  needsSecondPerson,
+  determinePlace,
+  roleRefusal,
+  type AssociationLookups,
+} from '../../authority';
 import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -30,7 +36,7 @@ const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined :
 const requiresRoleOrOffice =
   (...roles: readonly Role[]): Policy<Input, object, AssociationLookups> =>
   (command, action, known) => {
-    const place = placeOf(action, command.data);
+    const place = determinePlace(action, command.data);
     if (hasRoleOrOffice(known, command, roles, place)) return undefined;
     return roleRefusal(known.association.state, command, roles, undefined, place);
   };

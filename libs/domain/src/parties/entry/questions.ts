@@ -1,6 +1,6 @@
 // Edits the question of a resolution on a meeting's agenda. Other words could change what the members decide.
 import type { Command, Instant, JsonObject, Policy } from '@jointly/kernel';
-import { isBookkeeper, officeIn, placeOf, roleRefusal, type AssociationLookups } from '../../authority';
+import { isBookkeeper, officeIn, determinePlace, roleRefusal, type AssociationLookups } from '../../authority';
 import { ruleOn } from '../../book-owner/statutes';
 import type { Statutes } from '../../book-owner/state';
 import { requireExisting } from '../../framework/existing';
@@ -73,7 +73,7 @@ export function editsCalledQuestion(state: object, { data, now }: Command<Edit>,
 export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command, state, known) => {
   if (command.data.question === undefined) return isBookkeeper(command, state, known);
   if (officeIn(known.owner, command.actor)) return undefined;
-  const place = placeOf(state, command.data);
+  const place = determinePlace(state, command.data);
   return roleRefusal(
     known.association.state,
     command,

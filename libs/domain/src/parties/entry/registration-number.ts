@@ -1,5 +1,5 @@
 // Corrects the registration number of an enterprise. It takes two people, since the number ties a firm to its history.
-import { newIdOf, optional, type Command, type Policy, type StreamState } from '@jointly/kernel';
+import { defineIdKind, optional, type Command, type Policy, type StreamState } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
 import { keyedHashSchema, textSchema, type FieldValues } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
@@ -38,6 +38,10 @@ export function proposedNumber(
 ): CorrectionEvent[] {
   if (registrationNumber === undefined || legalIdentity === undefined) return [];
   if (reservation?.state.enterpriseId === subjectId && hasReservedNumber(enterprise, legalIdentity)) return [];
-  const correction = { subjectId, detail: 'REGISTRATION_NUMBER', correctionId: newIdOf('correction')(id) } as const;
+  const correction = {
+    subjectId,
+    detail: 'REGISTRATION_NUMBER',
+    correctionId: defineIdKind('correction')(id),
+  } as const;
   return [{ type: 'CorrectionProposed', data: { ...correction, registrationNumber, legalIdentity } }];
 }

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { mapValues, partition, pick } from 'es-toolkit';
 import { ifSet, optional, streamId, type Command, type Policy, type StreamId } from '@jointly/kernel';
-import { hasRoleOrOffice, officeIn, roleRefusal, placeOf, type AssociationLookups } from '../../authority';
+import { hasRoleOrOffice, officeIn, roleRefusal, determinePlace, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
 import {
   idSchema,
@@ -105,7 +105,7 @@ export type Edit = FieldValues<typeof textFields> & { readonly id: string; reado
  * edit those of its meetings, and its chair or manager the rest.
  */
 export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
-  const place = placeOf(state, command.data);
+  const place = determinePlace(state, command.data);
   const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
   if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
   const roles =

@@ -1,6 +1,6 @@
 // Two people sign out somebody who has lost their phone. In an association with two officers, the second person is a
 // member's delegate.
-import { accept, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
+import { accept, described, defineIdKind, optional, type Command, type Policy } from '@jointly/kernel';
 import { officerOrDelegateRefusal, requiresRole, type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -15,7 +15,7 @@ import { lostPhoneStatus } from '../../party-states/lost-phone/state';
 import { personCommand } from '../person/define';
 import { lookUpMember } from '../association/officers';
 
-export const newReportId = newIdOf('report');
+export const newReportId = defineIdKind('report');
 
 const reportFields = {
   personId: described(personIdSchema, 'The person whose sessions and contacts can no longer be trusted.'),

@@ -1,6 +1,14 @@
 // The commands about messages: a server sends them, and each person chooses how to get them.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, canonicalJson, defineCommand, newIdOf, optional, recordAs, type Aggregate } from '@jointly/kernel';
+import {
+  accept,
+  canonicalJson,
+  defineCommand,
+  defineIdKind,
+  optional,
+  recordAs,
+  type Aggregate,
+} from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { objectSchema } from '../../framework/schemas';
 import { messagesStream } from '../../framework/streams';
@@ -10,7 +18,7 @@ import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoi
 import { lookUpActor } from '../../framework/lookups';
 import { commandsIn } from '../../framework/commands-in';
 
-const newMessageId = newIdOf('message');
+const newMessageId = defineIdKind('message');
 
 /** A command of the servers that send. It is decided on the stream of the person, or on that of the installation. */
 const { command: serverCommand } = commandsIn<MessagesState, MessageEvent, Record<never, never>>({

@@ -6,7 +6,7 @@ import {
   described,
   ifSet,
   newId,
-  newIdOf,
+  defineIdKind,
   optional,
   recordWithId,
   type Aggregate,
@@ -54,7 +54,7 @@ const formNetworkInput = objectSchema({
 type ParentLookups = AssociationLookups & { readonly parent: StreamState<NetworkState> };
 
 /** The id of the network that this command forms. */
-export const newNetworkId = newIdOf('network');
+export const newNetworkId = defineIdKind('network');
 
 export const FormNetwork = defineCommand<Static<typeof formNetworkInput>, NetworkState, ParentLookups, NetworkEvent>({
   type: 'FormNetwork',

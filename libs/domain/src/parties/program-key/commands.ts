@@ -4,7 +4,7 @@ import {
   days,
   later,
   logStream,
-  newIdOf,
+  defineIdKind,
   orThrow,
   recordAs,
   type Policy,
@@ -18,7 +18,7 @@ import { noSuch, refusalsWith } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import type { Restores } from '../../parts/restores';
 import { bookkeepingRoles } from '../../party-states/association/leaving-office';
-import { hasKeyEnded, keyStatusOf, programKeysStream, type KeysState } from './state';
+import { hasKeyEnded, determineKeyStatus, programKeysStream, type KeysState } from './state';
 import { keyFields, programKeyId, secretHash, type KeyEvent } from './events';
 
 export const keyRefusals = {
@@ -34,7 +34,7 @@ const mostKeys = 20;
 /** Two years, also with a leap day and until the end of their last day. */
 const longestLife = days(732);
 
-export const newProgramKeyId = newIdOf('programKey');
+export const newProgramKeyId = defineIdKind('programKey');
 
 type Known = AssociationLookups & { readonly restores: StreamState<Restores> };
 type Rule<Data = unknown> = Policy<Data, KeysState, Known>;
@@ -46,7 +46,7 @@ const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
 });
 
 const isBelowKeyLimit: Rule = ({ now }, { keys }, known) =>
-  keys.filter((key) => !hasKeyEnded(keyStatusOf(key, known, now))).length < mostKeys
+  keys.filter((key) => !hasKeyEnded(determineKeyStatus(key, known, now))).length < mostKeys
     ? undefined
     : refusal('TOO_MANY_KEYS', { most: mostKeys });
 
@@ -78,7 +78,7 @@ const requireKey = (state: KeysState, data: NamesKey) => orThrow(findKey(state, 
 const exists: Rule<NamesKey> = ({ data }, state) => (findKey(state, data) ? undefined : noSuch('key', 'programKeyId'));
 
 const hasNotEnded: Rule<NamesKey> = ({ data, now }, state, known) =>
-  hasKeyEnded(keyStatusOf(requireKey(state, data), known, now)) ? refusal('KEY_ENDED') : undefined;
+  hasKeyEnded(determineKeyStatus(requireKey(state, data), known, now)) ? refusal('KEY_ENDED') : undefined;
 
 const isProposedByAnother: Rule<NamesKey> = ({ actor, data }, state) => {
   const by = findKey(state, data)?.proposedBy;
@@ -95,7 +95,7 @@ export const ApproveProgramKey = keyCommand({
 });
 
 const isSuspended: Rule<NamesKey> = ({ data, now }, state, known) =>
-  keyStatusOf(requireKey(state, data), known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
+  determineKeyStatus(requireKey(state, data), known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
 
 export const ResumeProgramKey = keyCommand({
   type: 'ResumeProgramKey',

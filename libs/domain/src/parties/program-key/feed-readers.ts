@@ -18,7 +18,7 @@ import { requireExisting } from '../../framework/existing';
 import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
-import { permitOf } from '../../party-states/association/roles';
+import { findAuditPermit } from '../../party-states/association/roles';
 import { grantsIn } from '../../party-states/association/state';
 
 export const feedReaderStream = (association: AssociationId, readerId: string) =>
@@ -47,7 +47,7 @@ type Input = FeedReadEvent['data'];
 
 /** A key is no person, so the system records its looks. */
 const isReader: Policy<Input, FeedReaderState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
-  const hasPermit = permitOf(grantsIn(association.state), actor, now);
+  const hasPermit = findAuditPermit(grantsIn(association.state), actor, now);
   return actor === systemActor || (hasPermit && data.readerId === actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });

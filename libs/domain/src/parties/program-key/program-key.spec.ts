@@ -4,7 +4,7 @@ import { coordinator, delegateOf, hawi, idIn, memberId, morning, roleGranted, St
 import { secondTreasurer, testAssociation, treasurer, type GivenEvent } from '../../testing';
 import { ApproveProgramKey, CreateProgramKey, ResumeProgramKey, RevokeProgramKey } from './commands';
 import { ReadFeed } from './feed-readers';
-import { keyStatusOf, programKeysStream, type KeyLookups, type KeysState } from './state';
+import { determineKeyStatus, programKeysStream, type KeyLookups, type KeysState } from './state';
 
 const inDays = (count: number): Instant => later(morning, days(count));
 const key = { name: 'Accounting', scopes: ['MONEY' as const], endsAt: inDays(365), secretHash: 'h'.repeat(43) };
@@ -19,7 +19,7 @@ class KeyStory extends Story {
       association: { state: world.state(associationStream(testAssociation)) },
       restores: { state: world.state(logStream(testAssociation)) },
     };
-    return keyStatusOf(world.state<KeysState>(programKeysStream(testAssociation)).keys[0]!, known, world.now);
+    return determineKeyStatus(world.state<KeysState>(programKeysStream(testAssociation)).keys[0]!, known, world.now);
   }
 
   approve(): this {

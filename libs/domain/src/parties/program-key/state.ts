@@ -59,7 +59,7 @@ export interface KeyLookups {
   readonly restores: { readonly state: Restores };
 }
 
-export function keyStatusOf(key: ProgramKey, { association, restores }: KeyLookups, now: Instant): KeyStatus {
+export function determineKeyStatus(key: ProgramKey, { association, restores }: KeyLookups, now: Instant): KeyStatus {
   if (key.isRevoked) return 'REVOKED';
   if (now >= key.endsAt) return 'EXPIRED';
   if (!keepsBooksSince(association.state, key.madeBy, key.associationRevision, now)) return 'MAKER_LEFT';

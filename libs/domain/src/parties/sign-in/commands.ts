@@ -8,7 +8,7 @@ import {
   described,
   later,
   latest,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   recordAs,
@@ -33,7 +33,7 @@ import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 /** How long codes are valid. */
 const validFor = days(3);
 
-export const newSheetId = newIdOf('sheet');
+export const newSheetId = defineIdKind('sheet');
 
 const preparationFields = {
   personIds: described(

@@ -1,6 +1,6 @@
 // Enters suppliers and support institutions, and deactivates them.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
+import { accept, defineCommand, defineIdKind, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../authority';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -32,7 +32,7 @@ const registerSupplierInput = objectSchema({
 });
 
 /** The id of the supplier that this command registers. */
-export const newSupplierId = newIdOf('supplier');
+export const newSupplierId = defineIdKind('supplier');
 
 export const RegisterSupplier = defineCommand<
   Static<typeof registerSupplierInput>,

@@ -98,7 +98,7 @@ export const isInForce = ({ end, awaits }: Pick<RoleGrant, 'end' | 'awaits'>, no
   awaits === undefined && (end === undefined || now < end);
 
 /** What an auditor may see at this time. */
-export const permitOf = (grants: readonly RoleGrant[], person: PersonId, now: Instant): Permit | undefined =>
+export const findAuditPermit = (grants: readonly RoleGrant[], person: PersonId, now: Instant): Permit | undefined =>
   grants.find(
     (grant): grant is Permit =>
       grant.personId === person && grant.role === 'AUDITOR' && grant.scope !== undefined && isInForce(grant, now),

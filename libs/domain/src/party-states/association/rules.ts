@@ -151,7 +151,7 @@ const toRuleSettings = ({
 });
 
 /** Converts them back to a flat list. */
-export const statedRulesOf = ({ reliability, participation, ...ungroupedRules }: RuleSettings): StatedRules => ({
+export const flattenRuleSettings = ({ reliability, participation, ...ungroupedRules }: RuleSettings): StatedRules => ({
   ...ungroupedRules,
   reliabilityHalfLifeDays: reliability.halfLifeDays,
   reliabilityMinimumObservations: reliability.minimumObservations,
@@ -174,7 +174,7 @@ export const defaultRules = (currency: Currency): RuleSettings => ({
 });
 
 export const withRules = (rules: RuleSettings, changes: SomeRules): RuleSettings =>
-  toRuleSettings({ ...statedRulesOf(rules), ...changes });
+  toRuleSettings({ ...flattenRuleSettings(rules), ...changes });
 
 /**
  * The default rules with the founder's changes. Reliability needs three months by default, unless the founder states a

@@ -39,7 +39,7 @@ export const ownProposalsRejected = (personId: PersonId, { proposed }: Contacts 
   });
 
 /** Says which of the two an event contains: a telephone number or an e-mail address. */
-export const contactIn = (data: object): Contact => ('phone' in data ? 'PHONE' : 'EMAIL');
+export const determineContactKind = (data: object): Contact => ('phone' in data ? 'PHONE' : 'EMAIL');
 
 /**
  * The contacts after one person recorded them without a proposal: at a registration, or in a correction by an earlier
@@ -56,7 +56,7 @@ export function evolveContacts({ known, proposed }: Contacts, event: RecordedEve
     const { actor: by, command, signInBy } = metadata;
     const isOwnEntry = command === 'ChangeOwnContacts';
     const proposal = { contactId: data.contactId, by, ...(isOwnEntry && signInBy && { signInBy }) };
-    return { known, proposed: { ...proposed, [contactIn(data)]: proposal } };
+    return { known, proposed: { ...proposed, [determineContactKind(data)]: proposal } };
   }
   const { contact } = event.data;
   const { [contact]: proposal, ...otherProposals } = proposed;

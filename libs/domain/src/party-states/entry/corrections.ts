@@ -4,7 +4,7 @@ import type { Static } from '@sinclair/typebox';
 import {
   defineEvent,
   enumSchema,
-  newIdOf,
+  defineIdKind,
   optional,
   personal,
   type Command,
@@ -82,7 +82,7 @@ export const proposedCorrections = (
     .filter((detail) => values[fieldOfDetail[detail]] !== undefined)
     .map((detail) => {
       const field = fieldOfDetail[detail];
-      const correction = { subjectId: data.id, detail, correctionId: newIdOf('correction')(id) };
+      const correction = { subjectId: data.id, detail, correctionId: defineIdKind('correction')(id) };
       return { type: 'CorrectionProposed', data: { ...correction, [field]: values[field] } };
     });
 

@@ -1,5 +1,5 @@
 // Records who sits in the bodies of a cluster, and what they decided.
-import { accept, newIdOf, described, recordAs } from '@jointly/kernel';
+import { accept, defineIdKind, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../joint-action/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
@@ -19,7 +19,7 @@ export const SeatClusterBody = clusterCommand({
 });
 
 /** The id of the minutes that this command records. */
-export const newMinutesId = newIdOf('minutes');
+export const newMinutesId = defineIdKind('minutes');
 
 export const RecordClusterMinutes = clusterCommand({
   type: 'RecordClusterMinutes',

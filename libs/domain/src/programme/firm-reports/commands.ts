@@ -11,7 +11,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import {
-  consentOf,
+  determineConsent,
   requiresMandate,
   requiresMembership,
   type AssociationLookups,
@@ -101,7 +101,10 @@ export const ReportFirmFigures = reportCommand({
   ],
   decide(command, _years, known) {
     const { evidence: _, ...data } = command.data;
-    return accept({ type: 'FirmFiguresReported', data: { ...data, consent: consentOf(command, known, 'COMMIT') } });
+    return accept({
+      type: 'FirmFiguresReported',
+      data: { ...data, consent: determineConsent(command, known, 'COMMIT') },
+    });
   },
 });
 
@@ -112,7 +115,10 @@ export const WithdrawFirmReport = reportCommand({
   rules: [({ data }, years) => (years.includes(data.year) ? undefined : noSuch('report', 'year'))],
   decide(command, _years, known) {
     const { evidence: _, ...data } = command.data;
-    return accept({ type: 'FirmReportWithdrawn', data: { ...data, consent: consentOf(command, known, 'COMMIT') } });
+    return accept({
+      type: 'FirmReportWithdrawn',
+      data: { ...data, consent: determineConsent(command, known, 'COMMIT') },
+    });
   },
 });
 

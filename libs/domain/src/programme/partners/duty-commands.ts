@@ -1,5 +1,5 @@
 // Records what partners of a cluster have to do, and whether they did.
-import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { accept, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
 import { supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { withSupplier } from '../../framework/lookups';
@@ -9,7 +9,7 @@ import { dutyFields, dutyOutcomeSchema } from './duty-events';
 import { plannersOnly, requiresPlanner } from '../plan/commands';
 
 /** The id of the duty that this command records. */
-export const newDutyId = newIdOf('duty');
+export const newDutyId = defineIdKind('duty');
 
 const agreement = {
   ...dutyFields,

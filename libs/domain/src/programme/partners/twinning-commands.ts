@@ -1,5 +1,5 @@
 // Records a cluster's partner clusters, and what came of the partnerships.
-import { accept, described, newIdOf, optional, recordAs } from '@jointly/kernel';
+import { accept, described, defineIdKind, optional, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { isPast } from '../../joint-action/baseline';
@@ -9,8 +9,8 @@ import { plannersOnly } from '../plan/commands';
 import type { Cluster, ClusterEvent } from '../state';
 import { twinFields, twinningResultFields } from './twinning-events';
 
-export const newTwinId = newIdOf('twin');
-export const newTwinningResultId = newIdOf('twinResult');
+export const newTwinId = defineIdKind('twin');
+export const newTwinningResultId = defineIdKind('twinResult');
 
 const namedTwinExists = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
   twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId))

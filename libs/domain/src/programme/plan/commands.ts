@@ -1,11 +1,11 @@
 // Records where a cluster stands, what it plans, and figures that the log can’t know.
-import { accept, newIdOf, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
+import { accept, defineIdKind, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../joint-action/baseline';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';
-import { naming, type PeopleLookups } from '../people';
+import { definePeopleCheck, type PeopleLookups } from '../people';
 import { figureFields, planFields } from './events';
 import type { Cluster, ClusterEvent } from '../state';
 import { studyFields } from './study';
@@ -23,8 +23,9 @@ export const RecordClusterStudy = clusterCommand({
   decide: recordAs('ClusterStudied'),
 });
 
-const reporters = naming(({ targets = [] }: { readonly targets?: readonly { readonly reporterId?: PersonId }[] }) =>
-  targets.map(({ reporterId }) => reporterId),
+const reporters = definePeopleCheck(
+  ({ targets = [] }: { readonly targets?: readonly { readonly reporterId?: PersonId }[] }) =>
+    targets.map(({ reporterId }) => reporterId),
 );
 
 export const AdoptClusterPlan = clusterCommand({
@@ -43,7 +44,7 @@ export const AdoptClusterPlan = clusterCommand({
 });
 
 /** The id of the figure that this command reports. */
-export const newFigureId = newIdOf('figure');
+export const newFigureId = defineIdKind('figure');
 
 /** The person whom the plan names for a target needs no role to report it. Only planners replace a figure. */
 const isReporterOrPlanner: Policy<

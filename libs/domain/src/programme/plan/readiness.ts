@@ -4,7 +4,7 @@ import { requiresMembership } from '../../authority';
 import { noSuch } from '../../framework/refusals';
 import { leaverClusterCommand, memberClusterCommand } from '../commands';
 import { readinessFields } from './events';
-import { readinessOf } from '../state';
+import { toReadinessKey } from '../state';
 
 export const StateReadiness = memberClusterCommand({
   type: 'StateReadiness',
@@ -18,7 +18,7 @@ export const StateReadiness = memberClusterCommand({
     ({ activities }, { data }) => (activities.includes(data.activity) ? undefined : noSuch('activity', 'activity')),
   ],
   decide: ({ data }, { ready }) =>
-    ready.has(readinessOf(data)) ? accept() : accept({ type: 'ClusterReadinessStated', data }),
+    ready.has(toReadinessKey(data)) ? accept() : accept({ type: 'ClusterReadinessStated', data }),
 });
 
 export const WithdrawReadiness = memberClusterCommand({
@@ -28,7 +28,7 @@ export const WithdrawReadiness = memberClusterCommand({
   mandate: 'COMMIT',
   fields: readinessFields,
   decide: ({ data }, { ready }) =>
-    ready.has(readinessOf(data)) ? accept({ type: 'ClusterReadinessWithdrawn', data }) : accept(),
+    ready.has(toReadinessKey(data)) ? accept({ type: 'ClusterReadinessWithdrawn', data }) : accept(),
 });
 
 export const EndReadinessOfLeaver = leaverClusterCommand({
@@ -36,7 +36,7 @@ export const EndReadinessOfLeaver = leaverClusterCommand({
   description: 'The system no longer counts a former member among those that would take part in an activity.',
   ends: ({ clusterId, ready }, { enterpriseId }) => {
     // Each key in `ready` is the enterprise's id followed by an activity.
-    const keyPrefix = readinessOf({ enterpriseId, activity: '' });
+    const keyPrefix = toReadinessKey({ enterpriseId, activity: '' });
     const activities = [...ready].filter((key) => key.startsWith(keyPrefix)).map((key) => key.slice(keyPrefix.length));
     return activities.map((activity) => ({
       type: 'ClusterReadinessLapsed',

@@ -27,7 +27,7 @@ import {
   evolveProgramme,
   marksSchema,
   maxClusters,
-  rankingOf,
+  rankCandidates,
   strategyFields,
   type Programme,
   type ProgrammeEvent,
@@ -114,7 +114,7 @@ export const SelectClusters = programmeCommand({
   },
   rules: [
     ({ data: { clusterIds, reason } }, programme) => {
-      const ranking = rankingOf(programme);
+      const ranking = rankCandidates(programme);
       const chosen = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
       if (chosen.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
       if (chosen.length === 0) return undefined;
@@ -127,7 +127,7 @@ export const SelectClusters = programmeCommand({
     },
   ],
   decide({ data }, programme) {
-    const ranking = rankingOf(programme).map(({ clusterId, score }) => ({ clusterId, score }));
+    const ranking = rankCandidates(programme).map(({ clusterId, score }) => ({ clusterId, score }));
     return accept({ type: 'ClustersSelected', data: { ...data, programmeId: 'programme', ranking } });
   },
 });

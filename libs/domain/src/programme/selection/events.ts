@@ -154,7 +154,7 @@ function scoreCandidate(candidate: Programme['candidates'][number], criteria: Pr
 }
 
 /** The candidates with their scores, the best first. Candidates with equal points share a rank. */
-export function rankingOf({ criteria, candidates }: Programme) {
+export function rankCandidates({ criteria, candidates }: Programme) {
   const scored = candidates.map((candidate) => scoreCandidate(candidate, criteria));
   const ranked = scored.map((candidate) => {
     const betterCandidates = scored.filter(({ points }) => points > candidate.points);

@@ -1,16 +1,16 @@
 // Records who came to the trainings and visits of a cluster.
-import { newIdOf, optional, described, recordAs, recordWithId, type PersonId } from '@jointly/kernel';
+import { defineIdKind, optional, described, recordAs, recordWithId, type PersonId } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../joint-action/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, isRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';
-import { naming } from '../people';
+import { definePeopleCheck } from '../people';
 import { refusal } from '../refusals';
 import { trainingFields } from './events';
 
 /** The id of the training that this command records. */
-export const newTrainingId = newIdOf('training');
+export const newTrainingId = defineIdKind('training');
 
 const trainingIdField = { trainingId: described(idSchema, 'The training or visit.') };
 
@@ -20,7 +20,7 @@ interface Attending {
   readonly trainerId?: PersonId;
 }
 
-const { lookups, areKnown } = naming(({ guestIds = [], trainerId }: Attending) => [...guestIds, trainerId]);
+const { lookups, areKnown } = definePeopleCheck(({ guestIds = [], trainerId }: Attending) => [...guestIds, trainerId]);
 
 const somebodyCame = (_cluster: unknown, { data: { enterpriseIds, guestIds = [] } }: { readonly data: Attending }) =>
   enterpriseIds.length + guestIds.length > 0 ? undefined : refusal('NOBODY_CAME');

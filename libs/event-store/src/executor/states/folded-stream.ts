@@ -13,7 +13,7 @@ import {
 import { noStream, type EventStore, type StreamReader } from '../../port';
 import { CommandMemory } from '../repeats/command-memory';
 import { PackedCommands } from '../repeats/packed-commands';
-import { leafOf, resume, type Resumed, type Snapshots } from './snapshots';
+import { hashEventLeaf, resume, type Resumed, type Snapshots } from './snapshots';
 
 /** The store returned events with a missing or repeated revision, which must never happen. */
 class BrokenStream extends NamedError {
@@ -151,7 +151,7 @@ export class FoldedStream {
       const { version, toJson } = orThrow(aggregate.snapshot, 'the snapshot form of an aggregate');
       const { records: commands, refusals } = this.commandMemory.pack();
       // `resume` compares this hash with the log, to see whether the log still holds the event.
-      const leaf = leafOf(orThrow(lastEvent, 'the last event of a stream'));
+      const leaf = hashEventLeaf(orThrow(lastEvent, 'the last event of a stream'));
       snapshots.write(stream, { version, revision, leaf, state: toJson(state), commands, refusals });
       this.lastSnapshotRevision = revision;
     } catch (error) {

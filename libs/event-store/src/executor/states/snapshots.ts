@@ -52,7 +52,7 @@ export interface Resumed {
  * backup, a repeated command or deadline may leave an event with the same id and revision after other events. The hash
  * then differs, since each event is written with a random salt.
  */
-export const leafOf = (event: StoredEvent): string => hashLeaf(leafBody(event)).toString('base64url');
+export const hashEventLeaf = (event: StoredEvent): string => hashLeaf(leafBody(event)).toString('base64url');
 
 /**
  * Loads the snapshot from which a stream can be continued. Returns undefined if there is none, if it has another
@@ -69,7 +69,7 @@ export async function resume(
   const snapshot = snapshots.read(stream);
   if (!snapshot || snapshot.version !== form.version) return undefined;
   const event = await readEventAt(log, stream, snapshot.revision);
-  if (!event || leafOf(event) !== snapshot.leaf) return undefined;
+  if (!event || hashEventLeaf(event) !== snapshot.leaf) return undefined;
   try {
     return { state: form.fromJson(snapshot.state), event, snapshot };
   } catch (error) {

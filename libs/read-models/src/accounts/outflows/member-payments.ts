@@ -8,7 +8,7 @@ import { parseFields, selectFields } from '../../some-fields';
 import { itemField } from '../conditions';
 import type { ItemDocument } from '../documents';
 import type { accounts } from '../projection';
-import { boundsOf, type ReviewPeriod } from './queries';
+import { toReviewBounds, type ReviewPeriod } from './queries';
 
 /** A payment with the other member that its text names. */
 export type MisdirectedPayment = ItemDocument & { readonly namedId: string };
@@ -37,7 +37,7 @@ export async function readMisdirected(
   findNamedMembers: MisdirectedFinder,
   limit: number,
 ) {
-  const { start, end } = boundsOf(period);
+  const { start, end } = toReviewBounds(period);
   const rows = await reader
     .from('items', { kind: ['PAYMENT_IN', 'DEPOSIT', 'PAYMENT_OUT', 'ADVANCE'] })
     .select(selectFields(checkedFields).as('fields'))

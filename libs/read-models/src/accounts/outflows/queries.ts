@@ -20,7 +20,7 @@ export type ReviewPeriod = Record<'periodStartsAt' | 'periodEndsAt', Instant | n
 export const mostOutflows = 20_000;
 
 /** Texts that sort before and after all times stand for the missing limits. */
-export const boundsOf = ({ periodStartsAt, periodEndsAt }: ReviewPeriod) => ({
+export const toReviewBounds = ({ periodStartsAt, periodEndsAt }: ReviewPeriod) => ({
   start: periodStartsAt ?? '',
   end: periodEndsAt ?? 'z',
 });
@@ -35,7 +35,7 @@ export interface Outflows {
 
 /** All that is dated or was recorded in the period. Only what is dated in it has figures. */
 export async function readOutflows(reader: AccountReader, period: ReviewPeriod, limit: number): Promise<Outflows> {
-  const { start, end } = boundsOf(period);
+  const { start, end } = toReviewBounds(period);
   const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`;
   const storedOutflows = await reader.find('outflows', {}, sql`AND ${inPeriod} ORDER BY minor DESC LIMIT ${limit + 1}`);
   const bookRows = await reader
@@ -81,7 +81,7 @@ async function readBook(
  * @param closedBy the number of the event that closed the year in which the period ends
  */
 function countInPeriod(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
-  const { start, end } = boundsOf(period);
+  const { start, end } = toReviewBounds(period);
   const { amount, moneyOut, givenUp, datedAt, reversals } = outflow;
   const counted = reversals.filter((reversal) =>
     moneyOut > 0 ? reversal.sequence < closedBy : reversal.datedAt < end,
@@ -101,7 +101,7 @@ async function findUncovered(
   outflows: readonly Outflow[],
   period: ReviewPeriod,
 ): Promise<Map<string, number>> {
-  const { end } = boundsOf(period);
+  const { end } = toReviewBounds(period);
   const payments = outflows.filter(({ isPayment }) => isPayment);
   const open = await reader
     .from('openChanges', { book })
@@ -121,7 +121,7 @@ async function findUncovered(
 
 /** A year can be closed although its count found less cash than the books have. That posts nothing. */
 async function listShortCounts(reader: AccountReader, book: string | null, period: ReviewPeriod): Promise<Outflow[]> {
-  const { start, end } = boundsOf(period);
+  const { start, end } = toReviewBounds(period);
   const queries = new YearQueries(reader, book);
   const closings = (await queries.years()).closings.filter(({ endsAt }) => start < endsAt && endsAt <= end);
   const { timeZone = 'UTC' } = (await reader.get('timeZones', wholeAssociation)) ?? {};

@@ -11,7 +11,7 @@ import { formatMoney, ifSet, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { toStep } from '../observed';
 import type { Entry } from '../review/documents';
-import { letCount, noteEntry } from '../review/fold';
+import { putIntoEffect, noteEntry } from '../review/fold';
 import { addMark } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
 
@@ -86,7 +86,7 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
     if (!proposal?.isWaiting) continue;
     noteOwnMatter(event, proposal, tables);
     if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
-    if (approved === proposal.id) letCount(proposal, tables);
+    if (approved === proposal.id) putIntoEffect(proposal, tables);
   }
 }
 

@@ -17,11 +17,11 @@ export function noteEntry(event: Recorded, opened: Proposal | undefined, tables:
   }
   tables.entries.put(entry.id, entry);
   if (event.type === 'ItemEntered') markCashTakenBack(entry, event.data['replaces'] as string | undefined, tables);
-  if (!opened) letCount(entry, tables);
+  if (!opened) putIntoEffect(entry, tables);
 }
 
 /** Lets an entry take effect, at once or at its approval. Later entries are compared with it. */
-export function letCount({ id, comparedAs, amount, partyId, priceListId }: Entry, tables: Tables): void {
+export function putIntoEffect({ id, comparedAs, amount, partyId, priceListId }: Entry, tables: Tables): void {
   const partyAndAmount = `${partyId} ${amount?.minor}`;
   const earlierId = tables.latest.get(partyAndAmount)?.id;
   const rise = priceListId

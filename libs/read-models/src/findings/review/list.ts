@@ -1,7 +1,7 @@
 // Lists what people entered in a period, with its marks.
 import { absoluteAmount } from '@jointly/domain';
 import { sql } from 'kysely';
-import { boundsOf, type ReviewPeriod } from '../../accounts/outflows/queries';
+import { toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
 import type { findings } from '../projection';
@@ -15,7 +15,7 @@ export async function listReview(
   observed: Observed,
   unseal: Unseal,
 ): Promise<EntryLine[]> {
-  const { start, end } = boundsOf(period);
+  const { start, end } = toReviewBounds(period);
   const entries = await reader.find(
     'entries',
     {},

@@ -2,12 +2,12 @@
 import { groupBy, ifSet, type Currency } from '@jointly/kernel';
 import { median } from 'es-toolkit';
 import type { Observed, Step } from '../observed';
-import { sameGoods } from '../rules/goods';
+import { toSameGoodsKey } from '../rules/goods';
 import { hoursBetween, listAwards } from '../rules/rule';
 import { splitBySupplier } from '../rules/split';
 import type { Entry } from './documents';
 import type { Marked } from './mark-documents';
-import { factorOf, findRise, type PriceChange, type Rise } from './rises';
+import { calculateRiseFactor, findRise, type PriceChange, type Rise } from './rises';
 
 /** A price jumps if it rises by a quarter more than other prices did within half a year. */
 const jump = { factor: 1.25, days: 183 };
@@ -21,7 +21,7 @@ const describeRise = (change: PriceChange, currency: Currency) => ({
   subject: change.name,
   priceBefore: { amount: `${change.before}`, currency },
   priceAfter: { amount: `${change.after}`, currency },
-  percent: toPercent(factorOf(change)),
+  percent: toPercent(calculateRiseFactor(change)),
   isPriceAlone: change.isPriceAlone,
 });
 
@@ -35,7 +35,7 @@ const markJumps = (rises: readonly Risen[]): Marked[] =>
     const highestUnmarkedFactor = jump.factor * Math.max(1, usual ?? 1);
     const compared = ifSet({ usualPercent: usual && toPercent(usual), earlier: last?.sequence, comparedAt: last?.at });
     return rise.steepest
-      .filter((change) => factorOf(change) > highestUnmarkedFactor)
+      .filter((change) => calculateRiseFactor(change) > highestUnmarkedFactor)
       .map((change) => ({ sequence, mark: 'PRICE_JUMP', ...describeRise(change, rise.currency), ...compared }));
   });
 
@@ -52,7 +52,7 @@ function calculateUsualFactor({ source, at }: Risen, rises: readonly Risen[]): n
 function compareAwards(observed: Observed) {
   const awards = listAwards(observed).map((award) => ({
     ...award,
-    source: `${sameGoods(award.goods)}/${sameGoods(award.unit)}`,
+    source: `${toSameGoodsKey(award.goods)}/${toSameGoodsKey(award.unit)}`,
     prices: [award.unitPrice, Number(award.baselines.at(-1)?.price.amount ?? 0)],
   }));
   return [...groupBy(awards, ({ source }) => source).values()].flatMap((series) =>

@@ -21,7 +21,7 @@ export interface Rise {
 
 const mostNamed = 10;
 
-export const factorOf = ({ before, after }: PriceChange): number => after / before;
+export const calculateRiseFactor = ({ before, after }: PriceChange): number => after / before;
 
 /** Undefined if no price can be compared with an earlier one. */
 export function findRise(
@@ -36,6 +36,6 @@ export function findRise(
     }
   }
   if (changes.length === 0) return undefined;
-  const steepest = orderBy(changes, [factorOf], ['desc']).slice(0, mostNamed);
-  return { steepest, usual: median(changes.map(factorOf)), currency };
+  const steepest = orderBy(changes, [calculateRiseFactor], ['desc']).slice(0, mostNamed);
+  return { steepest, usual: median(changes.map(calculateRiseFactor)), currency };
 }

@@ -1,7 +1,7 @@
 import { daysBefore, groupBy } from '@jointly/kernel';
 import { compact, maxBy, partition } from 'es-toolkit';
 import type { Found, Observed, Priced } from '../observed';
-import { sameGoods } from './goods';
+import { toSameGoodsKey } from './goods';
 import { inOrder, toPart, standingPurchases, type Rule } from './rule';
 
 /**
@@ -72,7 +72,8 @@ function describeHighBaseline(baseline: Price, usual: Price): Found {
 }
 
 export const highBaseline: Rule = (observed) => {
-  const toGoodsKey = ({ goods, unit, price }: Price) => [sameGoods(goods), sameGoods(unit), price.currency].join('/');
+  const toGoodsKey = ({ goods, unit, price }: Price) =>
+    [toSameGoodsKey(goods), toSameGoodsKey(unit), price.currency].join('/');
   return [...groupBy(listPrices(observed), toGoodsKey).values()].flatMap(findHighBaselines);
 };
 

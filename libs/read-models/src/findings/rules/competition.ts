@@ -1,6 +1,6 @@
 // Rules on how suppliers competed.
 import { groupBy, orThrow } from '@jointly/kernel';
-import { addUp, hoursBetween, inPeriods, listAwards, standingPurchases, toPart, type Rule } from './rule';
+import { addUp, hoursBetween, findInPeriods, listAwards, standingPurchases, toPart, type Rule } from './rule';
 
 const shortestBiddingHours = 72;
 /** A supplier is dominant if it wins at least 5 awards within a year, and at least 80% of all awards in that time. */
@@ -39,7 +39,7 @@ export const shortBidding: Rule = (observed) =>
   });
 
 export const dominantSupplier: Rule = (observed) =>
-  inPeriods(listAwards(observed), dominance.days, (awards, firstAward) => {
+  findInPeriods(listAwards(observed), dominance.days, (awards, firstAward) => {
     const { supplierId, sequence: key } = firstAward;
     const won = awards.filter((award) => award.supplierId === supplierId);
     if (won.length < dominance.leastAwards || won.length < dominance.share * awards.length) return undefined;

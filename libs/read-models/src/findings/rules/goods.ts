@@ -20,10 +20,10 @@ function normalizedWords(name: string): string[] {
 }
 
 /** A key that is equal for "DAP fertiliser" and "Fertiliser DAP, lot 2". Sizes count, since prices depend on them. */
-export const sameGoods = (name: string): string => normalizedWords(name).join(' ');
+export const toSameGoodsKey = (name: string): string => normalizedWords(name).join(' ');
 
 /** A looser key, which is also equal for "Water tank 500 l" and "Water tanks 1000 l", and for "Seed A" and "Seed B". */
-export function likeGoods(name: string): string {
+export function toLikeGoodsKey(name: string): string {
   const words = normalizedWords(name).filter((word) => !sizeOrVariant.test(word));
-  return words.join(' ') || sameGoods(name);
+  return words.join(' ') || toSameGoodsKey(name);
 }

@@ -1,6 +1,6 @@
 // The rule on write-offs and excuses.
 import { daysAfter, groupBy } from '@jointly/kernel';
-import { inPeriods, type Rule } from './rule';
+import { findInPeriods, type Rule } from './rule';
 
 /** A finding needs at least 3 write-offs or excuses of one member within a year, and half of those of all members. */
 const gathering = { least: 3, share: 0.5, days: 365 };
@@ -9,7 +9,7 @@ const gathering = { least: 3, share: 0.5, days: 365 };
 export const reliefForOneMember: Rule = ({ relief = [] }) => {
   const reliefs = relief.filter(({ isUndone }) => !isUndone);
   return [...groupBy(reliefs, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, reliefsOfMember]) =>
-    inPeriods(reliefsOfMember, gathering.days, (steps, firstStep) => {
+    findInPeriods(reliefsOfMember, gathering.days, (steps, firstStep) => {
       if (steps.length < gathering.least) return undefined;
       const { at: start, sequence: key } = firstStep;
       const end = daysAfter(start, gathering.days);

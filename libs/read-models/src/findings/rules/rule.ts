@@ -52,7 +52,7 @@ const mostInPeriod = 200;
  * Looks at the period that begins with each step. After a period in which `find` finds something, the next begins with
  * the first step after it.
  */
-export function inPeriods<AnyStep extends Step>(
+export function findInPeriods<AnyStep extends Step>(
   steps: readonly AnyStep[],
   lengthInDays: number,
   find: (period: readonly AnyStep[], firstStep: AnyStep) => Found | undefined,

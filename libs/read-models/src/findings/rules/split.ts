@@ -2,8 +2,8 @@
 import { groupBy, orThrow, type Money } from '@jointly/kernel';
 import { compact, maxBy } from 'es-toolkit';
 import type { Found, Observed, Step } from '../observed';
-import { likeGoods } from './goods';
-import { addUp, inPeriods, listAwards, toPart } from './rule';
+import { toLikeGoodsKey } from './goods';
+import { addUp, findInPeriods, listAwards, toPart } from './rule';
 
 /** Shorter than a month, so that goods that are bought every month are no finding. */
 const withinDays = 21;
@@ -20,7 +20,7 @@ function listPieces(observed: Observed): Piece[] {
 /** An order has one piece for each kind of goods. The piece is named after its first line. */
 function splitRoundByGoods({ order, ...round }: NonNullable<Observed['round']>[number]): Piece[] {
   if (!order) return [];
-  const linesByGoods = groupBy(order.lines, ({ goods }) => likeGoods(goods));
+  const linesByGoods = groupBy(order.lines, ({ goods }) => toLikeGoodsKey(goods));
   return [...linesByGoods.values()].map((lines) => {
     const firstLine = orThrow(lines[0], 'the first line of some goods');
     return { ...round, ...order.step, ...firstLine, value: totalValue(lines) };
@@ -42,7 +42,7 @@ function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found |
     if (amount.minor <= limit.minor) continue;
     const { sequence, goods, supplierId } = firstPiece;
     return {
-      key: `${sequence} ${likeGoods(goods)}`,
+      key: `${sequence} ${toLikeGoodsKey(goods)}`,
       steps: pieces,
       parts: pieces.map(toPart),
       variant,
@@ -59,10 +59,11 @@ function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found |
 /** Looks for splits within each group of pieces that have the same key and currency. */
 function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[] {
   const groups = groupBy(listPieces(observed), (piece) => `${toKey(piece)} ${piece.value.currency}`);
-  return [...groups.values()].flatMap((pieces) => inPeriods(pieces, withinDays, findSplitPurchase));
+  return [...groups.values()].flatMap((pieces) => findInPeriods(pieces, withinDays, findSplitPurchase));
 }
 
-export const splitPurchases = (observed: Observed): Found[] => findSplits(observed, ({ goods }) => likeGoods(goods));
+export const splitPurchases = (observed: Observed): Found[] =>
+  findSplits(observed, ({ goods }) => toLikeGoodsKey(goods));
 
 /** The review also adds up what was bought from one supplier, whatever the goods are called. */
 export const splitBySupplier = (observed: Observed): Found[] => findSplits(observed, ({ supplierId }) => supplierId);

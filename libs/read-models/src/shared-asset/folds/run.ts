@@ -1,5 +1,5 @@
 // Keeps the joint runs of an asset up to date, with their members, costs and income.
-import { Decimal, earliest, ifSet, quantityOf, quantityToDecimal } from '@jointly/kernel';
+import { Decimal, earliest, ifSet, quantityFromDecimal, quantityToDecimal } from '@jointly/kernel';
 import type { SharedAssetEvent } from '@jointly/domain';
 import { type Change } from '@jointly/projections';
 import { changeFolds, documentsUnchanged, withChangesWhere } from '../../documents';
@@ -119,5 +119,5 @@ const partsOfOthers = ({ parts }: RunDocument, enterprise: string): RunPart[] =>
 
 function withParts({ capacity }: Pick<RunDocument, 'capacity'>, parts: readonly RunPart[]) {
   const joined = parts.reduce((total, { quantity }) => total.plus(quantityToDecimal(quantity)), new Decimal(0));
-  return { parts, joined: quantityOf(joined, capacity.unit) };
+  return { parts, joined: quantityFromDecimal(joined, capacity.unit) };
 }

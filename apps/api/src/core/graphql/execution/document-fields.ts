@@ -4,7 +4,7 @@ import type { GraphQLFieldResolver, GraphQLSchema } from 'graphql';
 import { formatMoney, orThrow, type Money, type SealedAt } from '@jointly/kernel';
 import type { Link, LoadLinked } from '../types/links';
 import type { RequestContext } from '../context';
-import { objectTypesOf } from './object-types';
+import { listObjectTypes } from './object-types';
 
 /** The plain text of a sealed value; null once it was erased. */
 type Open = (sealed: SealedAt) => string | null;
@@ -47,7 +47,7 @@ export interface DocumentReader {
  * looked up only if a client asks for these fields.
  */
 export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
-  for (const type of objectTypesOf(schema)) {
+  for (const type of listObjectTypes(schema)) {
     for (const field of Object.values(type.getFields())) {
       const { sealed, link } = field.extensions as { readonly sealed?: true; readonly link?: Link };
       if (sealed) field.resolve = sealedResolver(field, open);

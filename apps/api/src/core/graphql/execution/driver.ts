@@ -5,7 +5,7 @@ import { ResolversExplorerService } from '@nestjs/graphql/dist/services/resolver
 import { MercuriusDriver } from '@nestjs/mercurius';
 import { lexicographicSortSchema, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
 import { completeObjectTypes } from '../types/output';
-import { objectTypesOf } from './object-types';
+import { listObjectTypes } from './object-types';
 
 type Resolver = GraphQLFieldResolver<unknown, unknown>;
 type ExploredResolver = Resolver | { readonly subscribe: Resolver };
@@ -27,7 +27,7 @@ export class SchemaDriver extends MercuriusDriver {
     // Mercurius checks the schema, and one check is enough.
     const schema = await this.schemas.create(this.explorer.getAllCtors(), { skipCheck: true });
     const resolvers = this.explorer.explore() as Resolvers;
-    for (const type of objectTypesOf(schema)) {
+    for (const type of listObjectTypes(schema)) {
       const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
       const fieldResolvers = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
       for (const [name, field] of Object.entries(type.getFields()))

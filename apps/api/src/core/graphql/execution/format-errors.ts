@@ -6,7 +6,7 @@ import { execute, type ExecutionResult, type GraphQLError } from 'graphql';
 import type { MercuriusContext } from 'mercurius';
 import { ifSet, orThrow } from '@jointly/kernel';
 import type { Fault } from '../../http/fault';
-import { errorBody, faultHeaders, toFault, type ErrorBody } from '../../http/respond';
+import { errorBody, setFaultHeaders, toFault, type ErrorBody } from '../../http/respond';
 import { afterRecording, answerWithoutLists, type MutationRequest } from './recorded-mutations';
 
 type FailedResult = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
@@ -60,7 +60,7 @@ function describeErrors(result: FailedResult, context: MercuriusContext): Format
   const faults = orderedErrors.map((error) => ({ error, fault: toFault(error.originalError ?? error, reply.request) }));
   // Without data, the last error is the cause.
   if (!data) causesOfMissingData.set(context, orThrow(faults.at(-1), 'the error of an answer without data').fault);
-  for (const { fault } of faults) faultHeaders(fault, reply);
+  for (const { fault } of faults) setFaultHeaders(fault, reply);
   const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
   const failed = faults.filter((fault) => !withheld.includes(fault));
   const errors = failed.map(({ error, fault }) =>

@@ -1,12 +1,12 @@
 import type { GraphQLField, GraphQLSchema } from 'graphql';
-import { objectTypesOf } from './object-types';
+import { listObjectTypes } from './object-types';
 
 /**
  * Removes the resolvers that code-first adds to plain fields. They do the same as the executor without a resolver, but
  * a compiled query reads a property without a resolver several times faster.
  */
 export function leanFields(schema: GraphQLSchema): GraphQLSchema {
-  for (const type of objectTypesOf(schema)) {
+  for (const type of listObjectTypes(schema)) {
     if (type.name.startsWith('__')) continue;
     for (const field of Object.values(type.getFields())) if (readsItsOwnName(field)) delete field.resolve;
   }

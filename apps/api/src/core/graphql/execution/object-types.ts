@@ -1,4 +1,4 @@
 import { isObjectType, type GraphQLSchema } from 'graphql';
 
 /** Lists the types of a schema that answers consist of, without interfaces, inputs, enums and scalars. */
-export const objectTypesOf = (schema: GraphQLSchema) => Object.values(schema.getTypeMap()).filter(isObjectType);
+export const listObjectTypes = (schema: GraphQLSchema) => Object.values(schema.getTypeMap()).filter(isObjectType);

@@ -14,7 +14,7 @@ import { groupBy, ifSet, orThrow, partId } from '@jointly/kernel';
 import type { RequestContext } from '../context';
 import type { Link } from '../types/links';
 import { changeResult, type Field, type Values } from './change-result';
-import { objectTypesOf } from './object-types';
+import { listObjectTypes } from './object-types';
 import { asksForId } from './selections';
 
 export const cacheIdText = 'For caches: it is the same in each answer about this thing. `node` does not find it.';
@@ -76,7 +76,7 @@ function canDeriveId(part: GraphQLObjectType, { owner, field, ownerIdField }: Us
 
 /** Adds the field `id` to each type that has none, if an id can be derived wherever the type is used. */
 export function partIds(schema: GraphQLSchema): GraphQLSchema {
-  const allUsages = objectTypesOf(schema).flatMap(listUsages);
+  const allUsages = listObjectTypes(schema).flatMap(listUsages);
   const usagesByType = groupBy(allUsages, ({ field }) => getNamedType(field.type).name);
   for (const [name, usages] of usagesByType) {
     const part = schema.getType(name);

@@ -1,4 +1,4 @@
-import { sentencesOf } from '@jointly/kernel';
+import { listRefusalSentences } from '@jointly/kernel';
 import { allRefusals } from '@jointly/domain';
 import { enumType } from './enums';
 
@@ -8,6 +8,6 @@ export const UserErrorCode = enumType(
   'Why a mutation was refused, for programs. The message has the values of the names in braces.',
   {
     INVALID_INPUT: 'A field is missing, too long or malformed. `path` names it.',
-    ...Object.fromEntries(Object.values(allRefusals).flatMap(sentencesOf)),
+    ...Object.fromEntries(Object.values(allRefusals).flatMap(listRefusalSentences)),
   },
 );

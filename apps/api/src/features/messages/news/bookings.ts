@@ -1,7 +1,7 @@
 // Tells a member that it has lost a booking, that a use was entered for it, or that its joint run was moved.
 import { orThrow } from '@jointly/kernel';
 import { mapAsync } from 'es-toolkit';
-import { isRecent, titleOf, type FindNews, type FoundNews, startOfNews } from '../../joint-actions/news';
+import { isRecent, loadActionTitle, type FindNews, type FoundNews, startOfNews } from '../../joint-actions/news';
 
 const lostStatuses = ['DISPLACED', 'DECLINED', 'LAPSED', 'NO_SHOW'] as const;
 
@@ -10,7 +10,7 @@ export const newsOfBookings: FindNews = async (enterpriseId, models, viewer) => 
   const { entries } = await models.bookings.bookings({ first: 50, backward: true }, filter);
   const recent = entries.filter(({ ending }) => isRecent(orThrow(ending, 'the ending of a lost booking').at, models));
   return mapAsync(recent, async ({ id: version, assetId: subjectId, status, start: at }): Promise<FoundNews> => {
-    const title = await titleOf(subjectId, viewer, models);
+    const title = await loadActionTitle(subjectId, viewer, models);
     return {
       subjectId,
       title,
@@ -24,7 +24,7 @@ export const newsOfBookings: FindNews = async (enterpriseId, models, viewer) => 
 export const newsOfEnteredUses: FindNews = async (member, models, viewer) => {
   const uses = await models.bookings.usesEnteredSince(startOfNews(models), member);
   return mapAsync(uses, async ({ id, assetId, start, end }): Promise<FoundNews> => {
-    const title = await titleOf(assetId, viewer, models);
+    const title = await loadActionTitle(assetId, viewer, models);
     return { subjectId: assetId, title, became: 'USE_ENTERED', version: id, at: start, dueAt: end };
   });
 };

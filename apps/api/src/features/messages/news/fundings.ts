@@ -1,6 +1,6 @@
 // Tells those who pledged money how the funding ended, or that its deadline or its target has changed.
 import { mapAsync } from 'es-toolkit';
-import { isRecent, startOfNews, titleOf, type FindNews } from '../../joint-actions/news';
+import { isRecent, startOfNews, loadActionTitle, type FindNews } from '../../joint-actions/news';
 import type { FundingDocument } from '@jointly/read-models';
 
 export const hasPledged = (member: string, { pledges }: FundingDocument): boolean =>
@@ -11,7 +11,7 @@ export const newsOfFundings: FindNews = async (member, models, viewer) => {
   const pledgedTo = endedFundings.filter((funding) => hasPledged(member, funding));
   return mapAsync(pledgedTo, async ({ action, outcome }) => ({
     subjectId: action.id,
-    title: await titleOf(action.id, viewer, models),
+    title: await loadActionTitle(action.id, viewer, models),
     became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
   }));
 };
@@ -23,7 +23,7 @@ export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) =
   );
   return mapAsync(moved, async ({ action, closesAt }) => ({
     subjectId: action.id,
-    title: await titleOf(action.id, viewer, models),
+    title: await loadActionTitle(action.id, viewer, models),
     became: 'FUNDING_MOVED' as const,
     version: closesAt,
     dueAt: closesAt,
@@ -36,7 +36,7 @@ export const newsOfFundingTargets: FindNews = async (member, models, viewer) => 
   );
   return mapAsync(corrected, async ({ action, targetCorrectedAt: version = '' }) => ({
     subjectId: action.id,
-    title: await titleOf(action.id, viewer, models),
+    title: await loadActionTitle(action.id, viewer, models),
     became: 'TARGET_CORRECTED' as const,
     version,
   }));

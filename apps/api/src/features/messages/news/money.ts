@@ -3,7 +3,7 @@ import { mapAsync, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { ItemDocument, MemberInvoiceDocument } from '@jointly/read-models';
-import { isRecent, titleOf, type FindNews, type FoundNews } from '../../joint-actions/news';
+import { isRecent, loadActionTitle, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 /** The number of a member's latest payments and invoices that are looked at. */
 const pageSize = 20;
@@ -49,7 +49,7 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
     .filter(isWorthTelling);
   return mapAsync(items, async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
     subjectId,
-    title: purpose ?? (await titleOf(actionId, viewer, models)),
+    title: purpose ?? (await loadActionTitle(actionId, viewer, models)),
     became: newsOfKind[kind as keyof typeof newsOfKind],
     amount: formatAmount(amount),
     at: paidAt ?? recordedAt,
@@ -76,7 +76,7 @@ export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => 
     recent,
     async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
       const invoicesOfAction = entries.filter((invoice) => invoice.actionId === actionId);
-      const title = await titleOf(actionId, viewer, models);
+      const title = await loadActionTitle(actionId, viewer, models);
       const isPaid = await arePaid(invoicesOfAction, actionId, enterpriseId, models);
       return { subjectId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     },

@@ -2,10 +2,10 @@
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 import { describeOwnPlace } from '../../order-round/places';
-import { findRoundsOf } from './rounds';
+import { findRoundsWithBasket } from './rounds';
 
 export const newsOfPlaces: FindNews = async (member, models) => {
-  const rounds = await findRoundsOf(member, models);
+  const rounds = await findRoundsWithBasket(member, models);
   return flatMapAsync(rounds, async (round): Promise<FoundNews[]> => {
     if (round.places.length === 0) return [];
     const subject = { subjectId: round.id, title: round.title };

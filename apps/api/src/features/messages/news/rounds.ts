@@ -16,7 +16,10 @@ import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/new
 const newest = { first: 20 };
 
 /** The latest rounds in which the member has a filled basket, without those that were called off. */
-export async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): Promise<OrderRoundDocument[]> {
+export async function findRoundsWithBasket(
+  member: EnterpriseId,
+  { orderRounds }: ReadModels,
+): Promise<OrderRoundDocument[]> {
   const { entries } = await orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
   const rounds = await orderRounds.roundsById(entries.map(({ roundId }) => roundId));
   return rounds.filter(({ calledOffAt }) => !calledOffAt);
@@ -45,7 +48,7 @@ export const newsOfMovedBaskets: FindNews = async (member, models) => {
 };
 
 export const newsOfCollection: FindNews = async (enterpriseId, models) =>
-  flatMapAsync(await findRoundsOf(enterpriseId, models), async (round): Promise<FoundNews[]> => {
+  flatMapAsync(await findRoundsWithBasket(enterpriseId, models), async (round): Promise<FoundNews[]> => {
     const { id: subjectId, title, collectionChangedAt: version } = round;
     if (!version || !isRecent(version, models)) return [];
     const collection = ifSet({ at: round.deliveryAt, place: await describeOwnPlace(enterpriseId, round, models) });
@@ -54,7 +57,7 @@ export const newsOfCollection: FindNews = async (enterpriseId, models) =>
 
 /** Members without a basket learn a moved deadline from their task. */
 export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) => {
-  const rounds = await findRoundsOf(enterpriseId, models);
+  const rounds = await findRoundsWithBasket(enterpriseId, models);
   return rounds
     .filter(({ phase, deadlineMovedAt = null }) => phase === 'OPEN' && isRecent(deadlineMovedAt, models))
     .map(({ id, title, closesAt }) => ({
@@ -68,7 +71,7 @@ export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) => {
 
 /** Tells a member that its goods have arrived, and of which articles it gets less than it ordered. */
 export const newsOfRounds: FindNews = async (member, models) => {
-  const rounds = await findRoundsOf(member, models);
+  const rounds = await findRoundsWithBasket(member, models);
   const recent = rounds.filter((round) => isRecent(round.receivedAt ?? round.orderedAt, models));
   return flatMapAsync(recent, (round) => findDeliveryNews(member, round, models));
 };

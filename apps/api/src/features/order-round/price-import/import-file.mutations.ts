@@ -33,7 +33,7 @@ import { EvidenceFiles } from '../../papers/evidence-files.service';
 import { findKnownArticles } from './known-articles.fields';
 import { readingFields } from './payload';
 import { mostCharacters } from './price-list-columns.fields';
-import { refusalsOf, toArticle, tooLong } from './refusals';
+import { listImportRefusals, toArticle, tooLong } from './refusals';
 
 const maxProblems = 50;
 
@@ -96,7 +96,7 @@ async function readArticles(data: Input, known: PriceListKnown) {
     const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
     throw new MalformedCommand([isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
   });
-  const refusals = refusalsOf(reading, known.currency, field);
+  const refusals = listImportRefusals(reading, known.currency, field);
   if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, maxProblems));
   return reading;
 }

@@ -15,7 +15,7 @@ import {
 import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 import { BookArgs } from '../../accounts/book.args';
-import { coordinatesBookOf } from '../reading';
+import { isCoordinatorOfBook } from '../reading';
 
 export const mostCharacters = 10_000_000;
 const tooLong = { message: 'must have 10 million characters at most' };
@@ -50,7 +50,7 @@ export const columns = defineField('Query', 'priceListColumns', {
   cost: 3_000,
   waitsFor: [],
   async answer(viewer, args) {
-    const mayImport = args.book ? await coordinatesBookOf(viewer, args.book) : viewer.roles.includes('COORDINATOR');
+    const mayImport = args.book ? await isCoordinatorOfBook(viewer, args.book) : viewer.roles.includes('COORDINATOR');
     if (!mayImport) throw forbidden('Only coordinators can import price lists.');
     // The currency has no effect on the columns.
     return readListInThread(prices, {

@@ -27,7 +27,11 @@ function findRowOfQuestion({ code, values }: Remark, rows: readonly Row[]): stri
 }
 
 /** All that is wrong, in the order of the list. A question about the whole list is asked once. */
-export function refusalsOf({ faults, questions, rows }: PriceReading, currency: string, field: string): Refusal[] {
+export function listImportRefusals(
+  { faults, questions, rows }: PriceReading,
+  currency: string,
+  field: string,
+): Refusal[] {
   const articleCount = rows.filter(({ value }) => value).length;
   if (articleCount > articleLimits.inList) return [tooLong(field)];
 

@@ -25,7 +25,7 @@ import type { PayloadField } from '../../../core/commands/payload';
 import { firstCluster } from '../first-cluster.mutations';
 import { membersSchema, tidied } from './listed-member';
 import { inTurn, type Counts } from './progress.fields';
-import { enterRow, planRows, type About, type Row } from './row';
+import { enterRow, planRows, type CommonRowDetails, type Row } from './row';
 
 const input = Type.Object({
   members: described(membersSchema, 'The list, 2,000 members at most.'),
@@ -132,14 +132,19 @@ function trackWrites(work: MutationContext) {
 const loadCommonDetails = async (
   work: MutationContext,
   { members: _, evidence, ...cluster }: List,
-): Promise<About> => ({
+): Promise<CommonRowDetails> => ({
   ...(await firstCluster(work, cluster)),
   ...cluster,
   evidence: asSignedList(evidence),
 });
 
 /** Enters the rows at the same time, and returns the refusals. */
-async function enterRows(work: MutationContext, rows: readonly Row[], details: About, list: List): Promise<Refusal[]> {
+async function enterRows(
+  work: MutationContext,
+  rows: readonly Row[],
+  details: CommonRowDetails,
+  list: List,
+): Promise<Refusal[]> {
   const refusals = rows.map(async (row) => {
     const refused = findPlanRefusal(row, list) ?? (await enterRow(work, row, details).catch(catchRefusal));
     return refused ? [{ ...refused, field: `members.${row.index}` }] : [];

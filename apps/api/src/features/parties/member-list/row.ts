@@ -49,7 +49,7 @@ const contextOfRow = (work: MutationContext, part: string): MutationContext => (
 });
 
 /** What all rows of a list have in common. */
-export interface About {
+export interface CommonRowDetails {
   readonly clusterId: string;
   readonly sector: string;
   readonly evidence: Evidence;
@@ -61,7 +61,7 @@ const scopes = Object.keys(mandateScopeSchema.words);
 export async function enterRow(
   listWork: MutationContext,
   { member, plan, part, memberNumber }: Row,
-  { evidence, ...cluster }: About,
+  { evidence, ...cluster }: CommonRowDetails,
 ): Promise<void> {
   const work = contextOfRow(listWork, part);
   if (plan.is === 'KNOWN') return amend(work, member, plan, evidence);

@@ -17,11 +17,11 @@ export const formId = 'answer';
  * The mutation for the member's answer now: its demand at first, and its commitment after the award. Undefined while the
  * member can't answer.
  */
-export const answerMutation = (purchase: MyPurchase) =>
+export const findAnswerMutation = (purchase: MyPurchase) =>
   (['makeCommitment', 'registerDemand'] as const).find((mutation) => maySend(purchase, mutation));
 
 /** The quantity that the member is committed to or, before that, the one that it asked for. */
-export function answeredQuantity({ part }: MyPurchase) {
+export function getAnsweredQuantity({ part }: MyPurchase) {
   if (part?.commitment?.status === 'BINDING') return part.commitment.quantity;
   return part?.demand?.quantity;
 }
@@ -31,7 +31,7 @@ export function answeredQuantity({ part }: MyPurchase) {
  * and the price rose.
  */
 const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
-  answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
+  findAnswerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
 
 /**
  * The member's binding order. Undefined if the page offers a new one in its place: the quantity was changed, the order
@@ -42,11 +42,11 @@ function findStandingOrder(visit: MemberVisit, parts: Parts) {
   const order = purchase.part?.commitment;
   if (order?.status !== 'BINDING') return undefined;
   const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(visit, parts);
-  return isUnchanged || !answerMutation(purchase) ? order : undefined;
+  return isUnchanged || !findAnswerMutation(purchase) ? order : undefined;
 }
 
 /** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
-export const highestPrice = (visit: MemberVisit, parts: Parts) =>
+export const getHighestPrice = (visit: MemberVisit, parts: Parts) =>
   findStandingOrder(visit, parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
 
 /** Whether the member answered that it takes no part. It can still change its mind while members answer. */
@@ -59,8 +59,8 @@ const isTakenBack = (purchase: MyPurchase): boolean =>
 /** Whether the page shows the answer that is saved, so that there is nothing to send. */
 export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   const { purchase, quantity } = parts;
-  if (answerMutation(purchase) === 'makeCommitment') return findStandingOrder(visit, parts) !== undefined;
-  return quantity !== undefined && !isOutdated(purchase) && answeredQuantity(purchase)?.value === quantity.value;
+  if (findAnswerMutation(purchase) === 'makeCommitment') return findStandingOrder(visit, parts) !== undefined;
+  return quantity !== undefined && !isOutdated(purchase) && getAnsweredQuantity(purchase)?.value === quantity.value;
 }
 
 /** A request no longer counts once the terms have become worse for members. */
@@ -83,7 +83,7 @@ export const requireShownQuantity: Check = (form, { format }) => {
 function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
   const commonValues = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
-  if (answerMutation(purchase) === 'registerDemand')
+  if (findAnswerMutation(purchase) === 'registerDemand')
     return { ...commonValues, 'flexibleMaximum.unit': item.unit, 'maximumUnitPrice.currency': currency };
   // The member agrees to pay this price at most.
   const price = quote?.highest.unitPrice;
@@ -100,7 +100,7 @@ export function AnswerForm(parts: Parts) {
   const visit = useMemberVisit();
   const { purchase, quantity } = parts;
   const { t, format } = visit;
-  const mutation = answerMutation(purchase);
+  const mutation = findAnswerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
   const form = { mutation, id: formId, values: buildValues(visit, parts) };
@@ -143,7 +143,7 @@ function describeDeadline(visit: MemberVisit, parts: Parts): ComponentChildren {
   const { t, format } = visit;
   const { purchase } = parts;
   if (isAskedAgain(visit, parts)) return t('purchase.prepayment.priceRose');
-  const isOrder = answerMutation(purchase) === 'makeCommitment';
+  const isOrder = findAnswerMutation(purchase) === 'makeCommitment';
   return t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
     day: format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt),
     b: (content) => <b>{content}</b>,
@@ -156,7 +156,7 @@ function describeDeadline(visit: MemberVisit, parts: Parts): ComponentChildren {
  */
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();
-  if (answerMutation(purchase) === 'registerDemand')
+  if (findAnswerMutation(purchase) === 'registerDemand')
     return <button class="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</button>;
   if (!quote || !quantity) return <PriceButton />;
   const text =

@@ -1,5 +1,5 @@
 import { Card, Figure, Notice, present } from '../../../components';
-import { answeredQuantity } from './answer';
+import { getAnsweredQuantity } from './answer';
 import type { MyPurchase, Parts } from './member.query';
 import { useVisit, type Visit } from '../../../visit';
 
@@ -10,9 +10,9 @@ const beforeOrders: readonly MyPurchase['phase'][] = ['DRAFT', 'OPEN', 'POOLED',
 export const isBuyer = ({ part }: MyPurchase): boolean => part?.commitment?.status === 'BINDING';
 
 /** What the member gets or, before the delivery, what it ordered. A member that only asked for goods gets none. */
-export function finalQuantity(purchase: MyPurchase) {
+export function getFinalQuantity(purchase: MyPurchase) {
   const answerCounts = beforeOrders.includes(purchase.phase) || isBuyer(purchase);
-  return purchase.part?.acceptedQuantity ?? (answerCounts ? answeredQuantity(purchase) : undefined);
+  return purchase.part?.acceptedQuantity ?? (answerCounts ? getAnsweredQuantity(purchase) : undefined);
 }
 
 /** A sentence about what the member ordered, if its goods were handed out or it gets less than that. */
@@ -28,7 +28,7 @@ function compareWithOrder({ t, format }: Visit, { part }: MyPurchase, finalValue
 export function FinalQuantity({ purchase }: Parts) {
   const visit = useVisit();
   const { t, format } = visit;
-  const quantity = finalQuantity(purchase);
+  const quantity = getFinalQuantity(purchase);
   if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <Notice>{t('purchase.myOrder.none')}</Notice>;
   const notes = [
     compareWithOrder(visit, purchase, quantity.value),

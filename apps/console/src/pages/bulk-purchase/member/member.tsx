@@ -4,15 +4,15 @@ import { Card, Checks, FoldedForm, FormWithReason, Input, Notice } from '../../.
 import type { PageContent } from '../../../frame';
 import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
-import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
+import { getAnsweredQuantity, AnswerForm, findAnswerMutation, getHighestPrice, isAnswered, isDeclined } from './answer';
 import { getDeclineReasons } from '../../../parts/joint-actions/decline-reasons';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { ChangedBills, loadBillChanges } from '../../../parts/money/bill-changes';
 import { Ended } from '../ended';
-import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
+import { FinalQuantity, getFinalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
 import { loadInvoices } from '../outcome.query';
-import { Bill, Prepayment, prepaymentTerms } from './payment';
+import { Bill, Prepayment, listPrepaymentTerms } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
@@ -46,7 +46,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <MaximumTooLow {...parts} />
       <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />
       <ChangedBills of={changes} />
-      {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
+      {findAnswerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
       {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
       {!showsOtherQuantity && <Prepayment {...parts} isWrittenOff={isWrittenOff} />}
@@ -65,7 +65,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
 
 /** The quantity of the member's last answer or, when it can't answer any more, what it gets. */
 const getSavedQuantity = (purchase: MyPurchase) =>
-  answerMutation(purchase) ? answeredQuantity(purchase) : finalQuantity(purchase);
+  findAnswerMutation(purchase) ? getAnsweredQuantity(purchase) : getFinalQuantity(purchase);
 
 /** Loads the purchase, with the price of the typed quantity or of the member's last answer. */
 async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
@@ -119,9 +119,9 @@ function Terms(parts: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { purchase, quote, rules } = parts;
-  if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
+  if (findAnswerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
-  const maximumPrice = orThrow(highestPrice(visit, parts), 'the highest price of a quoted order');
+  const maximumPrice = orThrow(getHighestPrice(visit, parts), 'the highest price of a quoted order');
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),
@@ -132,7 +132,7 @@ function Terms(parts: Parts) {
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),
-    ...prepaymentTerms(visit, quote.prepayment),
+    ...listPrepaymentTerms(visit, quote.prepayment),
   ];
   return (
     <Card title={t('purchase.terms.title')}>
@@ -148,7 +148,7 @@ function Decline({ firm, purchase }: Parts) {
   if (maySend(purchase, 'withdrawFromPurchase'))
     return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;
   // While the member can change its mind, the form for its answer says this.
-  if (isDeclined(purchase) && !answerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
+  if (isDeclined(purchase) && !findAnswerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
   if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
   const title = t('purchase.answer.decline');
   return (

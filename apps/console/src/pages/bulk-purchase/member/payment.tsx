@@ -31,7 +31,10 @@ export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
  * The sentences about what the member would pay in advance if it ordered. `allowance` is the amount that it need not
  * pay in advance because of its good record.
  */
-export function prepaymentTerms({ t, format }: Visit, prepayment: NonNullable<Parts['quote']>['prepayment']): string[] {
+export function listPrepaymentTerms(
+  { t, format }: Visit,
+  prepayment: NonNullable<Parts['quote']>['prepayment'],
+): string[] {
   if (!prepayment) return [];
   const { amount, allowance, dueAt } = prepayment;
   const paymentTerm = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });

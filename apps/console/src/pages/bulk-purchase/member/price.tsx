@@ -1,6 +1,6 @@
 import Decimal from 'decimal.js';
 import { Card, Figure, SavingBar } from '../../../components';
-import { highestPrice } from './answer';
+import { getHighestPrice } from './answer';
 import type { Parts } from './member.query';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
@@ -13,7 +13,7 @@ export function Price(parts: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { purchase, quote, quantity, rules } = parts;
-  const maximumUnitPrice = highestPrice(visit, parts);
+  const maximumUnitPrice = getHighestPrice(visit, parts);
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   if (!quote || !quantity || !maximumUnitPrice || purchase.part?.allocations.length) return null;
   const taxFactor = new Decimal(1).plus(rules?.salesTax ?? 0);

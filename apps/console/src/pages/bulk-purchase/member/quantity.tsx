@@ -4,9 +4,9 @@ import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { Card, Field, Icon, Row, Stack, Alert } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { answerMutation, formId } from './answer';
+import { findAnswerMutation, formId } from './answer';
 import type { MyPurchase, Parts } from './member.query';
-import { termsToNote } from '../terms-to-note';
+import { listSpecialTerms } from '../terms-to-note';
 
 /** What was typed last. It is in the form that was sent or, after a click on + or −, in the address. */
 const typedQuantity = ({ form, address }: MemberVisit): string =>
@@ -93,7 +93,7 @@ export function Quantity(parts: Parts) {
     <>
       <Card
         title={<label for="quantity">{t('purchase.fields.quantity', { unit })}</label>}
-        note={termsToNote(visit, purchase).join(' ')}
+        note={listSpecialTerms(visit, purchase).join(' ')}
         action={
           <div class="stepper wide">
             {value > step && <StepButton id="less" value={lower} {...steps} />}
@@ -124,7 +124,7 @@ export function Quantity(parts: Parts) {
 /** What a member can add to its request. A new request replaces the whole of the earlier one, so they are filled in. */
 export function Wishes({ purchase }: Parts) {
   const { t, format, form } = useMemberVisit();
-  if (answerMutation(purchase) !== 'registerDemand') return null;
+  if (findAnswerMutation(purchase) !== 'registerDemand') return null;
   const { currency, item, part } = purchase;
   const readValue = (name: string, saved: string | undefined) => {
     const typed = form?.get(name) as string | null | undefined;

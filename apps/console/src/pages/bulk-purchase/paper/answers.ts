@@ -53,7 +53,7 @@ function readTypedRow(form: FormData, rowPrefix: string): TypedRow {
 }
 
 /** The rows that were refused. Those that were saved are left out, so that nobody saves them again. */
-export function refusedRows(
+export function keepRefusedRows(
   rows: ReadonlyMap<string, TypedRow>,
   members: readonly Participant[],
   reasons: readonly Refusal[],

@@ -5,7 +5,7 @@ import type { MemberVisit } from '../../../visit';
 import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
 import { loadStaffData, type Participant, type StaffPurchase } from '../staff/data';
-import { termsToNote } from '../terms-to-note';
+import { listSpecialTerms } from '../terms-to-note';
 import { printPage } from '../../../parts/page-content';
 
 /**
@@ -24,7 +24,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
     <PrintSheet
       from={purchase.book?.title ?? who.association?.name}
       title={title}
-      details={!isHandOut && termsToNote(visit, purchase).join(' · ')}
+      details={!isHandOut && listSpecialTerms(visit, purchase).join(' · ')}
     >
       <Table
         name={title}

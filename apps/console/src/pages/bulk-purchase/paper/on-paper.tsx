@@ -14,11 +14,11 @@ import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { termsInWords } from '../../../parts/approvals/decisions';
 import { priceToAgree, priceToSign } from '../staff/held-back';
-import { readAnswers, refusedRows, readTypedRows, type PaperAnswers, type TypedRow } from './answers';
+import { readAnswers, keepRefusedRows, readTypedRows, type PaperAnswers, type TypedRow } from './answers';
 import { PaperPreview } from './preview';
 import { membersCanAnswer } from '../stage';
 import { loadStaffData, waitingAnswers, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
-import { termsToNote } from '../terms-to-note';
+import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../downloads/columns';
 
@@ -31,7 +31,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase || !membersCanAnswer(purchase)) return undefined;
   const typedRows = readTypedRows(form);
-  const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
+  const rows = refused ? keepRefusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);
   // A form with the field `asked` was not saved because the officer has to confirm something first.
   const hasFailed = refused && !refused.form.has('asked');
@@ -43,7 +43,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
     {
       back: [linkTo('purchases', id), purchase.title],
       title: t('purchase.onPaper.title'),
-      note: !isPreview && [t('purchase.onPaper.help'), ...termsToNote(visit, purchase)].join(' '),
+      note: !isPreview && [t('purchase.onPaper.help'), ...listSpecialTerms(visit, purchase)].join(' '),
       actions: (
         <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
           {t('purchase.listToSign.open')}

@@ -2,7 +2,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../../visit';
 import { visitBy } from '../../../shown-pages.fixture';
-import { Answers, askedNotOrdered } from './answers';
+import { Answers, sumUnorderedRequests } from './answers';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const member = (name: string, more: object) => ({ enterprise: { id: name, name }, allocations: [], ...more });
@@ -48,7 +48,7 @@ describe('The members on the officers’ page of a purchase', () => {
   it('are listed as declined, without the quantity that they had requested before', () => {
     const declined = member('Mill', { demand: { quantity: kg('350') }, response: 'DECLINED' });
     expect(listed('COMMITTING', [declined]).match(/Mill|[\w ]+ \(1\)|350/g)).toEqual(['Declined (1)', 'Mill']);
-    expect(askedNotOrdered({ participants: [declined] } as never)).toBe(0);
+    expect(sumUnorderedRequests({ participants: [declined] } as never)).toBe(0);
   });
 
   it('count towards the requested but unordered total only if they have a request and no order', () => {
@@ -58,7 +58,7 @@ describe('The members on the officers’ page of a purchase', () => {
       member('Oil', ordered('100')),
     ];
     const totals = { demanded: { quantity: kg('560') }, committed: { quantity: kg('260') } };
-    expect(askedNotOrdered({ ...totals, participants } as never)).toBe(350);
-    expect(askedNotOrdered({ ...totals, participants: [] } as never)).toBe(300);
+    expect(sumUnorderedRequests({ ...totals, participants } as never)).toBe(350);
+    expect(sumUnorderedRequests({ ...totals, participants: [] } as never)).toBe(300);
   });
 });

@@ -18,7 +18,7 @@ const hasOnlyRequested = (member: Participant): boolean =>
   Boolean(member.demand) && !isBound(member) && !member.isTakenOut && member.response !== 'DECLINED';
 
 /** The quantity requested by members who have not ordered. For viewers who see only totals, requested minus ordered. */
-export function askedNotOrdered({ participants, demanded, committed }: StaffPurchase): number {
+export function sumUnorderedRequests({ participants, demanded, committed }: StaffPurchase): number {
   const seesRequests = participants.some(({ demand }) => demand);
   if (!seesRequests) return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
   let total = '0';

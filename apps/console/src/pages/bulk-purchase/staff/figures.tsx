@@ -3,7 +3,7 @@ import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
 import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
-import { askedNotOrdered } from './answers';
+import { sumUnorderedRequests } from './answers';
 import { findHoldingBack } from './held-back';
 import { isOver } from '../stage';
 import { LeftOver } from '../mending/leftover';
@@ -39,7 +39,7 @@ export function BeforeOrder({ purchase }: OfPurchase) {
         <Meter value={value} of={Math.max(value, minimum)} tone="gold" />
       </Stat>
       {isOrdering && (
-        <Stat label={t('purchase.figures.notOrderedYet')} value={formatQuantity(askedNotOrdered(purchase))} />
+        <Stat label={t('purchase.figures.notOrderedYet')} value={formatQuantity(sumUnorderedRequests(purchase))} />
       )}
       <Stat
         label={t('common.members')}

@@ -9,7 +9,7 @@ import { mayCorrectBaseline, mayCorrectOffer, MendLinks } from '../mending/links
 type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
 
 /** The valid offers with their suppliers, the cheapest in total first. */
-export const offersByCost = ({ offerComparison, offers }: StaffPurchase) =>
+export const listOffersByCost = ({ offerComparison, offers }: StaffPurchase) =>
   (offerComparison?.offers ?? []).map((cost) => ({
     ...cost,
     supplier: offers.find(({ id }) => id === cost.offerId)?.supplier?.name,
@@ -213,7 +213,7 @@ function UnitPrices({ canBeOrdered, unitPrice, atHalf, atDouble }: NonNullable<R
 /** Why the proposed offer may be the wrong one: another offer costs less, or buying alone does. */
 function listWarnings({ t, format }: MemberVisit, purchase: StaffPurchase): string[] {
   const { offerComparison, award } = purchase;
-  const offers = offersByCost(purchase);
+  const offers = listOffersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
   const [cheapest] = offers;
   if (!chosenOffer || !cheapest) return [];

@@ -20,7 +20,7 @@ import { PurchaseRecord } from './record';
 import { comparesOffers, isOver, membersCanAnswer, PurchaseStages, ExpectedDelivery } from '../stage';
 import { loadStaffData, waitingAnswers, type OfPurchase, isHandOutWaiting } from './data';
 import { Steps } from './steps';
-import { termsToNote } from '../terms-to-note';
+import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { MoveDates } from '../mending/terms';
 
@@ -37,7 +37,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
       title,
-      note: [item.name, ...(isOver(phase) ? [] : termsToNote(visit, purchase))].join(' · '),
+      note: [item.name, ...(isOver(phase) ? [] : listSpecialTerms(visit, purchase))].join(' · '),
       actions: <Actions purchase={purchase} />,
     },
     <>

@@ -5,15 +5,16 @@ import { useVisit } from '../../../visit';
 import { Invite } from '../tender/invite';
 import { TellDeadline } from '../tender/tell-deadline';
 import { NewInvoice } from './invoices';
-import { offersByCost } from './offers';
+import { listOffersByCost } from './offers';
 import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
 import type { FunctionComponent } from 'preact';
 import type { TitledStep } from '../../../parts/tasks/next-steps';
 import { BaselineFields, DeliveryFields, InspectionFields, RecordedOfferFields } from './figure-fields';
 
-export const uninspectedDelivery = ({ deliveries }: StaffPurchase) => deliveries?.find(({ inspection }) => !inspection);
+export const findUninspectedDelivery = ({ deliveries }: StaffPurchase) =>
+  deliveries?.find(({ inspection }) => !inspection);
 
-export const uninvitedMembers = ({ purchase, members }: StaffData) => {
+export const listUninvitedMembers = ({ purchase, members }: StaffData) => {
   const invited = new Set(purchase.participants.map(({ enterprise }) => enterprise?.id));
   return members.filter(({ id }) => !invited.has(id));
 };
@@ -22,7 +23,7 @@ export const uninvitedMembers = ({ purchase, members }: StaffData) => {
  * The amounts to show if the free reserve is too small for the costs above the members’ maximum prices. The association
  * can then still book these costs as its loss.
  */
-export const amountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
+export const findAmountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
   viewerActions.find(({ command, refusal }) => command === 'absorbExcessCost' && refusal?.code === 'RESERVE_SHORT')
     ?.refusal?.values;
 
@@ -33,7 +34,7 @@ const maxUnfoldedNames = 12;
 export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<StaffData>>>> = {
   inviteEnterprises: (data) => {
     const { t, format } = useVisit();
-    const uninvited = uninvitedMembers(data);
+    const uninvited = listUninvitedMembers(data);
     return (
       <details open={uninvited.length <= maxUnfoldedNames}>
         <summary>{t('purchase.notInvitedCount', { count: uninvited.length })}</summary>
@@ -51,7 +52,7 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
   recordOffer: RecordedOfferFields,
   awardDirectly: ({ purchase }) => {
     const { t, format } = useVisit();
-    const validOffers = offersByCost(purchase).map(({ offerId, supplier, total }) => ({
+    const validOffers = listOffersByCost(purchase).map(({ offerId, supplier, total }) => ({
       id: offerId,
       name: `${format.name(supplier)}: ${format.money(total)}`,
     }));
@@ -81,11 +82,13 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
   },
   withdrawInvitation: ReasonField,
   recordDelivery: DeliveryFields,
-  inspectDelivery: ({ purchase }) => <InspectionFields purchase={purchase} delivery={uninspectedDelivery(purchase)} />,
+  inspectDelivery: ({ purchase }) => (
+    <InspectionFields purchase={purchase} delivery={findUninspectedDelivery(purchase)} />
+  ),
   recordInvoice: NewInvoice,
   absorbExcessCost: ({ purchase }) => {
     const { t, format } = useVisit();
-    const amounts = amountsAboveReserve(purchase);
+    const amounts = findAmountsAboveReserve(purchase);
     if (!amounts) return null;
     const formatAmount = (valueName: string) => {
       const money = amounts.find(({ name }) => name === valueName)?.money;

@@ -6,7 +6,7 @@ import { NextSteps, type TitledStep as Step } from '../../../parts/tasks/next-st
 import { validInvoices } from './invoices';
 import type { Phase } from '../stage';
 import type { StaffData, StaffPurchase } from './data';
-import { amountsAboveReserve, fields, uninspectedDelivery, uninvitedMembers } from './step-fields';
+import { findAmountsAboveReserve, fields, findUninspectedDelivery, listUninvitedMembers } from './step-fields';
 
 /** The steps of each phase in their usual order. The first possible one is the next step. */
 const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
@@ -68,7 +68,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   if (step === 'closeDemand') return !isEnoughAskedFor(purchase);
   // After the first invoice, members pay. Most purchases have only one.
   if (step === 'recordInvoice') return phase !== 'SETTLING' || validInvoices(purchase).length > 0;
-  if (step === 'recordDelivery') return phase === 'SETTLING' || uninspectedDelivery(purchase) !== undefined;
+  if (step === 'recordDelivery') return phase === 'SETTLING' || findUninspectedDelivery(purchase) !== undefined;
   if (step === 'declareBaseline') return baselines.length > 0;
   if (step === 'recordOffer') return tender?.isSealed === true;
   if (step === 'registerSupplier') return suppliers.length > 0;
@@ -77,7 +77,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
 
 function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
-  if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
+  if (step === 'inviteEnterprises' && listUninvitedMembers(data).length === 0) return false;
   if (step === 'recordLinksSent' && purchase.tender?.linksToBeSentBy.length === 0) return false;
   if (step === 'remindSuppliers' && maySend(purchase, 'recordBidDeadlineTold')) return false;
   // A purchase has one price for buying alone. That price is corrected from its row in the table of offers.
@@ -87,7 +87,7 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;
   // `viewerActions` refuses this step if the reserve is too small. Its form then sends `asLoss`, with which it is
   // allowed.
-  if (step === 'absorbExcessCost' && amountsAboveReserve(purchase)) return true;
+  if (step === 'absorbExcessCost' && findAmountsAboveReserve(purchase)) return true;
   return maySend(purchase, step);
 }
 

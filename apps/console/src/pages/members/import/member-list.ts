@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
-import { phonesIn, type CountryCode } from '@jointly/contacts';
+import { readPhoneNumbers, type CountryCode } from '@jointly/contacts';
 import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
 import { decide, emailRegex, meanings, type Meaning } from './member-columns';
 import { sexReader, type Sex } from './sex-in-list';
@@ -138,7 +138,7 @@ const mostPhones = 6;
 function readPhones(line: Line, country: Country): string[] {
   const allPhones = (line.table.columns.phone ?? []).flatMap((column) => {
     // The cell is read with its line breaks, since one may separate two numbers.
-    const { phones, fault } = phonesIn(String(line.cell(column)), country);
+    const { phones, fault } = readPhoneNumbers(String(line.cell(column)), country);
     if (fault) line.doubt(fault, column);
     return phones;
   });

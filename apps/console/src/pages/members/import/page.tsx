@@ -12,7 +12,7 @@ import type { MemberVisit } from '../../../visit';
 import { compareMembers, type Compared } from './changes';
 import { memberColumns } from './columns';
 import { members } from './member-list';
-import { codesForAll, importProgress, latestImport, linkToProgress } from './progress';
+import { linkToCodesForAll, importProgress, loadLatestImport, linkToProgress } from './progress';
 import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
@@ -32,7 +32,7 @@ const mostWithoutProgress = 100;
 
 export const importMembers: Page = async (visit, step) => {
   const { t, linkTo } = visit;
-  const latest = visit.form ? null : await latestImport(visit);
+  const latest = visit.form ? null : await loadLatestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
   if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
   const content = visit.form && (await loadPreview(visit));
@@ -75,7 +75,7 @@ async function loadPreview(visit: MemberVisit) {
       columns={memberColumns(t)}
       title={t('people.import.foundCount', { count: compared.length })}
       mutation="registerEnterprises"
-      then={isLong ? linkToProgress(visit, toEnter.length) : codesForAll(visit)}
+      then={isLong ? linkToProgress(visit, toEnter.length) : linkToCodesForAll(visit)}
       done={isLong ? t('people.import.progress.started') : undefined}
       values={{ 'packed.members': JSON.stringify(toEnter), ...(isLong && { showsProgress: 'true' }) }}
       submit={toEnter.length > 0 && t('people.import.submit', { count: toEnter.length })}

@@ -27,14 +27,14 @@ export const linkToProgress = ({ linkTo }: MemberVisit, rows: number): string =>
  * Loads the latest import that this server knows. If another server carries out the import, that may be an earlier one.
  * So it is left out if its number of rows differs from the one in the address.
  */
-export async function latestImport(visit: MemberVisit): Promise<Import | null> {
+export async function loadLatestImport(visit: MemberVisit): Promise<Import | null> {
   const { memberImport } = await visit.query(document);
   const rows = visit.address.searchParams.get('rows');
   return rows === null || Number(rows) === memberImport?.total ? memberImport : null;
 }
 
 /** Links to the form for sign-in codes, with all members ticked. That is the next step after an import. */
-export const codesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
+export const linkToCodesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
 
 export function importProgress(visit: MemberVisit, memberImport: Import | null): PageContent {
   const { t, linkTo } = visit;
@@ -70,7 +70,7 @@ function Outcome({ of: memberImport }: { readonly of: Import | null }) {
         </Notice>
       )}
       <Row>
-        <LinkButton href={isDone ? codesForAll(visit) : linkTo('members', 'import')} look="primary">
+        <LinkButton href={isDone ? linkToCodesForAll(visit) : linkTo('members', 'import')} look="primary">
           {t(isDone ? 'people.import.progress.toCodes' : 'people.import.progress.again')}
         </LinkButton>
         <LinkButton href={linkTo('members')}>{t('people.import.progress.toMembers')}</LinkButton>

@@ -10,7 +10,7 @@ import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
-import { accountWith, linksToBooks } from './consortia';
+import { loadConsortiumAccountCard, linksToBooks } from './consortia';
 import { accountDocument, type Bill, type Entry } from './account.query';
 import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
@@ -50,7 +50,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: nameBill(visit, bill) }))} />}
-      {await Promise.all(consortiumList.map((consortium) => accountWith(visit, firm, consortium)))}
+      {await Promise.all(consortiumList.map((consortium) => loadConsortiumAccountCard(visit, firm, consortium)))}
       {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
       {memberStatement && nodes.length > 0 && (
         <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />

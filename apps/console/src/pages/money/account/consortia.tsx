@@ -26,7 +26,11 @@ interface Consortium {
 }
 
 /** What the consortium owes the firm, with its statement of account. Null if they have had no dealings. */
-export async function accountWith({ t, format, query, linkAs }: MemberVisit, firm: Firm, { id, title }: Consortium) {
+export async function loadConsortiumAccountCard(
+  { t, format, query, linkAs }: MemberVisit,
+  firm: Firm,
+  { id, title }: Consortium,
+) {
   const data = await query(document, { firm: firm.id, book: id });
   const balance = unlessWithheld(() => data.memberStatement)?.nodes[0]?.balance;
   if (!balance) return null;

@@ -6,7 +6,14 @@ import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { getTerms, loadDuesRuns } from './dues';
-import { listClasses, DuesFields, toInputFields, readTerms, textsAfter, textsLike } from './dues-terms';
+import {
+  listClasses,
+  DuesFields,
+  toInputFields,
+  readTerms,
+  buildTextsForNextPeriod,
+  buildTextsRepeatingRun,
+} from './dues-terms';
 import { Typed } from './typed';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { withHeader } from '../../../parts/page-content';
@@ -47,7 +54,7 @@ async function loadInitialTexts(visit: MemberVisit, book: Book) {
   const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
   const approved = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
   const latest = sortBy(approved, [(run) => getTerms(run).periodEndsAt, ({ total }) => Number(total.amount)]).at(-1);
-  return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest?.dues ?? undefined);
+  return repeated ? buildTextsRepeatingRun(visit, repeated) : buildTextsForNextPeriod(visit, latest?.dues ?? undefined);
 }
 
 export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageContent> {

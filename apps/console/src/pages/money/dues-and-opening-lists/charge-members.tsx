@@ -5,7 +5,7 @@ import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
 import { formPage } from '../../../parts/page-content';
-import { RunFields, textsAfter } from './dues-terms';
+import { RunFields, buildTextsForNextPeriod } from './dues-terms';
 
 export async function chargeMembers(visit: MemberVisit, book: Book) {
   const { t, linkTo, refused } = visit;
@@ -30,7 +30,7 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
         options={{ false: t('charges.charge'), true: t('charges.credit') }}
         required
       />
-      <RunFields texts={{ ...textsAfter(visit, undefined), 'run.title': '' }} />
+      <RunFields texts={{ ...buildTextsForNextPeriod(visit, undefined), 'run.title': '' }} />
       <Input name="amount" label={t('dues.amount', { currency: book.currency })} currency={book.currency} size={14} />
       <Input name="account" label={t('money.category')} options={categories} />
       {!book.consortium && (

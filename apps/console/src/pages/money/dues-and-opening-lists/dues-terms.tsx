@@ -30,7 +30,7 @@ const listRateFields = (classes: Classes) =>
   );
 
 /** The texts of the fields that repeat a run, to charge members who joined since. */
-export function textsLike({ format }: MemberVisit, run: Run): Texts {
+export function buildTextsRepeatingRun({ format }: MemberVisit, run: Run): Texts {
   const rates = run.rates.map(({ kind, size, cluster, amount }) => {
     const value = kind ?? size ?? cluster?.id;
     return [value ? `run.rate.${value}` : 'run.amount', format.typed(amount.amount)] as const;
@@ -50,7 +50,7 @@ const inAMonth = (format: MemberVisit['format']): string =>
   Temporal.PlainDate.from(format.field(format.now)).add({ days: 30 }).toString();
 
 /** The texts of the fields for the period after the last run, with its amounts. Without a run, for this year. */
-export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts {
+export function buildTextsForNextPeriod(visit: MemberVisit, lastRun: Run | undefined): Texts {
   const { t, format } = visit;
   const toDay = (at: string) => Temporal.PlainDate.from(format.field(at));
   const first = lastRun ? toDay(lastRun.periodEndsAt) : toDay(format.now).with({ month: 1, day: 1 });
@@ -58,7 +58,7 @@ export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts 
   const lastDay = first.add(length).subtract({ days: 1 });
   const isYear = first.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
   return {
-    ...(lastRun && textsLike(visit, lastRun)),
+    ...(lastRun && buildTextsRepeatingRun(visit, lastRun)),
     'run.title': isYear ? t('dues.titleOfYear', { year: `${first.year}` }) : '',
     'run.periodStartsAt.start': first.toString(),
     'run.periodEndsAt.end': lastDay.toString(),

@@ -1,6 +1,6 @@
 // The items of a book for a file: the latest date first, and those of one moment in the order of their recording.
 import { chunk } from 'es-toolkit';
-import { batchesOf, type LongList } from '../../../api/all';
+import { readBatches, type LongList } from '../../../api/all';
 import type { Batches } from '../../../downloads/sheet';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -30,7 +30,7 @@ async function* reverseEachMoment(batches: Batches<Item>): AsyncGenerator<Item[]
 
 export async function beginLatestFirst(visit: MemberVisit, book: Book, filter: Selection): Promise<LongList<Item>> {
   const list = await beginItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
-  const later = reverseEachMoment(batchesOf(list));
+  const later = reverseEachMoment(readBatches(list));
   const firstBatch = await later.next();
   return { ...list, nodes: firstBatch.value ?? [], later };
 }

@@ -1,5 +1,5 @@
 // The latest cash payments as a file. Programs download it at the address of the form.
-import { batchesOf } from '../../../api/all';
+import { readBatches } from '../../../api/all';
 import { Table } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -20,7 +20,7 @@ async function loadLatestCash(visit: MemberVisit, book: Book): Promise<Item[]> {
   }
   const latestFirst = await beginItems(visit, book, { orderBy: 'RECORDED', descending: true });
   const payments: Item[] = [];
-  for await (const items of batchesOf(latestFirst)) {
+  for await (const items of readBatches(latestFirst)) {
     payments.push(...items.filter(isCash));
     if (payments.length >= mostPayments) break;
   }

@@ -20,7 +20,7 @@ import {
   type AccountAmount,
   type Entry,
 } from './journal.query';
-import { asOnePage, batchesOf, mapBatches, type LongList } from '../../../api/all';
+import { asOnePage, readBatches, mapBatches, type LongList } from '../../../api/all';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../downloads/columns';
 
@@ -163,8 +163,8 @@ async function loadTransactions(
     tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
     postings: toPostings(entry.lines),
   });
-  const later = mapBatches(batchesOf(entries), (batch) => batch.map(toTransaction));
+  const later = mapBatches(readBatches(entries), (batch) => batch.map(toTransaction));
   if (!start || opening.length === 0) return later;
   const broughtForward = { day: format.field(start), description: t('print.broughtForward'), postings: opening };
-  return batchesOf<Transaction>({ nodes: [broughtForward], later });
+  return readBatches<Transaction>({ nodes: [broughtForward], later });
 }

@@ -89,7 +89,7 @@ const listDocument = graphql(
   [agreementFields],
 );
 
-export const allAgreements = (visit: MemberVisit): Promise<Agreement[]> =>
+export const loadAllAgreements = (visit: MemberVisit): Promise<Agreement[]> =>
   loadAll(async (after) => (await visit.query(listDocument, { book: idOfBook(visit), after })).supplyAgreements);
 
 export const agreementDocument = graphql(
@@ -148,8 +148,9 @@ export const agreementDocument = graphql(
 );
 
 /** Returns the key of the text for a version's status. A price list that was never proposed has no version. */
-export const statusText = (version: Pick<Agreement['versions'][number], 'status' | 'isWithdrawn'> | undefined) =>
-  version?.isWithdrawn ? 'ownEntries.status' : (`round.version.${version?.status ?? 'NONE'}` as const);
+export const getVersionStatusKey = (
+  version: Pick<Agreement['versions'][number], 'status' | 'isWithdrawn'> | undefined,
+) => (version?.isWithdrawn ? 'ownEntries.status' : (`round.version.${version?.status ?? 'NONE'}` as const));
 
-export const versionWith = ({ versions }: Agreement, status: 'CURRENT' | 'PROPOSED') =>
+export const findAgreementVersion = ({ versions }: Agreement, status: 'CURRENT' | 'PROPOSED') =>
   versions.find((version) => version.status === status);

@@ -8,7 +8,7 @@ import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
-import { agreementDocument, versionWith, type Agreement, statusText } from './agreement.query';
+import { agreementDocument, findAgreementVersion, type Agreement, getVersionStatusKey } from './agreement.query';
 import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { editedRowsTable } from './edited-rows';
@@ -22,10 +22,12 @@ import { withHeader } from '../../../parts/page-content';
 
 export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   const { t, format } = useVisit();
-  const current = versionWith(agreement, 'CURRENT');
-  if (versionWith(agreement, 'PROPOSED')) return <Badge tone="wait">{t('round.version.PROPOSED')}</Badge>;
+  const current = findAgreementVersion(agreement, 'CURRENT');
+  if (findAgreementVersion(agreement, 'PROPOSED')) return <Badge tone="wait">{t('round.version.PROPOSED')}</Badge>;
   if (!current)
-    return <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : statusText(agreement.versions[0]))}</Badge>;
+    return (
+      <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : getVersionStatusKey(agreement.versions[0]))}</Badge>
+    );
   const { expiresAt } = current.terms;
   if (Date.parse(expiresAt) <= Date.parse(format.now)) return <Badge tone="bad">{t('round.agreement.expired')}</Badge>;
   return <Badge tone="good">{t('round.agreement.until', { day: format.lastDay(expiresAt) })}</Badge>;
@@ -34,7 +36,7 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 /** Shows the version that waits for approval, with the prices that it changes, or all articles of a first list. */
 async function loadProposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
   const { t, format } = visit;
-  const version = versionWith(agreement, 'PROPOSED');
+  const version = findAgreementVersion(agreement, 'PROPOSED');
   if (!version?.priceList) return null;
   const priceListId = version.priceList.id;
   const changes = await loadChanges(visit, priceListId);
@@ -62,7 +64,8 @@ async function loadProposedVersion(visit: MemberVisit, agreement: Agreement, pro
 
 function CurrentTerms({ agreement }: AgreementProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const version = versionWith(agreement, 'CURRENT') ?? orThrow(agreement.versions[0], 'a version of the agreement');
+  const version =
+    findAgreementVersion(agreement, 'CURRENT') ?? orThrow(agreement.versions[0], 'a version of the agreement');
   const { terms, priceList } = version;
   const ceilingUse = unlessWithheld(() => agreement.ceiling);
   return (
@@ -72,7 +75,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
       action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
     >
       <TermsFacts terms={terms} />
-      {version.status === 'CURRENT' && !versionWith(agreement, 'PROPOSED') && <MissingProof of={version} />}
+      {version.status === 'CURRENT' && !findAgreementVersion(agreement, 'PROPOSED') && <MissingProof of={version} />}
       {ceilingUse && (
         <div>
           <p>
@@ -104,7 +107,7 @@ function toTimelineEntry({ t, format, linkTo }: MemberVisit, version: Agreement[
     text: (
       <>
         <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.version', { version: version.version })}</a>
-        {` · ${t(statusText(version))} `}
+        {` · ${t(getVersionStatusKey(version))} `}
         {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
         {pricesAloneEvidence?.path && (
           <>
@@ -148,13 +151,13 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
         {t('round.import.title')}
       </LinkButton>
-      {(versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT')) && (
+      {(findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT')) && (
         <LinkButton href={linkTo('rounds', id, 'article')}>{t('round.oneArticle.title')}</LinkButton>
       )}
       {!agreement.rhythm && maySend(agreement, 'repeatRounds') && (
         <LinkButton href={linkTo('rounds', id, 'repeat')}>{t('round.rhythm.start')}</LinkButton>
       )}
-      {versionWith(agreement, 'CURRENT') && (
+      {findAgreementVersion(agreement, 'CURRENT') && (
         <LinkButton href={linkTo('rounds', id, 'open')} look="primary">
           {t('round.open.title')}
         </LinkButton>

@@ -5,7 +5,7 @@ import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components
 import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
-import { versionWith, type Agreement } from './agreement.query';
+import { findAgreementVersion, type Agreement } from './agreement.query';
 import { articleFields, type Article } from '../fields.query';
 import { articlesTable } from './price-list';
 
@@ -116,7 +116,7 @@ function ArticleFields({ article }: ArticleProps) {
 /** The address has the `code` of the article to change. An empty code adds an article, and no code shows the list. */
 export async function articlePage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
   const { t, format, linkTo, address } = visit;
-  const id = (versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT'))?.priceList?.id;
+  const id = (findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT'))?.priceList?.id;
   if (!id) return undefined;
   const code = address.searchParams.get('code');
   // Somebody who came from a round goes back there, to let it take the change once that is approved.

@@ -5,7 +5,7 @@ import { Badge, Card, CheckboxList, Field, Notice, Row, Table } from '../../../c
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { joinWithDots } from '../../../texts/join';
-import { allPriceLists } from './list';
+import { loadCompletePriceLists } from './list';
 import { withHeader } from '../../../parts/page-content';
 
 const roundsDocument = graphql(`
@@ -104,7 +104,7 @@ async function loadComparison(visit: MemberVisit, ids: string[], roundId: string
 
 export const comparisonPage: Page = async (visit) => {
   const { t, format, linkTo, address } = visit;
-  const lists = (await allPriceLists(visit))
+  const lists = (await loadCompletePriceLists(visit))
     .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
     .slice(0, mostOffered);
   const rounds = (await visit.query(roundsDocument)).orderRounds?.nodes ?? [];

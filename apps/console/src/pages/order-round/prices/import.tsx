@@ -26,7 +26,7 @@ import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties'
 import { findOwnCode } from '../../../texts/article-code';
 import { joinWithDots } from '../../../texts/join';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { allAgreements, versionWith } from './agreement.query';
+import { loadAllAgreements, findAgreementVersion } from './agreement.query';
 import { isSeveralTimes } from '../../../parts/prices-alone/gaps';
 
 const mostArticles = 10_000;
@@ -172,8 +172,8 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
     );
   }
   const count = takenRows(list).length;
-  const agreement = (await allAgreements(visit)).find(
-    (candidate) => candidate.supplier?.id === supplier.id && versionWith(candidate, 'CURRENT'),
+  const agreement = (await loadAllAgreements(visit)).find(
+    (candidate) => candidate.supplier?.id === supplier.id && findAgreementVersion(candidate, 'CURRENT'),
   );
   const proposeButton = agreement && (
     <FollowUpButton

@@ -7,7 +7,7 @@ import { idOfBook, type MemberVisit } from '../../../visit';
 import { loadNextRounds, NextRounds } from '../../../parts/rounds/next-rounds';
 import { isCoordinator, RoundsHeader } from '../list';
 import { StatusBadge } from './agreement';
-import { allAgreements, versionWith, statusText } from './agreement.query';
+import { loadAllAgreements, findAgreementVersion, getVersionStatusKey } from './agreement.query';
 
 const document = graphql(`
   query PriceLists($book: ID, $after: String) {
@@ -30,7 +30,7 @@ const document = graphql(`
 `);
 
 /** Loads all price lists whose import is complete. */
-export async function allPriceLists(visit: MemberVisit) {
+export async function loadCompletePriceLists(visit: MemberVisit) {
   const lists = await loadAll(
     async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists,
   );
@@ -39,7 +39,7 @@ export async function allPriceLists(visit: MemberVisit) {
 
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
-  const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
+  const [agreements, lists] = await Promise.all([loadAllAgreements(visit), loadCompletePriceLists(visit)]);
   const findVersion = (priceListId: string) =>
     agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === priceListId);
   // Both tables begin with this column.
@@ -68,7 +68,7 @@ export const pricesPage: Page = async (visit) => {
           },
           ceiling: {
             label: t('round.terms.ceiling'),
-            value: (agreement) => versionWith(agreement, 'CURRENT')?.terms.ceiling,
+            value: (agreement) => findAgreementVersion(agreement, 'CURRENT')?.terms.ceiling,
             place: 'brief',
           },
         }}
@@ -85,7 +85,7 @@ export const pricesPage: Page = async (visit) => {
           supplier: supplierColumn,
           status: {
             label: t('common.status'),
-            cell: (list) => <Badge>{t(statusText(findVersion(list.id)))}</Badge>,
+            cell: (list) => <Badge>{t(getVersionStatusKey(findVersion(list.id)))}</Badge>,
             place: 'key',
           },
           importedAt: {

@@ -8,7 +8,7 @@ import { isCoordinator } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { getListPrice } from '../words';
 import { priced } from '../../../parts/money/amounts';
-import { allAgreements } from './agreement.query';
+import { loadAllAgreements } from './agreement.query';
 import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
 import { editedRowsTable } from './edited-rows';
 import { proposePage } from './terms';
@@ -107,7 +107,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const { priceList } = await visit.query(document, { id });
   if (!priceList?.supplier) return undefined;
   const { supplier, articleCount, importedAt, file, hasPricesAlone } = priceList;
-  const agreement = (await allAgreements(visit)).find((candidate) => candidate.supplier?.id === supplier.id);
+  const agreement = (await loadAllAgreements(visit)).find((candidate) => candidate.supplier?.id === supplier.id);
   if (part === 'propose')
     return proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement);
   if (part) return undefined;

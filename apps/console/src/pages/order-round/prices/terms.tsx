@@ -8,7 +8,7 @@ import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
-import { versionWith, type Agreement } from './agreement.query';
+import { findAgreementVersion, type Agreement } from './agreement.query';
 import { formPage } from '../../../parts/page-content';
 
 export function TermsFacts({ terms }: { readonly terms: Terms }) {
@@ -167,7 +167,7 @@ export async function proposePage(
   const { t, format, linkTo, who } = visit;
   const title = t('round.propose.title');
   const back = linkTo('rounds', priceListId);
-  const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
+  const version = agreement && (findAgreementVersion(agreement, 'CURRENT') ?? agreement.versions[0]);
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
   return formPage(
     {

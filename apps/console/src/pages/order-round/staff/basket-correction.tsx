@@ -9,12 +9,12 @@ import type { StaffProps, StaffRound } from './query';
 
 type Answer = Pick<Basket, 'status'> & { readonly enterprise: { readonly id: string } | null };
 
-export const mayCorrectBaskets = (visit: MemberVisit, { phase }: StaffRound): boolean =>
+export const mayCorrectAnyBasket = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
 
 /** Officers can't correct the basket of an enterprise of their own. */
 export const mayCorrectBasket = (visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean =>
-  mayCorrectBaskets(visit, round) &&
+  mayCorrectAnyBasket(visit, round) &&
   status === 'FILLED' &&
   !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
 

@@ -12,7 +12,7 @@ import { loadAnswers } from './answers.query';
 import { loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
-import { mayCorrectBasket, mayCorrectBaskets } from './basket-correction';
+import { mayCorrectBasket, mayCorrectAnyBasket } from './basket-correction';
 import { CorrectLink } from './correct-link';
 import { mayMoveBaskets, MoveBasket } from './move';
 
@@ -115,7 +115,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
           total: true,
           place: 'brief',
         },
-        correct: (mayHandOut || mayCorrectBaskets(visit, round)) && {
+        correct: (mayHandOut || mayCorrectAnyBasket(visit, round)) && {
           label: t('mend.correct'),
           cell: (answer) => correctionLink(visit, round, answer),
           place: 'end',

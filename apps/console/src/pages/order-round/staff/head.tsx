@@ -65,7 +65,7 @@ function Actions({ round }: StaffProps) {
   );
 }
 
-export const leftoversOf = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
+export const listLeftoverLines = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
 
 /** A page of a round for officers. `part` is the next part of the path. */
 export type RoundPage = (visit: MemberVisit, round: StaffRound, part?: string) => ReturnType<Page>;
@@ -77,7 +77,7 @@ export function tabPage(
   content: ComponentChildren,
 ): PageContent {
   const { id, title, reference, phase, order, billing } = round;
-  const leftovers = leftoversOf(round).length;
+  const leftovers = listLeftoverLines(round).length;
   const tab = (part: string, label: string, count?: number) => ({ href: linkTo('rounds', id, part), label, count });
   const tabs = [
     { href: linkTo('rounds', id), label: t('common.overview') },

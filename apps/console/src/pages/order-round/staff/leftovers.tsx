@@ -5,14 +5,14 @@ import { EmptyState, Input, Row, Stack, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { linkToExtra } from '../extras/page';
-import { leftoversOf, tabPage, type RoundPage } from './head';
+import { listLeftoverLines, tabPage, type RoundPage } from './head';
 import type { OrderLine } from './query';
 import { articleColumn, LineInput, quantityColumn, SlipInput, TreasurerWarning } from '../article-lines';
 
 export const leftoversPage: RoundPage = async (visit, round) => {
   const { t } = visit;
   if (!round.receivedAt) return undefined;
-  const rows = leftoversOf(round);
+  const rows = listLeftoverLines(round);
   const mayGive = maySend(round, 'recordRoundHandOut');
   const members = mayGive ? await loadMembers(visit) : [];
   const takenInput = (line: OrderLine) => (

@@ -1,5 +1,5 @@
 // Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails.
-import { accept, optional, orThrow, quantityOf } from '@jointly/kernel';
+import { accept, optional, orThrow, quantityFromDecimal } from '@jointly/kernel';
 import {
   bookOwnerCanAct,
   isNotClusterAgent,
@@ -8,7 +8,7 @@ import {
   type AssociationLookups,
 } from '../../../authority';
 import type { BulkPurchaseEvent } from '../events';
-import { outlookOf, type FailureReason, type Outlook } from '../rules/outlook';
+import { calculatePurchaseOutlook, type FailureReason, type Outlook } from '../rules/outlook';
 import { supplierPack } from '../rules/packs';
 import { requireAwardedOffer } from '../rules/pool';
 import { toMoney } from '../rules/bounds';
@@ -29,7 +29,7 @@ export const isUndecided: PurchaseRule = ({ confirmation }) =>
   confirmation ? refusal('ALREADY_CONFIRMED') : undefined;
 
 const canGoAhead: PurchaseRule = (purchase) => {
-  const { failure } = outlookOf(purchase);
+  const { failure } = calculatePurchaseOutlook(purchase);
   const { minimumQuantity: quantity, minimumMembers: members } = purchase.terms;
   if (failure === 'THRESHOLD_NOT_MET') return refusal(failure, { quantity, members });
   if (failure === 'DIRECT_AWARD_LIMIT_EXCEEDED') {
@@ -43,15 +43,18 @@ const canGoAhead: PurchaseRule = (purchase) => {
 const fillsWholePacks: PurchaseRule = (purchase) => {
   const packSize = supplierPack(purchase);
   const { unit } = purchase.item;
-  const { quantity } = outlookOf(purchase).pool;
+  const { quantity } = calculatePurchaseOutlook(purchase).pool;
   return packSize === undefined || quantity.mod(packSize).isZero()
     ? undefined
-    : refusal('ORDER_NOT_WHOLE_PACKS', { quantity: quantityOf(quantity, unit), pack: { value: packSize, unit } });
+    : refusal('ORDER_NOT_WHOLE_PACKS', {
+        quantity: quantityFromDecimal(quantity, unit),
+        pack: { value: packSize, unit },
+      });
 };
 
 /** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
 const everybodyHasPrepaid: PurchaseRule = (purchase) => {
-  const { bound } = outlookOf(purchase);
+  const { bound } = calculatePurchaseOutlook(purchase);
   const members = unpaidMembers(purchase).filter((member) => bound.has(member)).length;
   return members === 0 ? undefined : refusal('PREPAYMENT_MISSING', { members });
 };
@@ -67,7 +70,10 @@ const everybodyKnowsThePrice: PurchaseRule = (purchase, { now }) => {
 
 /** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
 const isApprovedByOwner: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, known) =>
-  spendingRefusal(known, { on: purchase.purchaseId, total: describeOrder(purchase, outlookOf(purchase)).landedCost });
+  spendingRefusal(known, {
+    on: purchase.purchaseId,
+    total: describeOrder(purchase, calculatePurchaseOutlook(purchase)).landedCost,
+  });
 
 /** Closes the commitments before their deadline, at the price of the tier that they reach. */
 export const ConfirmPurchase = purchaseCommand({
@@ -86,7 +92,7 @@ export const ConfirmPurchase = purchaseCommand({
     isApprovedByOwner,
   ],
   decide: ({ data }, purchase) => {
-    const outlook = outlookOf(purchase);
+    const outlook = calculatePurchaseOutlook(purchase);
     const memberEvents = contractEvents(purchase, outlook);
     // An append has a limited size. If there are more events about members, `ContinuePurchase` records them in further
     // appends; `parts` is their number.
@@ -105,7 +111,7 @@ function describeOrder(purchase: Purchase, { pool, released }: Outlook) {
   return {
     offerId: offer.offerId,
     supplierId: offer.supplierId,
-    quantity: quantityOf(pool.quantity, purchase.item.unit),
+    quantity: quantityFromDecimal(pool.quantity, purchase.item.unit),
     members: pool.members,
     released: released.size,
     unitPrice: orThrow(unitPriceAt(offer.tiers, pool.quantity), 'the price tier of the ordered quantity'),

@@ -4,15 +4,15 @@ import {
   accept,
   described,
   inputRefusal,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
-  quantityOf,
+  quantityFromDecimal,
   recordAs,
   recordWithId,
 } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectionSchema } from '../../../framework/schemas';
 import { appendCount, maxMembersPerAppend } from '../../../parts/appends';
@@ -29,7 +29,7 @@ import { takenSchema } from './events';
 import { afterHandOut, membersChangedBy, mostToHandOut } from './rules';
 import { byMember, type Taken } from '../state/evolve/hand-out';
 
-export const newHandOutId = newIdOf('handOut');
+export const newHandOutId = defineIdKind('handOut');
 
 type HandOutRule = PurchaseRule<{ readonly members: Taken }>;
 
@@ -39,7 +39,7 @@ const deliveryIsComplete: PurchaseRule = ({ accepted }) => (accepted ? undefined
 const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
   const plannedParts = orThrow(purchase.accepted, 'the members’ parts of the delivery');
   const namedMembers = new Set<string>();
-  return firstRefusalIn(members, ({ enterpriseId, quantity }, index) => {
+  return findFirstRefusal(members, ({ enterpriseId, quantity }, index) => {
     const field = `members.${index}.enterpriseId`;
     if (!plannedParts.has(enterpriseId)) return inputRefusal(field, 'must be a member with a part in the order');
     if (namedMembers.has(enterpriseId)) return inputRefusal(field, 'must name each member only once');
@@ -51,7 +51,9 @@ const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
 const isWithinAcceptedGoods: HandOutRule = (purchase, { data: { members } }) => {
   const most = mostToHandOut(purchase);
   const taken = sumQuantities(afterHandOut(purchase, byMember(members)).accepted.values());
-  return taken.lte(most) ? undefined : refusal('ABOVE_ACCEPTED', { most: quantityOf(most, purchase.item.unit) });
+  return taken.lte(most)
+    ? undefined
+    : refusal('ABOVE_ACCEPTED', { most: quantityFromDecimal(most, purchase.item.unit) });
 };
 
 const changesSomething: HandOutRule = (purchase, { data: { members } }) =>

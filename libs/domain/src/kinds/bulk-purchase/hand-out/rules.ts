@@ -2,23 +2,27 @@
 // and shares the costs again by the new quantities.
 import { Map } from 'immutable';
 import { uniq } from 'es-toolkit';
-import { Decimal, orThrow, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { Decimal, orThrow, quantityFromDecimal, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
 import type { BulkPurchaseEvent } from '../events';
 import { allocateInvoices, invoicesToShareAgain, unallocatedInvoices } from '../rules/allocation';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
-import { totalAccepted, countLines, memberQuantities, surplusGoods } from '../rules/sharing';
+import { totalAccepted, countLines, calculateMemberQuantities, calculateSurplusGoods } from '../rules/sharing';
 import { withCostsToShareAgain, byMember, type Taken } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
 
 /** The purchase as it would be with this hand-out, before its costs are shared again. */
 export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quantity>) {
   const total = totalAccepted(purchase);
-  const handOut = { of: quantityOf(total, purchase.item.unit), taken };
+  const handOut = { of: quantityFromDecimal(total, purchase.item.unit), taken };
   const handedOut = { ...withCostsToShareAgain(purchase), handOut };
-  return { ...handedOut, accepted: Map(memberQuantities(handedOut, total)), surplus: surplusGoods(handedOut, total) };
+  return {
+    ...handedOut,
+    accepted: Map(calculateMemberQuantities(handedOut, total)),
+    surplus: calculateSurplusGoods(handedOut, total),
+  };
 }
 
 /** The members whose quantity the hand-out changes. These include members that go back to their planned part. */

@@ -8,7 +8,7 @@ import {
   groupBy,
   money,
   orThrow,
-  quantityOf,
+  quantityFromDecimal,
   quantityToDecimal,
   subtractMoney,
   sumMoney,
@@ -21,7 +21,7 @@ import { amountRoundedDown } from '../../../framework/price';
 import { toMoney } from './bounds';
 import { sortedById } from './pricing';
 import { taxOn } from '../../../parts/tax';
-import { sharedCost, netOfAll } from './tax';
+import { sharedCost, sumNetOfLines } from './tax';
 import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
@@ -197,7 +197,7 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
 }
 
 /** Writes a weight like the value of a quantity. The unit is not used, so it is left empty. */
-const weightAsText = (weight: Decimal): string => quantityOf(weight, '').value;
+const weightAsText = (weight: Decimal): string => quantityFromDecimal(weight, '').value;
 
 /**
  * Over all allocations, no member pays more than its maximum price times the quantity that it received. The total is
@@ -210,7 +210,7 @@ function calculateMemberAllocation(
 ): MemberAllocation {
   const { currency, commitments, accepted, item } = purchase;
   const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
-  const cost = netOfAll(lines, currency);
+  const cost = sumNetOfLines(lines, currency);
   const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
   const before = memberCostOf(purchase, enterpriseId);
   const totalCost = addMoney(before.cost, cost);

@@ -1,5 +1,5 @@
 import { Type, type Static } from '@sinclair/typebox';
-import { Decimal, moneySchema, named, optional, quantityOf, quantitySchema, described } from '@jointly/kernel';
+import { Decimal, moneySchema, named, optional, quantityFromDecimal, quantitySchema, described } from '@jointly/kernel';
 import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from '../state/baseline';
@@ -67,7 +67,7 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
     };
   };
   const offers = openOffers(purchase).map(calculateCosts).sort(cheapestFirst);
-  return { quantity: quantityOf(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
+  return { quantity: quantityFromDecimal(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
 }
 
 /** Whether no other offer costs less, among those that can be ordered in this quantity. */

@@ -1,7 +1,14 @@
 // Calculates the order again after a member's quantity is corrected, and describes the effects for the person who
 // confirms the correction.
 import { Map as ImmutableMap } from 'immutable';
-import { Decimal, quantityOf, sumDecimalsBy, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import {
+  Decimal,
+  quantityFromDecimal,
+  sumDecimalsBy,
+  type EnterpriseId,
+  type Money,
+  type Quantity,
+} from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRoundedDown } from '../../../framework/price';
@@ -12,7 +19,7 @@ import { allocateInvoices, invoicesToShareAgain } from './allocation';
 import { toMoney } from './bounds';
 import { awardedOffer, committedPool } from './pool';
 import { estimatedUnitPrice, landedTotal, sortedById, sumQuantities, toPool } from './pricing';
-import { contractedCosts, memberQuantities, surplusGoods, totalAccepted } from './sharing';
+import { shareContractedCosts, calculateMemberQuantities, calculateSurplusGoods, totalAccepted } from './sharing';
 
 export interface CorrectedQuantity {
   readonly enterpriseId: EnterpriseId;
@@ -26,15 +33,15 @@ function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
 }
 
 /** The order that follows from changed commitments, at the tier that it reaches. Undefined before the order. */
-export function followingOrder(purchase: Purchase) {
+export function recalculatePurchaseOrder(purchase: Purchase) {
   const offer = awardedOffer(purchase);
   if (!offer || !purchase.confirmation) return undefined;
   const parts = new Map(purchase.commitments.filter(({ released }) => !released));
   const ordered = Decimal.max(toPool(parts).quantity, keptQuantity(purchase));
-  const costOf = contractedCosts(purchase, parts, ordered);
+  const costOf = shareContractedCosts(purchase, parts, ordered);
   return {
     purchaseId: purchase.purchaseId,
-    quantity: quantityOf(ordered, purchase.item.unit),
+    quantity: quantityFromDecimal(ordered, purchase.item.unit),
     unitPrice: estimatedUnitPrice(offer.tiers, ordered),
     landedCost: toMoney(landedTotal(offer, purchase, ordered), purchase),
     costs: sortedById(parts).map(([enterpriseId]) => ({ enterpriseId, minor: costOf(enterpriseId).minor })),
@@ -43,7 +50,7 @@ export function followingOrder(purchase: Purchase) {
 
 /** The purchase once its order has followed the commitments, before goods and costs are shared again. */
 export function withFollowingOrder(purchase: Purchase): Purchase {
-  const order = followingOrder(purchase);
+  const order = recalculatePurchaseOrder(purchase);
   return order ? withCorrectedOrder(purchase, order) : purchase;
 }
 
@@ -64,7 +71,7 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
   const { commitments, confirmation } = purchase;
   const offer = awardedOffer(purchase);
   const quantity = commitments.get(member)?.quantity;
-  if (!offer || !confirmation) return { quantity: quantity ?? quantityOf(new Decimal(0), purchase.item.unit) };
+  if (!offer || !confirmation) return { quantity: quantity ?? quantityFromDecimal(new Decimal(0), purchase.item.unit) };
   return {
     quantity,
     unitPrice: estimatedUnitPrice(offer.tiers, new Decimal(confirmation.quantity.value)),
@@ -76,7 +83,10 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
 /** Describes the goods that nobody takes, and how the member's bill changes without tax. The delivery is complete. */
 export function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
   const total = totalAccepted(purchase);
-  const goods = { accepted: ImmutableMap(memberQuantities(purchase, total)), surplus: surplusGoods(purchase, total) };
+  const goods = {
+    accepted: ImmutableMap(calculateMemberQuantities(purchase, total)),
+    surplus: calculateSurplusGoods(purchase, total),
+  };
   const sharedAgain = { ...withCostsToShareAgain(purchase), ...goods };
   const invoiceIds = invoicesToShareAgain(sharedAgain);
   if (invoiceIds.length === 0) return { surplus: goods.surplus };

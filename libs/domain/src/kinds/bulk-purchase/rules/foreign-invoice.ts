@@ -4,7 +4,7 @@ import type { InvoiceLine } from '../events/schemas';
 import { atRate } from '../state/exchange';
 import type { Purchase } from '../state/purchase';
 import { awardedOffer, requireAwardedOffer } from './pool';
-import { grossOfAll } from './tax';
+import { sumGrossOfLines } from './tax';
 
 interface StatedInvoice {
   readonly supplierId: string;
@@ -22,14 +22,14 @@ export function invoiceCurrency(purchase: Purchase, { supplierId, lines }: State
 }
 
 /** The invoice in the purchase's currency. If it was in another one, `foreignAmount` is its total in that. */
-export function convertedInvoice<Invoice extends StatedInvoice>(
+export function convertToPurchaseCurrency<Invoice extends StatedInvoice>(
   purchase: Purchase,
   invoice: Invoice,
 ): Invoice & { readonly foreignAmount?: Money } {
   const currency = invoiceCurrency(purchase, invoice);
   if (currency === purchase.currency) return invoice;
   const { rate } = orThrow(requireAwardedOffer(purchase).exchange, 'the exchange rate of the awarded offer');
-  const { total: foreignAmount = grossOfAll(invoice.lines, currency), ...rest } = invoice;
+  const { total: foreignAmount = sumGrossOfLines(invoice.lines, currency), ...rest } = invoice;
   const lines = invoice.lines.map((line) => ({ ...line, amount: atRate(line.amount, rate, purchase.currency) }));
   return { ...(rest as Invoice), lines, foreignAmount };
 }

@@ -22,7 +22,10 @@ export function countUnordered(purchase: Purchase): Decimal {
   return Decimal.max(0, Decimal.min(unordered, purchase.surplus?.value ?? 0));
 }
 
-export const commitmentFor = (purchase: Purchase, { enterpriseId, quantity, maximumLandedUnitPrice }: Leftover) => ({
+export const buildLeftoverCommitment = (
+  purchase: Purchase,
+  { enterpriseId, quantity, maximumLandedUnitPrice }: Leftover,
+) => ({
   quantity,
   maximumLandedUnitPrice,
   estimatedCost: estimatedCost(purchase, enterpriseId, quantity),
@@ -32,7 +35,7 @@ export const commitmentFor = (purchase: Purchase, { enterpriseId, quantity, maxi
 /** The purchase with the member's new commitment, before the order follows it. */
 export function withLeftoverGiven(purchase: Purchase, leftover: Leftover): Purchase {
   // No event has made this commitment yet, so `madeBy` is empty.
-  const commitment: Commitment = { ...commitmentFor(purchase, leftover), madeBy: '' as Commitment['madeBy'] };
+  const commitment: Commitment = { ...buildLeftoverCommitment(purchase, leftover), madeBy: '' as Commitment['madeBy'] };
   return withCommitment(withRoomFor(purchase, leftover.enterpriseId), leftover.enterpriseId, commitment);
 }
 

@@ -1,5 +1,5 @@
 // What changes if a member's order was entered for another member, and is moved to the right one.
-import { Decimal, money, quantityOf, type Quantity } from '@jointly/kernel';
+import { Decimal, money, quantityFromDecimal, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import type { UnitPrice } from '../../../framework/price';
 import type { MovedBetween } from '../../../joint-action/moving';
@@ -7,7 +7,7 @@ import { findOrder, withCommitment, withMovedPart, withQuantity } from '../state
 import type { Commitment, Purchase } from '../state/purchase';
 import { describeCommitment, describeSharing, withFollowingOrder } from './corrected-order';
 import { estimatedCost } from './estimate';
-import { prepaymentFor } from './prepayment';
+import { calculatePurchasePrepayment } from './prepayment';
 
 export interface Move extends MovedBetween {
   readonly quantity?: Quantity;
@@ -25,7 +25,7 @@ export function splitOrder(purchase: Purchase, move: Move) {
   const left = new Decimal(order.quantity.value).minus(quantity.value);
   const cost = left.isZero() ? order.estimatedCost : estimatedCost(purchase, enterpriseId, quantity);
   const moved: Commitment = { ...order, quantity, maximumLandedUnitPrice, estimatedCost: cost };
-  return { moved, rest: quantityOf(left, quantity.unit) };
+  return { moved, rest: quantityFromDecimal(left, quantity.unit) };
 }
 
 /** A demand goes along with the whole order, unless one of the two members has really asked for goods. */
@@ -59,7 +59,7 @@ export function moveEffects(move: Move, purchase: Purchase): Values {
   const split = isOutdated || purchase.sharing ? undefined : splitOrder(purchase, move);
   if (!split) return {};
   const after = withFollowingOrder(withMovedOrder(purchase, move));
-  const prepayment = isBilledAlready(purchase) ? 0 : prepaymentFor(purchase, split.moved);
+  const prepayment = isBilledAlready(purchase) ? 0 : calculatePurchasePrepayment(purchase, split.moved);
   return {
     ...describeCommitment(after, enterpriseId),
     ...(prepayment > 0 && { mostPaidAhead: money(prepayment, purchase.currency) }),

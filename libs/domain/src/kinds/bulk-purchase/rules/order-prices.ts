@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, described, named, oncePerState, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
-import { aboveMaximum, outlookOf } from './outlook';
+import { listMembersAboveMaximum, calculatePurchaseOutlook } from './outlook';
 import { awardedOffer, committedPool, isBanded, quotedPool, smallestPool } from './pool';
 import { highestShare, poolCost } from './pricing';
 import type { Purchase } from '../state/purchase';
@@ -56,7 +56,7 @@ function membersWithTooLowMaximum(purchase: Purchase): ReadonlyMap<EnterpriseId,
   const { quantity, members } = committedPool(purchase);
   const { minimumQuantity, minimumMembers } = purchase.terms;
   const isEnough = members >= minimumMembers && quantity.gte(minimumQuantity.value);
-  return isEnough && outlookOf(purchase).failure === 'THRESHOLD_NOT_MET'
-    ? new Map(aboveMaximum(purchase, awardedOffer(purchase), new Map(purchase.commitments)))
+  return isEnough && calculatePurchaseOutlook(purchase).failure === 'THRESHOLD_NOT_MET'
+    ? new Map(listMembersAboveMaximum(purchase, awardedOffer(purchase), new Map(purchase.commitments)))
     : new Map();
 }

@@ -28,17 +28,17 @@ export interface Outlook {
  * those for whom the price is too high. This may move the pool to a more expensive tier, so it is repeated until the
  * price suits all who remain.
  */
-export const outlookOf = oncePerState((purchase: Purchase): Outlook => {
+export const calculatePurchaseOutlook = oncePerState((purchase: Purchase): Outlook => {
   const offer = awardedOffer(purchase);
   const bound = new Map(purchase.commitments);
   const released = new Map<EnterpriseId, Commitment>();
-  let toRelease = aboveMaximum(purchase, offer, bound);
+  let toRelease = listMembersAboveMaximum(purchase, offer, bound);
   while (toRelease.length > 0) {
     for (const [id, commitment] of toRelease) {
       bound.delete(id);
       released.set(id, commitment);
     }
-    toRelease = aboveMaximum(purchase, offer, bound);
+    toRelease = listMembersAboveMaximum(purchase, offer, bound);
   }
   const pool = toPool(bound);
   const failure = findFailure(purchase, offer, pool);
@@ -46,7 +46,7 @@ export const outlookOf = oncePerState((purchase: Purchase): Outlook => {
 });
 
 /** The members whose maximum is below the price that the commitments `bound` reach together. */
-export function aboveMaximum(
+export function listMembersAboveMaximum(
   purchase: Purchase,
   offer: Offer | undefined,
   bound: ReadonlyMap<EnterpriseId, Commitment>,

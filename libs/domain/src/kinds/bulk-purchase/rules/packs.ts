@@ -3,7 +3,7 @@ import {
   allocateQuantity,
   Decimal,
   orThrow,
-  quantityOf,
+  quantityFromDecimal,
   type EnterpriseId,
   type Quantity,
   type Refusal,
@@ -23,7 +23,7 @@ export function supplierPack(purchase: Purchase): string | undefined {
  * The smallest quantity that fills whole packages, both those that the terms name and those of the supplier. This is
  * their least common multiple: bags of 10 kg and of 25 kg give 50 kg.
  */
-export function packSizeOf(purchase: Purchase): string | undefined {
+export function calculatePackSize(purchase: Purchase): string | undefined {
   const agreed = purchase.terms.packSize;
   const delivered = supplierPack(purchase);
   if (agreed === undefined || delivered === undefined) return agreed ?? delivered;
@@ -37,11 +37,11 @@ const greatestCommonDivisor = (a: Decimal, b: Decimal): Decimal =>
   b.isZero() ? a : greatestCommonDivisor(b, a.mod(b));
 
 /** By how much a member can change its quantity: one package or, if there are none, one unit. */
-export const smallestStep = (purchase: Purchase): Decimal => new Decimal(packSizeOf(purchase) ?? 1);
+export const smallestStep = (purchase: Purchase): Decimal => new Decimal(calculatePackSize(purchase) ?? 1);
 
 /** The quantity, rounded up to whole packages if there are any. */
 export function inWholePacks(purchase: Purchase, quantity: Decimal): Decimal {
-  const packSize = packSizeOf(purchase);
+  const packSize = calculatePackSize(purchase);
   return packSize === undefined ? quantity : quantity.div(packSize).ceil().times(packSize);
 }
 
@@ -57,10 +57,10 @@ export const memberQuantityRefusal = (
 
 /** The refusal names the nearest whole numbers of packages. */
 function packRefusal(purchase: Purchase, { value, unit }: Quantity, field: string): Refusal | undefined {
-  const packSize = packSizeOf(purchase);
+  const packSize = calculatePackSize(purchase);
   if (packSize === undefined || new Decimal(value).mod(packSize).isZero()) return undefined;
   const packs = Decimal.max(1, new Decimal(value).div(packSize).floor());
-  const inPacks = (count: Decimal | number): Quantity => quantityOf(new Decimal(packSize).times(count), unit);
+  const inPacks = (count: Decimal | number): Quantity => quantityFromDecimal(new Decimal(packSize).times(count), unit);
   return refusal('NOT_WHOLE_PACKS', { pack: inPacks(1), less: inPacks(packs), more: inPacks(packs.plus(1)), field });
 }
 
@@ -71,9 +71,9 @@ type Shares = ReadonlyMap<string, Decimal>;
  * Shares goods in proportion to what each member is committed to. It shares whole packages if every commitment is in
  * whole packages. The rest of an incomplete package goes to the member that lacks most.
  */
-export function sharedByWeight(purchase: Purchase, goods: Decimal, weights: Weights): Shares {
+export function shareGoodsByWeight(purchase: Purchase, goods: Decimal, weights: Weights): Shares {
   const { purchaseId: action, item, terms } = purchase;
-  const commonPackSize = packSizeOf(purchase);
+  const commonPackSize = calculatePackSize(purchase);
   const areAllInWholePacks = commonPackSize && weights.every(({ weight }) => weight.mod(commonPackSize).isZero());
   const packSize = areAllInWholePacks ? commonPackSize : terms.packSize;
   // Decides who gets more if several members have equal claims. `line` names what is shared: the accepted goods.

@@ -5,7 +5,7 @@ import type { BulkPurchaseEvent } from '../events';
 import type { Commitment, Purchase } from '../state/purchase';
 import { unallocatedInvoices } from './allocation';
 import { isInvoicedInFull } from './contract';
-import { outlookOf } from './outlook';
+import { calculatePurchaseOutlook } from './outlook';
 import { maxMembersPerAppend } from '../../../parts/appends';
 
 /** How long members can answer if the price rose above their maximum, since others had not paid. */
@@ -22,7 +22,10 @@ interface Estimated extends Pick<Commitment, 'estimatedCost'> {
 }
 
 /** What a member with this commitment has to pay before the order, in minor units. */
-export function prepaymentFor({ terms: { prepayment } }: Purchase, { estimatedCost, waiver }: Estimated): number {
+export function calculatePurchasePrepayment(
+  { terms: { prepayment } }: Purchase,
+  { estimatedCost, waiver }: Estimated,
+): number {
   if (!prepayment) return 0;
   const costNotWaived = estimatedCost.minor - (waiver?.amount.minor ?? 0);
   return new Decimal(prepayment.share).times(costNotWaived).ceil().toNumber();
@@ -36,7 +39,12 @@ export const prepaymentRequestEvents = (
   commitment: Estimated,
   dueAt?: Instant,
 ) =>
-  prepaymentChangedEvents(purchase, id, [{ enterpriseId: member, minor: prepaymentFor(purchase, commitment) }], dueAt);
+  prepaymentChangedEvents(
+    purchase,
+    id,
+    [{ enterpriseId: member, minor: calculatePurchasePrepayment(purchase, commitment) }],
+    dueAt,
+  );
 
 /** Asks these members for nothing any more. What they paid is owed to them. */
 export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: readonly EnterpriseId[]) =>
@@ -82,11 +90,11 @@ export function unpaidMembers({ charges, commitments }: Purchase): EnterpriseId[
 
 /** Whether the price rose above the member's maximum when others were left out. It can agree to it, or withdraw. */
 export const isAskedAgain = (purchase: Purchase, member: EnterpriseId): boolean =>
-  purchase.leftOutAt !== undefined && !purchase.confirmation && outlookOf(purchase).released.has(member);
+  purchase.leftOutAt !== undefined && !purchase.confirmation && calculatePurchaseOutlook(purchase).released.has(member);
 
 /** Until when members can answer if the price now exceeds their maximum. Undefined if it exceeds nobody's. */
 export const answersUntil = (purchase: Purchase): Instant | undefined =>
-  purchase.leftOutAt !== undefined && outlookOf(purchase).released.size > 0
+  purchase.leftOutAt !== undefined && calculatePurchaseOutlook(purchase).released.size > 0
     ? daysAfter(purchase.leftOutAt, daysToAnswer)
     : undefined;
 

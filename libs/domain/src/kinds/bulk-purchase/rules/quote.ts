@@ -8,7 +8,7 @@ import {
   named,
   memberTotal,
   optional,
-  quantityOf,
+  quantityFromDecimal,
   quantitySchema,
   quantityToDecimal,
   described,
@@ -17,7 +17,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, instantSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from '../state/baseline';
@@ -140,7 +140,7 @@ export function quote(
     offerId: offer.offerId,
     awarded: purchase.award?.offerId === offer.offerId,
     quantity,
-    pool: quantityOf(pool.quantity, quantity.unit),
+    pool: quantityFromDecimal(pool.quantity, quantity.unit),
     basis: pool.basis,
     present,
     // Where a fee is shared equally, large orders of others raise it.
@@ -164,7 +164,7 @@ export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: En
   return (
     invalidQuantity ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
-    firstRefusalIn(offersInForce(purchase), (offer) => {
+    findFirstRefusal(offersInForce(purchase), (offer) => {
       const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
       return amountRefusal(dearest, 'quantity');
     })
@@ -199,8 +199,8 @@ function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, priceInPool: (
   const tier = nextTier(offer.tiers, pool.quantity);
   if (!tier) return {};
   const quantity = new Decimal(tier.from);
-  const gap = quantityOf(inWholePacks(purchase, quantity.minus(pool.quantity)), unit);
-  return { atNextTier: { ...priceInPool({ ...pool, quantity }), from: quantityOf(quantity, unit), gap } };
+  const gap = quantityFromDecimal(inWholePacks(purchase, quantity.minus(pool.quantity)), unit);
+  return { atNextTier: { ...priceInPool({ ...pool, quantity }), from: quantityFromDecimal(quantity, unit), gap } };
 }
 
 function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, together: LandedPrice) {
@@ -220,6 +220,6 @@ function gapToThreshold(purchase: Purchase): Quote['threshold'] {
   const { minimumQuantity, minimumMembers } = purchase.terms;
   const missing = inWholePacks(purchase, Decimal.max(0, quantityToDecimal(minimumQuantity).minus(quantity)));
   const membersGap = Math.max(0, minimumMembers - members);
-  const quantityGap = quantityOf(missing, minimumQuantity.unit);
+  const quantityGap = quantityFromDecimal(missing, minimumQuantity.unit);
   return { met: missing.isZero() && membersGap === 0, quantityGap, membersGap };
 }

@@ -19,7 +19,7 @@ export const mostLines = ({ commitments }: Purchase): number =>
   Math.max(1, Math.floor(mostShares / Math.max(1, commitments.size)));
 
 /** The invoices to share in one decision. Those that await the approval of another person are left out. */
-export function approvedInvoices(purchase: Purchase): string[] {
+export function listInvoicesToShare(purchase: Purchase): string[] {
   const most = mostLines(purchase);
   const toShare = unallocatedInvoices(purchase).filter((id) => {
     const { voided, approval } = getOrThrow(purchase.invoices, id);
@@ -50,7 +50,7 @@ export const waitsForHandOut = ({ recordedHandOut, allocations }: Purchase): boo
  * for the rounding of each line.
  */
 export function automaticallySharedInvoices(purchase: Purchase, { invoiceTolerance }: AssociationRules): string[] {
-  const invoiceIds = approvedInvoices(purchase);
+  const invoiceIds = listInvoicesToShare(purchase);
   const { accepted, wasClosed, status, invoices } = purchase;
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
@@ -69,7 +69,7 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
 
 /** If less was accepted than had been invoiced, another person is asked once how to proceed. */
 export function invoiceQuestionEvents(purchase: Purchase, { invoiceTolerance }: AssociationRules): BulkPurchaseEvent[] {
-  const toShare = approvedInvoices(purchase);
+  const toShare = listInvoicesToShare(purchase);
   if (!purchase.accepted || isAsAgreed(purchase, toShare, invoiceTolerance)) return [];
   return toShare.flatMap((invoiceId) => {
     const { supplierId, total, recordedBy, approval, voided } = getOrThrow(purchase.invoices, invoiceId);

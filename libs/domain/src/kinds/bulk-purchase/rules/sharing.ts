@@ -8,7 +8,7 @@ import {
   money,
   orThrow,
   partId,
-  quantityOf,
+  quantityFromDecimal,
   quantityToDecimal,
   sumDecimalsBy,
   type EnterpriseId,
@@ -21,8 +21,8 @@ import { allocateInvoices, isSharedAgain, type MemberAllocation } from './alloca
 import type { BulkPurchaseEvent } from '../events';
 import { memberInvoiceMaker } from './member-invoice';
 import { findFormerNumbers, findReplacingNumbers } from './corrected-invoices';
-import { outlookOf, type Outlook } from './outlook';
-import { sharedByWeight } from './packs';
+import { calculatePurchaseOutlook, type Outlook } from './outlook';
+import { shareGoodsByWeight } from './packs';
 import { requireAwardedOffer } from './pool';
 import { sortedById, poolCost, sumQuantities, toPool } from './pricing';
 import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
@@ -40,7 +40,7 @@ export type MemberEvents = readonly BulkPurchaseEvent[];
  */
 export function nextMemberEvents(purchase: Purchase, { of: subject, told: recorded }: Sharing): MemberEvents {
   const takeNext = (events: MemberEvents, lines = 0) => events.slice(recorded, recorded + maxMembersPerAppend(lines));
-  if (subject === 'CONTRACT') return takeNext(contractEvents(purchase, outlookOf(purchase)));
+  if (subject === 'CONTRACT') return takeNext(contractEvents(purchase, calculatePurchaseOutlook(purchase)));
   if (subject === 'DELIVERY') return takeNext(deliveryEvents(purchase, totalAccepted(purchase)));
   const allocation = getOrThrow(purchase.allocations, subject.allocationId);
   const events = allocationEvents(purchase, subject.allocationId, allocation);
@@ -50,7 +50,7 @@ export function nextMemberEvents(purchase: Purchase, { of: subject, told: record
 /** The events of the confirmation: each committed member with its quantity and cost, and each released member. */
 export function contractEvents(purchase: Purchase, { bound, released }: Outlook): MemberEvents {
   const { purchaseId } = purchase;
-  const costOf = contractedCosts(purchase, bound);
+  const costOf = shareContractedCosts(purchase, bound);
   return sortedById([...bound, ...released]).map(([enterpriseId, { quantity, maximumLandedUnitPrice }]) =>
     bound.has(enterpriseId)
       ? { type: 'MemberShareConfirmed', data: { purchaseId, enterpriseId, quantity, cost: costOf(enterpriseId) } }
@@ -66,7 +66,7 @@ export function contractEvents(purchase: Purchase, { bound, released }: Outlook)
  * determine who gets the odd cents. No part exceeds `highestShare`, which was compared with the member's maximum price.
  * @param ordered exceeds the parts if a commitment was lowered after its goods arrived. The association takes the rest.
  */
-export function contractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
+export function shareContractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
   const cost = poolCost(requireAwardedOffer(purchase), purchase, ordered);
   const share = (minor: Decimal, line: string, weights: readonly { id: string; weight: Decimal }[]) =>
     allocate(toMoney(minor, purchase), weights, { action: purchase.purchaseId, line: `contract/${line}` });
@@ -90,7 +90,7 @@ export const totalAccepted = ({ deliveries }: Purchase): Decimal =>
  * What each member gets. The shortage rule PRO_RATA shares the accepted quantity in proportion to the commitments. A
  * hand-out of that quantity replaces the parts of the members that it names.
  */
-export function memberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
+export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
   const { item, confirmation, handOut } = purchase;
   const taken = handOut && accepted.eq(handOut.of.value) ? handOut.taken : undefined;
   const weights = sortedById(confirmation?.shares ?? []).map(([id, { quantity }]) => ({
@@ -99,21 +99,21 @@ export function memberQuantities(purchase: Purchase, accepted: Decimal): [Enterp
   }));
   // Members get at most what they are committed to.
   const committed = sumDecimalsBy(weights, ({ weight }) => weight);
-  const shares = sharedByWeight(purchase, Decimal.min(accepted, committed), weights);
+  const shares = shareGoodsByWeight(purchase, Decimal.min(accepted, committed), weights);
   return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
     id,
-    taken?.get(id) ?? quantityOf(value, item.unit),
+    taken?.get(id) ?? quantityFromDecimal(value, item.unit),
   ]);
 }
 
 /** The accepted goods that no member gets. */
-export function surplusGoods(purchase: Purchase, accepted: Decimal): Quantity {
-  const taken = sumQuantities(memberQuantities(purchase, accepted).map(([, quantity]) => quantity));
-  return quantityOf(Decimal.max(0, accepted.minus(taken)), purchase.item.unit);
+export function calculateSurplusGoods(purchase: Purchase, accepted: Decimal): Quantity {
+  const taken = sumQuantities(calculateMemberQuantities(purchase, accepted).map(([, quantity]) => quantity));
+  return quantityFromDecimal(Decimal.max(0, accepted.minus(taken)), purchase.item.unit);
 }
 
 export const deliveryEvents = (purchase: Purchase, accepted: Decimal): MemberEvents =>
-  memberQuantities(purchase, accepted).map(([enterpriseId, quantity]) => ({
+  calculateMemberQuantities(purchase, accepted).map(([enterpriseId, quantity]) => ({
     type: 'MemberDeliveryShared',
     data: { purchaseId: purchase.purchaseId, enterpriseId, quantity },
   }));

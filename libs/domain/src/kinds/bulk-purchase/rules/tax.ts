@@ -9,7 +9,7 @@ type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
 /** The amount with its tax. */
 const grossAmount = ({ amount, taxRate, tax = taxOn(amount, taxRate) }: Line): Money => addMoney(amount, tax);
 
-export const grossOfAll = (lines: readonly Line[], currency: Currency): Money =>
+export const sumGrossOfLines = (lines: readonly Line[], currency: Currency): Money =>
   sumMoney(lines.map(grossAmount), currency);
 
 const isTaxed = ({ taxRate }: Line): boolean => taxRate !== undefined;
@@ -21,7 +21,7 @@ export const allowedRounding = (lines: readonly Line[]): number => lines.filter(
  * The lines, with the tax changed by a minor unit on as many as needed, so that they add up to the invoice’s own total.
  */
 export function withTotal<L extends Line>(lines: readonly L[], total: Money): L[] {
-  let difference = total.minor - grossOfAll(lines, total.currency).minor;
+  let difference = total.minor - sumGrossOfLines(lines, total.currency).minor;
   return lines.map((line) => {
     const step = isTaxed(line) ? Math.sign(difference) : 0;
     if (step === 0) return line;
@@ -31,7 +31,7 @@ export function withTotal<L extends Line>(lines: readonly L[], total: Money): L[
 }
 
 /** The total without tax, which is compared with offers and accepted goods. */
-export const netOfAll = (lines: readonly Line[], currency: Currency): Money =>
+export const sumNetOfLines = (lines: readonly Line[], currency: Currency): Money =>
   sumMoney(
     lines.map(({ amount }) => amount),
     currency,

@@ -5,10 +5,10 @@ import { committee, PurchaseStory, testAssociation, supplierId } from '../../../
 import * as commands from '../commands';
 import type { BulkPurchaseEvent } from '../events';
 import { evolveBulkPurchase } from './evolve';
-import { phaseOf, type BulkPurchasePhase } from './phase';
+import { derivePurchasePhase, type BulkPurchasePhase } from './phase';
 import { noPurchase } from './purchase';
 
-/** The phases that can follow each phase. `phaseOf` never moves in any other way. */
+/** The phases that can follow each phase. `derivePurchasePhase` never moves in any other way. */
 const phaseTransitions: Readonly<Record<BulkPurchasePhase, readonly BulkPurchasePhase[]>> = {
   DRAFT: ['OPEN', 'POOLED', 'FAILED', 'CANCELLED'],
   OPEN: ['POOLED', 'TENDERING', 'FAILED', 'CANCELLED'],
@@ -63,7 +63,9 @@ function phasesOf(story: PurchaseStory): (BulkPurchasePhase | undefined)[] {
   let state = noPurchase;
   return story.world.log
     .filter((event) => event.stream === stream)
-    .map((event) => phaseOf((state = evolveBulkPurchase(state, event as RecordedEvent<BulkPurchaseEvent>))));
+    .map((event) =>
+      derivePurchasePhase((state = evolveBulkPurchase(state, event as RecordedEvent<BulkPurchaseEvent>))),
+    );
 }
 
 function tell(names: readonly string[]): PurchaseStory {

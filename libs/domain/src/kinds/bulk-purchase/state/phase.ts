@@ -23,7 +23,7 @@ export const bulkPurchasePhase = enumSchema(
 export type BulkPurchasePhase = Static<typeof bulkPurchasePhase>;
 
 /** The phase of a purchase. It is derived from the state and never stored. Undefined before the purchase was opened. */
-export function phaseOf(state: BulkPurchaseState): BulkPurchasePhase | undefined {
+export function derivePurchasePhase(state: BulkPurchaseState): BulkPurchasePhase | undefined {
   if (state.status === 'ABSENT') return undefined;
   return state.status === 'UNDERWAY' ? underwayPhase(state) : state.status;
 }

@@ -7,7 +7,7 @@ import { bidSchema, takesBids, type Bid } from './commands';
 import { type Tender, areBidsSealed } from './tender';
 
 /** The refusal for a bid that comes after the deadline or the end of the purchase. */
-export function latenessOf({ status }: Purchase, tender: Tender, now: Instant): Refusal | undefined {
+export function lateBidRefusal({ status }: Purchase, tender: Tender, now: Instant): Refusal | undefined {
   if (status !== 'UNDERWAY' || !areBidsSealed(tender)) return refusal('BIDS_CLOSED');
   return takesBids(tender, now) ? undefined : refusal('BID_IS_LATE');
 }

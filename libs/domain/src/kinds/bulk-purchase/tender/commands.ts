@@ -5,7 +5,7 @@ import {
   accept,
   described,
   ifSet,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   partId,
@@ -77,7 +77,8 @@ export const InviteSuppliers = purchaseCommand({
     closesInTime,
     areActive,
   ],
-  decide: ({ id, data }) => accept({ type: 'SuppliersInvited', data: { tenderId: newIdOf('tender')(id), ...data } }),
+  decide: ({ id, data }) =>
+    accept({ type: 'SuppliersInvited', data: { tenderId: defineIdKind('tender')(id), ...data } }),
 });
 
 const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
@@ -105,7 +106,7 @@ export const takesBids = (tender: Tender | undefined, now: string): boolean =>
   areBidsSealed(tender) && tender.approvedById !== undefined && now < tender.closesAt;
 
 /** The invited suppliers that still have to be reminded, on the day before the deadline. */
-export function toRemind(tender: Tender | undefined, now: Instant): string[] {
+export function listSuppliersToRemind(tender: Tender | undefined, now: Instant): string[] {
   if (!tender || !takesBids(tender, now) || !isLastDay(tender, now)) return [];
   return tender.supplierIds.filter((id) => !tender.reminded.includes(id));
 }
@@ -137,7 +138,7 @@ export const RecordLinksSent = purchaseCommand({
 });
 
 const areDueForReminder: PurchaseRule<{ readonly supplierIds?: readonly string[] }> = ({ tender }, { now, data }) => {
-  const notReminded = toRemind(tender, now);
+  const notReminded = listSuppliersToRemind(tender, now);
   const { supplierIds = notReminded } = data;
   return notReminded.length > 0 && supplierIds.every((id) => notReminded.includes(id)) ? undefined : tenderNotFound;
 };
@@ -152,7 +153,11 @@ export const RemindSuppliers = purchaseCommand({
   decide: ({ now, data }, purchase) =>
     accept({
       type: 'SuppliersReminded',
-      data: { supplierIds: toRemind(purchase.tender, now), ...data, tenderId: requireTender(purchase).tenderId },
+      data: {
+        supplierIds: listSuppliersToRemind(purchase.tender, now),
+        ...data,
+        tenderId: requireTender(purchase).tenderId,
+      },
     }),
 });
 

@@ -7,7 +7,7 @@ import {
   RecordBidDeadlineTold,
   RecordLinksSent,
 } from '../commands';
-import { linksAwaitedFrom, listUntoldSuppliers, toRemind } from '../commands';
+import { linksAwaitedFrom, listUntoldSuppliers, listSuppliersToRemind } from '../commands';
 
 describe('moving the deadline for bids', () => {
   function tendered(): PurchaseStory {
@@ -75,7 +75,7 @@ describe('moving the deadline for bids', () => {
     const story = tendered();
     proposed(story, 10)();
     story.wait(day).does(RecordBidDeadlineTold, told(10));
-    expect(toRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
+    expect(listSuppliersToRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
   });
 
   it('asks nobody to send links again, but counts suppliers as told if links are sent again', () => {

@@ -3,8 +3,8 @@ import { cda, committee, coordinator, idIn, paper, PurchaseStory, supplierId, tr
 import { RegisterSupplier } from '../../../parties/supplier/commands';
 import * as commands from '../commands';
 import { compareOffers } from '../rules/compare-offers';
-import { phaseOf } from '../state/phase';
-import { latenessOf } from './bid';
+import { derivePurchasePhase } from '../state/phase';
+import { lateBidRefusal } from './bid';
 import { takesBids } from './commands';
 
 /** Another supplier than the usual one. */
@@ -86,7 +86,7 @@ describe('An invitation to sealed bids', () => {
 
   it('accepts no bids once the purchase is cancelled', () => {
     const { story } = tendered();
-    const late = () => latenessOf(story.purchase, story.purchase.tender!, story.world.now)?.code;
+    const late = () => lateBidRefusal(story.purchase, story.purchase.tender!, story.world.now)?.code;
     expect(late()).toBeUndefined();
     story.does(commands.CancelBulkPurchase, { reason: 'The harvest is late.' });
     expect(late()).toBe('BIDS_CLOSED');
@@ -124,7 +124,7 @@ describe('Invited suppliers', () => {
       'NOT_PERMITTED',
       undefined,
     ]);
-    expect(commands.toRemind(story.purchase.tender, story.world.now)).toEqual(suppliers.slice(0, 1));
+    expect(commands.listSuppliersToRemind(story.purchase.tender, story.world.now)).toEqual(suppliers.slice(0, 1));
     expect([reminds(), reminds()]).toEqual([undefined, 'NOT_FOUND']);
   });
 });
@@ -147,7 +147,7 @@ describe('The opening of the bids', () => {
       { type: 'NoBidReceived', data: { supplierId: suppliers[0] } },
       { type: 'OfferRecorded', data: { supplierId: suppliers[1] } },
     ]);
-    expect(phaseOf(story.state)).toBe('TENDERING');
+    expect(derivePurchasePhase(story.state)).toBe('TENDERING');
     expect(opens(coordinator)).toBe('NOT_FOUND');
     expect(offers(story, suppliers[0]!)).toBe('BIDS_WERE_OPENED');
   });

@@ -2,14 +2,21 @@
 import { isEqual } from 'es-toolkit';
 import { accept, described, refuse, type Decision, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, rejectOutdatedPapers, type AssociationLookups, type PaperEvent } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { motionSchema, type ConsortiumEvent, type Motion } from '../events';
 import { refusal } from '../refusals';
-import { itemRefusal, needsNotice, numbered, seatsRefusal, withItemAdded, withNetAssets } from '../rules/agenda';
+import {
+  itemRefusal,
+  needsNotice,
+  numberAgendaItems,
+  seatsRefusal,
+  withItemAdded,
+  withNetAssets,
+} from '../rules/agenda';
 import type { Consortium, ListedItem } from '../state/consortium';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 import { newMeetingId } from './meeting';
@@ -66,7 +73,7 @@ function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[]
   if (after.length === 0) return refusal('LAST_AGENDA_ITEM');
   if (after.filter((motion) => !isExcess(motion)).length > mostItems)
     return refusal('AGENDA_FULL', { most: mostItems });
-  const refused = firstRefusalIn(after, (motion) => changedItemRefusal(consortium, { before, after }, motion, now));
+  const refused = findFirstRefusal(after, (motion) => changedItemRefusal(consortium, { before, after }, motion, now));
   if (refused) return refused;
   const wasBoardFull = seatsRefusal(consortium, before) !== undefined;
   return wasBoardFull ? undefined : seatsRefusal(consortium, after);
@@ -155,7 +162,7 @@ export const AddAgendaItems = consortiumCommand({
   decide: ({ id, now, data: { meetingId, agenda } }, consortium, known: NamedLookups) => {
     const motions = agenda.map((motion) => withNetAssets(consortium, motion));
     // The ids come from this command, so that none is that of a withdrawn item.
-    const added = numbered(newMeetingId(id), motions);
+    const added = numberAgendaItems(newMeetingId(id), motions);
     return changeAgenda(consortium, { now, known, meetingId }, (items) => added.reduce(withItemAdded, [...items]));
   },
 });

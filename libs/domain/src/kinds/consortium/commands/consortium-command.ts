@@ -1,6 +1,6 @@
 // Defines commands on a consortium, for officers (`consortiumCommand`) and for members.
 import { noSuch } from '../../../framework/refusals';
-import { placeOf, roleRefusal, type AssociationLookups } from '../../../authority';
+import { determinePlace, roleRefusal, type AssociationLookups } from '../../../authority';
 import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { consortiumStream } from '../../../framework/streams';
 import type { ConsortiumEvent } from '../events';
@@ -45,5 +45,5 @@ export const isOfficerOrCoordinator: ConsortiumRule<unknown, AssociationLookups>
         ['COORDINATOR'],
         'an officer of the consortium',
         // A coordinator's role can be limited to a cluster or a joint action. It must include this consortium.
-        placeOf(consortium, command.data),
+        determinePlace(consortium, command.data),
       );

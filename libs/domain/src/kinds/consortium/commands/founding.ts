@@ -32,17 +32,17 @@ import { consortiumStream, rulePackStream } from '../../../framework/streams';
 import { evidenceSchema } from '../../../parts/evidence';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
-import { lawIn, packIn, type PackLookups } from '../packs/packs';
+import { listLegalLimits, findRulePack, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
-import { capitalRefusal, founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
+import { capitalRefusal, listFounders, memberLimitRefusal, holdingRefusal } from '../rules/members';
 import type { Consortium, ConsortiumState } from '../state/consortium';
 import {
   amendedRules,
   incompleteRefusal,
   isDisadvantage,
   lawRefusal,
-  neededRule,
+  requireStatutesRule,
   ruleValue,
   sharePrice,
 } from '../state/statutes';
@@ -64,11 +64,11 @@ type Rule = Policy<Proposal, ConsortiumState, Lookups>;
 export const newConsortiumId = (command: CommandId): string => newId('consortium', command).slice(0, 27);
 
 const packExists: Rule = ({ data: { rulePackId } }, _state, { pack }) =>
-  rulePackId === undefined || packIn(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
+  rulePackId === undefined || findRulePack(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
 
 const keepsTheLaw: Rule = ({ data: { rulePackId, rules, exchange } }, _state, { association, pack }) => {
   const { currency } = requireExisting(association.state);
-  return lawRefusal({ rules, law: packIn(rulePackId, pack)?.rules ?? [], currency, exchange });
+  return lawRefusal({ rules, law: findRulePack(rulePackId, pack)?.rules ?? [], currency, exchange });
 };
 
 const endsInTheFuture: Rule = ({ data, now }) =>
@@ -95,7 +95,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
   ],
   decide: ({ id, data: { rulePackId, ...proposed } }, _state, { association, pack }) => {
     const { currency, rules } = requireExisting(association.state);
-    const law = lawIn(rulePackId, pack);
+    const law = listLegalLimits(rulePackId, pack);
     const terms = { currency, paymentDueDays: rules.paymentDueDays, law };
     return accept({ type: 'ConsortiumProposed', data: { consortiumId: newConsortiumId(id), ...proposed, ...terms } });
   },
@@ -118,11 +118,11 @@ const draftFields = {
 type Draft = FieldValues<typeof draftFields>;
 
 const namesLawOrNone: ConsortiumRule<Draft, PackLookups> = (_consortium, { data: { rulePackId = 'none' } }, { pack }) =>
-  rulePackId === 'none' || packIn(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
+  rulePackId === 'none' || findRulePack(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
 
 /** Returns what the draft changes. The result has a `law` only if that differs from the present one. */
 function draftedStatutes(consortium: Consortium, { rules, exchange, rulePackId }: Draft, { pack }: PackLookups) {
-  const law = rulePackId === undefined ? undefined : lawIn(rulePackId, pack);
+  const law = rulePackId === undefined ? undefined : listLegalLimits(rulePackId, pack);
   const isOtherLaw = law !== undefined && !isEqual(law, consortium.law);
   return { rules: amendedRules(consortium.rules, rules), ...ifSet({ exchange }), ...(isOtherLaw && { law }) };
 }
@@ -163,7 +163,7 @@ const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> 
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
 const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium, { data }) => {
-  const otherFounders = founders(consortium).filter(([id]) => id !== data.enterpriseId);
+  const otherFounders = listFounders(consortium).filter(([id]) => id !== data.enterpriseId);
   return consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, otherFounders.length + 1) : undefined;
 };
 
@@ -188,13 +188,13 @@ export const SignStatutes = memberConsortiumCommand({
 });
 
 const hasEnoughMembers: ConsortiumRule = (consortium) => {
-  const fewest = neededRule(consortium, 'FEWEST_MEMBERS');
-  const hasEnough = founders(consortium).length >= ruleValue(fewest);
+  const fewest = requireStatutesRule(consortium, 'FEWEST_MEMBERS');
+  const hasEnough = listFounders(consortium).length >= ruleValue(fewest);
   return hasEnough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
 };
 
 const hasEnoughCapital: ConsortiumRule = (consortium) => {
-  const holdings = founders(consortium).map(([id, { shares }]) => [id, shares] as const);
+  const holdings = listFounders(consortium).map(([id, { shares }]) => [id, shares] as const);
   return capitalRefusal(consortium, holdings) ?? holdingRefusal(consortium, holdings);
 };
 
@@ -210,7 +210,7 @@ export const FoundConsortium = consortiumCommand({
   allowed: coordinatorsOnly,
   rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
   decide: ({ id, now, data: { isPaidDirectly, ...data } }, consortium) => {
-    const allFounders = founders(consortium);
+    const allFounders = listFounders(consortium);
     const founding = { decisionId: newId('founding', id), now, isHeld: !isPaidDirectly };
     return accept<ConsortiumEvent>(
       { type: 'ConsortiumFounded', data: { ...data, members: allFounders.length } },

@@ -6,7 +6,7 @@ import { noSuch } from '../../../framework/refusals';
 import { calendarLater } from '../../../parts/time-zone';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
-import { neededRule, ruleValue } from '../state/statutes';
+import { requireStatutesRule, ruleValue } from '../state/statutes';
 import type { ConsortiumRule } from './consortium-command';
 
 export interface Times {
@@ -19,7 +19,7 @@ export const endsAfterItBegins: ConsortiumRule<Times> = (_consortium, { data }) 
 
 /** Returns the notice period with its clause if fewer days are left until `startsAt`. */
 export function findMissedNotice(consortium: Consortium, startsAt: Instant, now: Instant, known: AssociationLookups) {
-  const notice = neededRule(consortium, 'NOTICE_DAYS');
+  const notice = requireStatutesRule(consortium, 'NOTICE_DAYS');
   const { timeZone } = requireExisting(known.association.state);
   const isMissed = startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone);
   return isMissed ? { days: notice.value, clause: notice.clause } : undefined;

@@ -1,14 +1,14 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
-import { accept, ifSet, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { accept, ifSet, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
-import { itemRefusal, numbered, seatsRefusal, withNetAssets } from '../rules/agenda';
+import { itemRefusal, numberAgendaItems, seatsRefusal, withNetAssets } from '../rules/agenda';
 import { shareCapital } from '../state/share-value';
 import { excessMotions } from '../state/excesses';
 import type { Consortium } from '../state/consortium';
@@ -16,7 +16,7 @@ import { hasNotBegun, isTimely, type Times } from './meeting-rules';
 import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
 import { isFounded, consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
-export const newMeetingId = newIdOf('meeting');
+export const newMeetingId = defineIdKind('meeting');
 
 interface MeetingCall extends Times {
   readonly agenda?: readonly Motion[];
@@ -56,7 +56,7 @@ const hasAnAgenda: ConsortiumRule<MeetingCall> = (consortium, { data }) => {
 
 const canBeDecided: ConsortiumRule<MeetingCall> = (consortium, { data, now }) => {
   const agenda = completeMotions(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
-  return firstRefusalIn(agenda, (motion) => itemRefusal(consortium, agenda, motion, now));
+  return findFirstRefusal(agenda, (motion) => itemRefusal(consortium, agenda, motion, now));
 };
 
 const hasSeats: ConsortiumRule<MeetingCall> = (consortium, { data: { agenda = [] } }) =>
@@ -92,7 +92,10 @@ export const CallMeeting = consortiumCommand({
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
     const motions = withExcesses(consortium, buildAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
-    return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items: numbered(meetingId, motions) } });
+    return accept({
+      type: 'MeetingCalled',
+      data: { ...called, meetingId, items: numberAgendaItems(meetingId, motions) },
+    });
   },
 });
 

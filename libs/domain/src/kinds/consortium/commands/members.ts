@@ -11,7 +11,7 @@ import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { leverageRefusal } from '../rules/guarantees';
-import { neededRule, ruleValue, sharePrice } from '../state/statutes';
+import { requireStatutesRule, ruleValue, sharePrice } from '../state/statutes';
 import {
   memberConsortiumCommand,
   consortiumCommand,
@@ -61,7 +61,7 @@ export const LeaveConsortium = memberConsortiumCommand({
   decide: ({ now, data: { stays, ...member } }, consortium) => {
     if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: member });
     if (consortium.signatures.has(member.enterpriseId)) return accept({ type: 'SignatureWithdrawn', data: member });
-    const noticeDays = ruleValue(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
+    const noticeDays = ruleValue(requireStatutesRule(consortium, 'EXIT_NOTICE_DAYS'));
     return accept({ type: 'LeaveAnnounced', data: { ...member, leavesAt: daysAfter(now, noticeDays) } });
   },
 });

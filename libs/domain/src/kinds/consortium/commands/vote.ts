@@ -9,9 +9,9 @@ import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
 import { BallotCast, countFields } from '../events';
 import { refusal } from '../refusals';
-import { countConfirmed, electorateOf, isCounted } from '../rules/votes';
+import { countConfirmedEvents, findElectorate, isCounted } from '../rules/votes';
 import type { Consortium } from '../state/consortium';
-import { neededRule, ruleValue } from '../state/statutes';
+import { requireStatutesRule, ruleValue } from '../state/statutes';
 import {
   memberConsortiumCommand,
   consortiumCommand,
@@ -44,7 +44,7 @@ const proxyWillCount: ConsortiumRule<ProxyData> = (consortium, { data: { meeting
   if (proxies.has(holderId)) return refusal('PROXY_HANDED_ON');
   if (proxies.includes(enterpriseId)) return refusal('HOLDS_PROXIES');
   // At a meeting, the statutes of the time when it began apply.
-  const limit = neededRule(opened?.statutes ?? consortium, 'PROXIES');
+  const limit = requireStatutesRule(opened?.statutes ?? consortium, 'PROXIES');
   const otherProxies = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
   return otherProxies < ruleValue(limit)
     ? undefined
@@ -97,7 +97,7 @@ const isOpenForVotes =
 
 const hasAVote: ConsortiumRule<OnItem & ByEnterprise> = (consortium, { data }) => {
   const { meeting, item } = requireItem(consortium, data);
-  return electorateOf(consortium, meeting, item).has(data.enterpriseId) ? undefined : refusal('NO_VOTE');
+  return findElectorate(consortium, meeting, item).has(data.enterpriseId) ? undefined : refusal('NO_VOTE');
 };
 
 const itemId = described(idSchema, 'The item on the agenda.');
@@ -122,7 +122,7 @@ const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
 
 const isPossibleCount: ConsortiumRule<OnItem & Count> = (consortium, { data }) => {
   const { meeting, item } = requireItem(consortium, data);
-  const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
+  const electorate = sum([...findElectorate(consortium, meeting, item).values()]);
   const reported = data.votesFor + data.votesAgainst + data.abstained;
   return reported <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
 };
@@ -166,7 +166,7 @@ export const [ConfirmVotes, RejectVotes] = consortiumApproval({
       'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
     decide: ({ now, data }, consortium) => {
       const { meetingId, itemId } = requireReportedItem(consortium, data);
-      return accept(...countConfirmed(consortium, { ...data, meetingId, itemId }, now));
+      return accept(...countConfirmedEvents(consortium, { ...data, meetingId, itemId }, now));
     },
   },
   reject: {

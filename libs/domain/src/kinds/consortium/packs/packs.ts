@@ -3,7 +3,7 @@ import { pick } from 'es-toolkit';
 import {
   defineCommand,
   defineEvent,
-  newIdOf,
+  defineIdKind,
   recordWithId,
   type Aggregate,
   type EventOf,
@@ -29,7 +29,7 @@ export type RulePackEvent = EventOf<typeof rulePackEvents>;
 export type RulePackState = Absent | (RulePack & { readonly status: 'WRITTEN' });
 
 /** The id of the rule pack that this command writes. */
-export const newRulePackId = newIdOf('rules');
+export const newRulePackId = defineIdKind('rules');
 
 export const WriteRulePack = defineCommand<RulePack, RulePackState, AssociationLookups, RulePackEvent>({
   type: 'WriteRulePack',
@@ -52,11 +52,11 @@ export const rulePack: Aggregate<RulePackState, RulePackEvent> = {
 export type PackLookups = { readonly pack: StreamState<RulePackState> };
 
 /** Finds a built-in rule pack, or one that the association wrote. */
-export function packIn(id: string | undefined, { state }: PackLookups['pack']): RulePack | undefined {
+export function findRulePack(id: string | undefined, { state }: PackLookups['pack']): RulePack | undefined {
   const law = laws.find((builtIn) => builtIn.id === id);
   return law ?? (state.status === 'WRITTEN' ? state : undefined);
 }
 
 /** Lists the rules of a rule pack as a consortium stores them: without their sources and years. */
-export const lawIn = (id: string | undefined, pack: PackLookups['pack']) =>
-  (packIn(id, pack)?.rules ?? []).map((lawRule) => pick(lawRule, ['rule', 'value', 'clause', 'subject']));
+export const listLegalLimits = (id: string | undefined, pack: PackLookups['pack']) =>
+  (findRulePack(id, pack)?.rules ?? []).map((lawRule) => pick(lawRule, ['rule', 'value', 'clause', 'subject']));

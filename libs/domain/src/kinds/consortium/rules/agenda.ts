@@ -5,7 +5,7 @@ import type { Motion } from '../events';
 import { refusal } from '../refusals';
 import type { Consortium, ListedItem } from '../state/consortium';
 import { afterAccounts, shareCapital } from '../state/share-value';
-import { amendedRules, neededRule } from '../state/statutes';
+import { amendedRules, requireStatutesRule } from '../state/statutes';
 import { motionRefusal } from './motions';
 import { freeSeats } from './votes';
 
@@ -17,7 +17,7 @@ export function withNetAssets(consortium: Consortium, motion: Motion): Motion {
 }
 
 /** Gives the motions the ids `<prefix>_01`, `<prefix>_02`, and so on. */
-export const numbered = (prefix: string, motions: readonly Motion[]): ListedItem[] =>
+export const numberAgendaItems = (prefix: string, motions: readonly Motion[]): ListedItem[] =>
   motions.map((motion, index) => ({ itemId: `${prefix}_${String(index + 1).padStart(2, '0')}`, motion }));
 
 /** A payout can rest on accounts that an earlier item of the same meeting approves. */
@@ -38,7 +38,7 @@ export function seatsRefusal(consortium: Consortium, agenda: readonly Motion[]):
   const amended = { ...consortium, rules };
   const candidates = new Set(agenda.map(({ personId }) => personId));
   if (freeSeats(amended, 'BOARD', candidates) > 0) return undefined;
-  const { value: seats, clause } = neededRule(amended, 'BOARD_SEATS');
+  const { value: seats, clause } = requireStatutesRule(amended, 'BOARD_SEATS');
   return refusal('BOARD_FULL', { most: seats, clause });
 }
 

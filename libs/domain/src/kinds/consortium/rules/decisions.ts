@@ -13,12 +13,12 @@ import {
 } from '@jointly/kernel';
 import type { Subject } from '../../../book-owner/schemas';
 import type { Officer } from '../../../book-owner/state';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { calculateRuleAmount, ruleOn } from '../../../book-owner/statutes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
 import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
 import { requireMotionField } from '../state/motion-field';
-import { amendedRules, neededRule, ruleValue, sharePrice, multiplyMoney } from '../state/statutes';
+import { amendedRules, requireStatutesRule, ruleValue, sharePrice, multiplyMoney } from '../state/statutes';
 import { divideByShares } from './members';
 import { redemptionValue, drawUpAnnualAccounts } from '../state/share-value';
 
@@ -56,7 +56,7 @@ export function sharesRedeemedEvent(
     chargeId,
     paid: subtractMoney(amount, open),
   }));
-  const dueAt = daysAfter(now, ruleValue(neededRule(consortium, 'EXIT_PAID_DAYS')));
+  const dueAt = daysAfter(now, ruleValue(requireStatutesRule(consortium, 'EXIT_PAID_DAYS')));
   const redemptionId = partId('redemption', `${consortiumId}_${now}`, enterpriseId);
   return {
     type: 'SharesRedeemed',
@@ -85,7 +85,7 @@ function officerElectedEvent(
   const { consortiumId, officers, enterpriseId } = consortium;
   const replaces = officers.get(personId)?.electionId;
   const rule = ruleOn(consortium, 'OFFICERS_UP_TO');
-  const officersLimit = rule ? amountIn(rule, consortium) : money(0, consortium.currency);
+  const officersLimit = rule ? calculateRuleAmount(rule, consortium) : money(0, consortium.currency);
   const ids = ifSet({ replaces, enterpriseId });
   const election = { personId, office, electionId: partId('election', decisionId, personId), most: officersLimit };
   return { type: 'OfficerElected', data: { consortiumId, ...election, ...ids } };

@@ -1,11 +1,11 @@
 // What members hold: their shares and votes, and the limits on both.
 import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, getOrAdd, groupBy, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { calculateRuleAmount, ruleOn } from '../../../book-owner/statutes';
 import type { Outsiders } from '../events/enums';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Signature } from '../state/consortium';
-import { compareWithRule, neededRule, ruleValue, sharePrice } from '../state/statutes';
+import { compareWithRule, requireStatutesRule, ruleValue, sharePrice } from '../state/statutes';
 
 /** The member’s shares without those of charges that are not paid in full. */
 export const paidShares = ({ shares, charges }: Consortium, enterprise: EnterpriseId): number => {
@@ -20,10 +20,13 @@ export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boole
 
 /** One vote for each member, or one for each paid share. */
 export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
-  ruleValue(neededRule(consortium, 'VOTES_BY_SHARES')) > 0 ? paidShares(consortium, enterprise) : 1;
+  ruleValue(requireStatutesRule(consortium, 'VOTES_BY_SHARES')) > 0 ? paidShares(consortium, enterprise) : 1;
 
 /** The founders who signed the statutes since they last changed to a founder's disadvantage. */
-export const founders = ({ signatures, signedFrom = 1 }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
+export const listFounders = ({
+  signatures,
+  signedFrom = 1,
+}: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
   [...signatures].filter(([, signature]) => signature.version >= signedFrom);
 
 /**
@@ -83,8 +86,8 @@ export function holdingRefusal(
 export function capitalRefusal(consortium: Consortium, holdings: Iterable<Holding>): Refusal | undefined {
   const least = ruleOn(consortium, 'LEAST_CAPITAL');
   const capital = sharePrice(consortium).minor * countShares([...holdings]);
-  return least && capital < amountIn(least, consortium).minor
-    ? refusal('CAPITAL_TOO_SMALL', { least: amountIn(least, consortium), clause: least.clause })
+  return least && capital < calculateRuleAmount(least, consortium).minor
+    ? refusal('CAPITAL_TOO_SMALL', { least: calculateRuleAmount(least, consortium), clause: least.clause })
     : undefined;
 }
 

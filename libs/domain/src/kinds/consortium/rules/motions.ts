@@ -2,18 +2,18 @@
 import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel';
 import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { calculateRuleAmount, ruleOn } from '../../../book-owner/statutes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { moneyRefusal } from '../../../joint-action/amounts';
 import type { Motion } from '../events/meeting';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
 import { requireMotionField } from '../state/motion-field';
-import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
+import { amendedRules, incompleteRefusal, lawRefusal, requireStatutesRule } from '../state/statutes';
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
 import { largestPayout, shareCapital } from '../state/share-value';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
@@ -170,16 +170,16 @@ export function motionRefusal(consortium: Consortium, motion: Motion, now: Insta
     takes.every((field) => fields[field] !== undefined || isOptional(subject, field));
   if (!isComplete) return refusal('WRONG_MOTION', { subject, fields: takes.join(' and ') || 'no field' });
   const isTooEarly = consortium.enterpriseId === undefined && !alsoUnregistered;
-  return isTooEarly ? refusal('NOT_REGISTERED') : firstRefusalIn(checks, (check) => check(consortium, motion, now));
+  return isTooEarly ? refusal('NOT_REGISTERED') : findFirstRefusal(checks, (check) => check(consortium, motion, now));
 }
 
 /** The refusal if officers can't decide this alone, with the clause that says who does. */
 export function reservedRefusal(consortium: Consortium, { subject, amount }: Motion): Refusal | undefined {
   const limit = kinds[subject].byMeetingOnly ? undefined : ruleOn(consortium, 'OFFICERS_UP_TO', subject);
-  const officersLimit = limit ? amountIn(limit, consortium).minor : 0;
+  const officersLimit = limit ? calculateRuleAmount(limit, consortium).minor : 0;
   const isWithinLimit = officersLimit > 0 && (amount?.minor ?? 0) <= officersLimit;
   if (isWithinLimit) return undefined;
   const isBudgetedExpense = subject === 'SPEND' && amount && consortium.budget;
   if (isBudgetedExpense && amount.minor <= leftOfBudget(consortium).minor) return undefined;
-  return refusal('RESERVED', { clause: (limit ?? neededRule(consortium, 'MAJORITY', subject)).clause });
+  return refusal('RESERVED', { clause: (limit ?? requireStatutesRule(consortium, 'MAJORITY', subject)).clause });
 }

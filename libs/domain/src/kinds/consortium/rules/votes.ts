@@ -9,7 +9,7 @@ import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
 import { evolveConsortium } from '../state/evolve';
 import { requireMotionField } from '../state/motion-field';
-import { fewestThatReach, neededRule, ruleValue } from '../state/statutes';
+import { fewestThatReach, requireStatutesRule, ruleValue } from '../state/statutes';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { motionRefusal } from './motions';
 
@@ -20,14 +20,14 @@ const requireOpening = ({ opened }: Meeting) => orThrow(opened, 'the opening of 
  * The members who can vote on an item, with their numbers of votes. The member that an item is about, and the seller of
  * shares in a transfer, can't vote on it and don't count for the quorum.
  */
-export function electorateOf({ signatures }: Consortium, meeting: Meeting, { motion: { enterpriseId } }: Item) {
+export function findElectorate({ signatures }: Consortium, meeting: Meeting, { motion: { enterpriseId } }: Item) {
   const seller = enterpriseId && signatures.get(enterpriseId)?.sellerId;
   return requireOpening(meeting).electorate.filter((votes, id) => votes > 0 && id !== enterpriseId && id !== seller);
 }
 
 /** If a member holds more proxies than the statutes allow, the latest ones are void. */
 function validProxies(meeting: Meeting) {
-  const maxProxies = ruleValue(neededRule(requireOpening(meeting).statutes, 'PROXIES'));
+  const maxProxies = ruleValue(requireStatutesRule(requireOpening(meeting).statutes, 'PROXIES'));
   const proxiesPerHolder = new Map<EnterpriseId, number>();
   return meeting.proxies.filter((holder) => {
     addTo(proxiesPerHolder, holder, 1);
@@ -36,9 +36,9 @@ function validProxies(meeting: Meeting) {
 }
 
 /** The members who can vote on an item, the vote of each, and the proxy who votes for a member that has not voted. */
-export function ballotsOn(consortium: Consortium, meeting: Meeting, item: Item) {
+export function listBallotsOnItem(consortium: Consortium, meeting: Meeting, item: Item) {
   const proxies = validProxies(meeting);
-  return [...electorateOf(consortium, meeting, item)].map(([enterpriseId, votes]) => ({
+  return [...findElectorate(consortium, meeting, item)].map(([enterpriseId, votes]) => ({
     enterpriseId,
     votes,
     choice: item.ballots.get(enterpriseId),
@@ -52,7 +52,7 @@ export function ballotsOn(consortium: Consortium, meeting: Meeting, item: Item) 
  */
 function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
   if (item.report) return item.report;
-  const ballots = ballotsOn(consortium, meeting, item).map(({ choice, proxyId, votes }) => {
+  const ballots = listBallotsOnItem(consortium, meeting, item).map(({ choice, proxyId, votes }) => {
     const choiceOfProxy = proxyId === undefined ? undefined : item.ballots.get(proxyId);
     return { choice: choice ?? choiceOfProxy, votes };
   });
@@ -65,9 +65,9 @@ function countWithRequirements(consortium: Consortium, meeting: Meeting, item: I
   const { statutes } = requireOpening(meeting);
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);
-  const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
+  const electorate = sum([...findElectorate(consortium, meeting, item).values()]);
   const cast = votesFor + votesAgainst;
-  const quorum = neededRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
+  const quorum = requireStatutesRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
   return {
     electorate,
     present: cast + abstained,
@@ -81,13 +81,13 @@ function countWithRequirements(consortium: Consortium, meeting: Meeting, item: I
 
 /** More than half of the votes cast is always needed, even if the rule asks for less. */
 function requiredMajority(meeting: Meeting, { motion }: Item, cast: number): Result['majority'] {
-  const rule = neededRule(requireOpening(meeting).statutes, 'MAJORITY', motion.subject);
+  const rule = requireStatutesRule(requireOpening(meeting).statutes, 'MAJORITY', motion.subject);
   const moreThanHalf = Math.floor(cast / 2) + 1;
   return requiredVotes(rule, cast, moreThanHalf);
 }
 
 /** What is shown of a vote while it goes on: who is present, and how many votes it takes if nobody abstains. */
-export function turnoutOf(consortium: Consortium, meeting: Meeting, item: Item) {
+export function calculateTurnout(consortium: Consortium, meeting: Meeting, item: Item) {
   const { electorate, present, quorum } = countWithRequirements(consortium, meeting, item);
   return { electorate, present, quorum, majority: requiredMajority(meeting, item, present) };
 }
@@ -194,7 +194,12 @@ export function freeSeats(
 }
 
 /** The events at the end of a vote: the result and, if the motion passed, its effects. */
-export function voteEnded(consortium: Consortium, meetingId: string, itemId: string, now: Instant): ConsortiumEvent[] {
+export function voteEndedEvents(
+  consortium: Consortium,
+  meetingId: string,
+  itemId: string,
+  now: Instant,
+): ConsortiumEvent[] {
   const { consortiumId, meetings } = consortium;
   const meeting = getOrThrow(meetings, meetingId);
   const item = getOrThrow(meeting.items, itemId);
@@ -241,7 +246,7 @@ function findDecisionGroup({ motion: { office, subject } }: Item): Office | 'ACC
  * The events when another person confirms the tellers' count of an item. The items of a group are decided together, in
  * the order of the agenda, with the last of their counts.
  */
-export function countConfirmed(
+export function countConfirmedEvents(
   consortium: Consortium,
   confirmed: RecordedConsortiumEvent<'ReportConfirmed'>['data'],
   now: Instant,
@@ -255,7 +260,7 @@ export function countConfirmed(
   let current = consortium;
   const events: ConsortiumEvent[] = [];
   for (const id of undecided.keys()) {
-    for (const event of voteEnded(current, meetingId, id, now)) {
+    for (const event of voteEndedEvents(current, meetingId, id, now)) {
       events.push(event);
       // The next item is decided on the new state. The event has no metadata yet, and its fold needs none.
       current = evolveConsortium(current, event as RecordedConsortiumEvent);

@@ -3,11 +3,11 @@ import { money, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
 import type { Subject, Rule, RuleName } from '../../../book-owner/schemas';
 import type { Statutes } from '../../../book-owner/state';
-import { amountIn, inMajor, isOn, ruleOn, toFraction, type Priced } from '../../../book-owner/statutes';
+import { calculateRuleAmount, inMajor, isOn, ruleOn, toFraction, type Priced } from '../../../book-owner/statutes';
 import type { Consortium } from './consortium';
 
 /** A rule that statutes must contain before anybody signs them. */
-export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
+export const requireStatutesRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
   orThrow(ruleOn(statutes, rule, subject), 'a required rule of the statutes');
 
 /** The rule's fraction of `whole`. */
@@ -39,7 +39,7 @@ export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money
   money(Math.round(minor * shares), currency);
 
 export const sharePrice = (consortium: Consortium): Money =>
-  amountIn(neededRule(consortium, 'SHARE_PRICE'), consortium);
+  calculateRuleAmount(requireStatutesRule(consortium, 'SHARE_PRICE'), consortium);
 
 /**
  * Without these rules no vote could be held, and nobody could join or leave. Such statutes could never be corrected.

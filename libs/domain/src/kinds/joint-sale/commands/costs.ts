@@ -4,7 +4,7 @@ import {
   described,
   money,
   negateMoney,
-  newIdOf,
+  defineIdKind,
   optional,
   partId,
   subtractMoney,
@@ -23,7 +23,7 @@ import type { Cost } from '../state';
 import { saleCommand } from './sale-command';
 
 /** The id of the cost that this command records. */
-export const newSaleCostId = newIdOf('cost');
+export const newSaleCostId = defineIdKind('cost');
 
 /** A cost that replaces an earlier one must be owed to the same supplier. */
 const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = (

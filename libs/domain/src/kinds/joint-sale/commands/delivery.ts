@@ -32,7 +32,7 @@ import { everMandated, type EnterpriseState } from '../../../party-states/enterp
 import { isPast } from '../../../joint-action/baseline';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { advanceFor, contractPrice } from '../advances';
-import { findLotOf, lotsAfterCorrection } from '../corrected-lots';
+import { findLotWithDelivery, lotsAfterCorrection } from '../corrected-lots';
 import { saleDeliveryFields, type JointSaleEvent, type SaleData } from '../events';
 import { refusal } from '../refusals';
 import {
@@ -41,7 +41,7 @@ import {
   hasRoomForMember,
   isContracted,
   participants,
-  totalOf,
+  sumGradedQuantities,
   type SaleRule,
 } from '../rules';
 import { ownerRisksAdvances, saleSpendingRefusal } from '../spending';
@@ -69,7 +69,7 @@ const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, cor
   const isRemoved = quantity.value === '0';
   const grades = isRemoved ? sale.terms.grades : requireContract(sale).prices.map((price) => price.grade);
   const worth = () =>
-    totalOf([...sale.deliveries.values()])
+    sumGradedQuantities([...sale.deliveries.values()])
       .plus(quantity.value)
       .times(contractPrice(sale, grade));
   return (
@@ -92,14 +92,16 @@ const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
  * Once the buyer has judged a lot, a correction must keep its grade, and at least the quantity that the buyer accepted.
  */
 const fitsTheResult: SaleRule<Weighed> = (sale, { data }) => {
-  const sent = data.corrects ? findLotOf(sale, data.corrects) : undefined;
+  const sent = data.corrects ? findLotWithDelivery(sale, data.corrects) : undefined;
   if (!sent) return undefined;
   const { lotId, lot } = sent;
   if (!lot.result) return undefined;
   const corrected = lotsAfterCorrection(sale, { ...data, deliveryId: 'corrected' }).get(lotId);
   if (!corrected || data.grade !== lot.grade) return refusal('LOT_JUDGED', { field: 'corrects' });
   const { accepted } = lot.result;
-  return totalOf(corrected.deliveries).lt(accepted.value) ? refusal('BELOW_ACCEPTED', { accepted }) : undefined;
+  return sumGradedQuantities(corrected.deliveries).lt(accepted.value)
+    ? refusal('BELOW_ACCEPTED', { accepted })
+    : undefined;
 };
 
 /** The member of the corrected delivery. It is looked up only when the correction is recorded. */
@@ -109,7 +111,7 @@ type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> 
 function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: Weighed): boolean {
   const wrong = sale.deliveries.get(corrects);
   if (!wrong) return false;
-  const isJudged = findLotOf(sale, corrects)?.lot.result !== undefined;
+  const isJudged = findLotWithDelivery(sale, corrects)?.lot.result !== undefined;
   return wrong.enterpriseId !== enterpriseId || (isJudged && new Decimal(quantity.value).gt(wrong.quantity.value));
 }
 

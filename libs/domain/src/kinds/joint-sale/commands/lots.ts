@@ -2,7 +2,7 @@
 import { isEqual } from 'es-toolkit';
 import {
   daysAfter,
-  newIdOf,
+  defineIdKind,
   named,
   described,
   optional,
@@ -16,7 +16,7 @@ import {
 } from '@jointly/kernel';
 import { requiresRole, getRules } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
 import { listSchema, objectSchema, idSchema, nameSchema } from '../../../framework/schemas';
@@ -24,15 +24,15 @@ import { moneyRefusal, amountRefusal, inMinor } from '../../../joint-action/amou
 import { isNoDelegate } from '../../../joint-action/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { billBuyer, takeBackFromWrongBuyer } from '../bills';
+import { calculateLotBill, takeBackFromWrongBuyer } from '../bills';
 import { lotResultFields, type LotResult } from '../events/delivery';
 import { refusal } from '../refusals';
-import { isSent, totalOf, type SaleRule } from '../rules';
+import { isSent, sumGradedQuantities, type SaleRule } from '../rules';
 import { requireContract, type Sale } from '../state';
 import { mayRecordResults, saleCommand } from './sale-command';
 
 /** The id of the lot that this command sends. */
-export const newLotId = newIdOf('lot');
+export const newLotId = defineIdKind('lot');
 
 const inLot = named(
   'LotDelivery',
@@ -73,7 +73,7 @@ const canBeSent: SaleRule<Sending> = (sale, { data }) => {
   const seen = new Set<string>();
   // The first delivery sets the grade of the lot.
   let grade: string | undefined;
-  return firstRefusalIn(deliveries, ({ deliveryId, quantity }, index) => {
+  return findFirstRefusal(deliveries, ({ deliveryId, quantity }, index) => {
     const field = `deliveries.${index}`;
     const delivery = sale.deliveries.get(deliveryId);
     if (!delivery) return noSuch('delivery', field);
@@ -121,7 +121,7 @@ const isSentByAnother: SaleRule<Judged> = ({ lots, delegates }, { actor, data })
 
 function calculateBill(sale: Sale, judged: Judged) {
   const { grade, correctedContract, contract } = getOrThrow(sale.lots, judged.lotId);
-  return billBuyer(sale, grade, correctedContract ?? contract ?? requireContract(sale), judged);
+  return calculateLotBill(sale, grade, correctedContract ?? contract ?? requireContract(sale), judged);
 }
 
 const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
@@ -131,7 +131,8 @@ const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const refused =
     quantityRefusal(sale, accepted, 'accepted', { zero: true }) ?? moneyRefusal(worth, deduction, 'deduction');
   if (refused) return refused;
-  if (accepted && quantityToDecimal(accepted).gt(totalOf(lot.deliveries))) return refusal('MORE_THAN_DELIVERED');
+  if (accepted && quantityToDecimal(accepted).gt(sumGradedQuantities(lot.deliveries)))
+    return refusal('MORE_THAN_DELIVERED');
   if ((deduction?.minor ?? 0) > worth.minor) return refusal('ABOVE_WORTH');
   return amountRefusal(inMinor(owed, sale.currency), 'exchange');
 };

@@ -9,7 +9,7 @@ import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from 
 import type { Consent } from '../../../parts/evidence';
 import type { JointSaleEvent } from '../events';
 import { withDelivery } from '../evolve';
-import { deliveriesOf, isSharedAgain } from '../moved-promise';
+import { listMemberDeliveries, isSharedAgain } from '../moved-promise';
 import { refusal } from '../refusals';
 import { hasRoomForMember, type SaleRule } from '../rules';
 import type { Sale } from '../state';
@@ -25,7 +25,7 @@ const mostDeliveries = 50;
 const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
   if (!sale.promises.has(data.fromEnterpriseId)) return noSuch('promise of this member', 'fromEnterpriseId');
   if (sale.promises.has(data.enterpriseId)) return refusal('HAS_OWN_PROMISE');
-  const isTooLong = deliveriesOf(sale, data.fromEnterpriseId).length > mostDeliveries;
+  const isTooLong = listMemberDeliveries(sale, data.fromEnterpriseId).length > mostDeliveries;
   return isTooLong ? refusal('TOO_MANY_DELIVERIES', { most: mostDeliveries }) : undefined;
 };
 
@@ -33,7 +33,7 @@ const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
 function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
   const { saleId, enterpriseId, fromEnterpriseId, consent } = command.data;
   const ofRightMember = { saleId, enterpriseId, consent };
-  const deliveries = deliveriesOf(sale, fromEnterpriseId).flatMap(([movedFrom, wrong]) => {
+  const deliveries = listMemberDeliveries(sale, fromEnterpriseId).flatMap(([movedFrom, wrong]) => {
     const { grade, quantity, weighedAt, plots } = wrong;
     const weighing = { ...ofRightMember, grade, quantity, weighedAt, movedFrom, ...ifSet({ plots: plots?.slice() }) };
     return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrong, weighing)];

@@ -11,7 +11,7 @@ import {
 } from '../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../programme/lookups';
 import { requireExisting } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { notInOwnMatter } from '../../../joint-action/another-person';
 import { inMinor, moneyRefusal } from '../../../joint-action/amounts';
@@ -28,7 +28,7 @@ import {
   isContracted,
   isNotShared,
   noContractWaits,
-  priceOf,
+  findGradePrice,
   type SaleRule,
 } from '../rules';
 import type { JointSaleState, Sale } from '../state';
@@ -77,7 +77,7 @@ const promisesAreOpen: SaleRule = ({ proposed, contract }) =>
 
 const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
   gradesRefusal(sale.terms.grades, promised, { field: 'promised' }) ??
-  firstRefusalIn(promised, ({ quantity, leastPrice }, index) => {
+  findFirstRefusal(promised, ({ quantity, leastPrice }, index) => {
     const field = `promised.${index}.quantity`;
     const refused = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
     return refused ?? moneyRefusal(sale, leastPrice, `promised.${index}.leastPrice`);
@@ -98,7 +98,7 @@ export const PromiseToSell = memberSaleCommand({
   worth: ({ promised }, sale) => {
     const prices = gatePricesNow(sale);
     const amounts = promised.map(({ grade, quantity, leastPrice }) =>
-      Decimal.max(leastPrice?.amount ?? 0, priceOf(prices, grade) ?? Infinity).times(quantity.value),
+      Decimal.max(leastPrice?.amount ?? 0, findGradePrice(prices, grade) ?? Infinity).times(quantity.value),
     );
     return inMinor(Decimal.sum(0, ...amounts), sale.currency);
   },

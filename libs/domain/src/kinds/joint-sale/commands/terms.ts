@@ -10,7 +10,7 @@ import { correctAdvances, correctedAdvancesRefusal } from '../advances';
 import { changesWhatMembersRelyOn, sharingTerms, withCorrectedTerms, type CorrectedTerms } from '../corrected-terms';
 import { correctedTermsFields, type JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
-import { noContractWaits, totalOf, type SaleRule } from '../rules';
+import { noContractWaits, sumGradedQuantities, type SaleRule } from '../rules';
 import { ownerRisksAdvances } from '../spending';
 import type { Sale } from '../state';
 import { mayApproveContracts, saleCommand } from './sale-command';
@@ -78,7 +78,7 @@ const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { d
  */
 function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
   if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
-  const published = progressPublished(totalOf([...promises.values()].flat()), terms.target, openedIn);
+  const published = progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn);
   return published.data.progress === progress.told ? [] : [published];
 }
 

@@ -20,7 +20,7 @@ import {
   type SupplierLookups,
 } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, instantSchema, objectSchema, reasonSchema, supplierIdSchema } from '../../../framework/schemas';
@@ -79,7 +79,7 @@ const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { as
   if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
   if (pricesAlone && pricesAlone.quotedAt > now)
     return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });
-  return firstRefusalIn(['freight', 'freeFrom', 'minimumOrder', 'ceiling', 'slipFrom'] as const, (name) =>
+  return findFirstRefusal(['freight', 'freeFrom', 'minimumOrder', 'ceiling', 'slipFrom'] as const, (name) =>
     moneyRefusal(requireExisting(association.state), terms[name], `terms.${name}`),
   );
 };

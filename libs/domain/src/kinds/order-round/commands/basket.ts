@@ -12,7 +12,13 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
-import { consentOf, isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
+import {
+  determineConsent,
+  isWithinMandate,
+  requiresMembership,
+  type MemberLookups,
+  type OnBehalf,
+} from '../../../authority';
 import { notInOwnMatter } from '../../../joint-action/another-person';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { versionNumberSchema } from '../agreement/events';
@@ -24,7 +30,7 @@ import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketLimit, basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
-import { takenBy } from '../rules/quantities';
+import { listTakenQuantities } from '../rules/quantities';
 import { isCalledOff, isInOrder, type Round } from '../state';
 import {
   isNotBusy,
@@ -114,11 +120,12 @@ export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, isA
  */
 const isOpenOrTakenOut: BasketRule = (round, command, known) => {
   // The lines are read last, since `viewerActions` asks without them.
-  const isByOfficer = round.order && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';
+  const isByOfficer = round.order && determineConsent(command, known, 'COMMIT').how !== 'DELEGATE';
   if (!isByOfficer || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
   const basket = round.baskets.get(command.data.enterpriseId);
   if (!isInOrder(basket)) return refusal('NO_BASKET');
-  const hasGoods = round.receipt && [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  const hasGoods =
+    round.receipt && [...listTakenQuantities(round, basket).values()].some((quantity) => quantity !== '0');
   if (hasGoods) return refusal('BASKET_HAS_GOODS');
   return notInOwnMatter(round, command, known) ?? isNotBusy(round, command, known);
 };
@@ -135,7 +142,7 @@ type EnteredBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | '
 };
 
 /** The event that makes these lines the member's whole basket. */
-export function basketSet(round: Round, basket: EnteredBasket, now: Instant, known: RoundLookups): RoundEvent {
+export function basketSetEvent(round: Round, basket: EnteredBasket, now: Instant, known: RoundLookups): RoundEvent {
   const { roundId } = round;
   const { enterpriseId, consent, byPhone } = basket;
   const { lines, ...value } = pricedBasket(round, articlesOf(known), basket.lines);
@@ -160,7 +167,7 @@ export const SetBasket = memberRoundCommand({
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
   rules: [isMember, isOpenOrTakenOut, isAtShownPrices, hasRoom, hasValidLines, isCoveredByMandate],
-  decide: ({ now, data }, round, known) => accept(basketSet(round, data, now, known)),
+  decide: ({ now, data }, round, known) => accept(basketSetEvent(round, data, now, known)),
 });
 
 export const DropBasket = leavingCommand({

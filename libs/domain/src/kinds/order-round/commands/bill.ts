@@ -1,13 +1,13 @@
 // A treasurer bills the members, and bills them again after a correction.
 import { Type } from '@sinclair/typebox';
-import { accept, daysAfter, newIdOf, optional } from '@jointly/kernel';
+import { accept, daysAfter, defineIdKind, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules } from '../../../authority';
 import type { AccountLookups } from '../../../accounts/lookups';
 import { idSchema, listSchema } from '../../../framework/schemas';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { acceptanceEvents, acceptsAllFigures, mostFiguresAtOnce } from '../extras/accepting';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { refusal } from '../refusals';
 import { requireReceipt } from '../required-parts';
 import { billingEvents } from '../rules/billing';
@@ -34,7 +34,7 @@ const billingFields = {
  * has to be that witness, and so must not have recorded the receipt.
  */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
-  if (!awaitsInvoice(round, articlesIn(round, known))) return undefined;
+  if (!awaitsInvoice(round, getRoundArticles(round, known))) return undefined;
   const mayBillWithoutInvoice = data.isBeforeInvoice || round.hasLateGoods || round.billing?.awaited;
   if (!mayBillWithoutInvoice) return refusal('INVOICE_MISSING');
   return requireReceipt(round).recordedBy === actor ? refusal('SAME_PERSON') : undefined;
@@ -43,7 +43,7 @@ const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { 
 /** The receipt may have been corrected after the last invoice was compared with it. */
 const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
-  if (!exceedsAgreed(round, articlesIn(round, known), invoiceTolerance)) return undefined;
+  if (!exceedsAgreed(round, getRoundArticles(round, known), invoiceTolerance)) return undefined;
   const lastInvoice = round.invoices.findLast(({ owed }) => !owed.credits);
   if (lastInvoice?.approval !== 'GIVEN') return refusal('INVOICE_ABOVE_RECEIPT');
   // An approved invoice may ask for more than was agreed. But its approver did not see a later count.
@@ -56,7 +56,7 @@ const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) => {
   return hasEntryByActor(handOuts) || hasEntryByActor(empties) ? refusal('SAME_PERSON') : undefined;
 };
 
-const newBillingId = newIdOf('billing');
+const newBillingId = defineIdKind('billing');
 
 export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billingFields>({
   type: 'BillRound',
@@ -82,7 +82,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
     return accept(
       ...acceptanceEvents(round, command, known),
-      ...billingEvents(round, articlesIn(round, known), reserve, { billingId: newBillingId(id), dueAt }),
+      ...billingEvents(round, getRoundArticles(round, known), reserve, { billingId: newBillingId(id), dueAt }),
     );
   },
 });

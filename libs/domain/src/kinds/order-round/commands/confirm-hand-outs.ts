@@ -4,7 +4,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { accept, described, groupBy, named, optional, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import type { RoundEvent } from '../events';
 import { articleQuantitySchema } from '../events/billing';
@@ -44,7 +44,7 @@ export function entriesToConfirm({ handOuts, empties }: Round, treasurers: Reado
 
 /** The quantities are named, so that nobody confirms what was changed after they looked. */
 const areRecordedByOthers: RoundRule<{ readonly entries: readonly Entry[] }> = (round, { actor, data }) =>
-  firstRefusalIn(data.entries, ({ enterpriseId, article, quantity, isEmpties }) => {
+  findFirstRefusal(data.entries, ({ enterpriseId, article, quantity, isEmpties }) => {
     const recorded = (isEmpties ? round.empties : round.handOuts)?.get(enterpriseId)?.get(article);
     const by = recorded?.quantity === quantity ? recorded.by : undefined;
     return secondPersonRefusal(actor, by ? { by } : refusal('HAND_OUT_CHANGED'));

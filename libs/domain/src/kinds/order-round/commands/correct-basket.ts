@@ -2,7 +2,7 @@
 import { accept, described, groupBy, inputRefusal } from '@jointly/kernel';
 import type { MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { notInOwnMatter } from '../../../joint-action/another-person';
@@ -14,19 +14,19 @@ import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { isPlanFixed } from '../rules/allotment';
 import {
-  changedArticles,
-  followingOrder,
-  followingRound,
+  listChangedArticles,
+  calculateCorrectedOrder,
+  applyBasketCorrection,
   withCorrectedLines,
   withCorrectedOrder,
   type BasketCorrection,
 } from '../rules/corrected-basket';
 import type { OrderFigures } from '../rules/order';
 import { plannedFor } from '../rules/quantities';
-import { acceptedIn } from '../rules/slips';
+import { listAcceptedQuantities } from '../rules/slips';
 import { roundSpendingRefusal } from '../rules/spending';
 import { heaviestFor } from '../rules/weighing';
-import { basketsIn, isInOrder, type Round } from '../state';
+import { listCountingBaskets, isInOrder, type Round } from '../state';
 import { basketRefusal, pricedBasket, wantedLines } from './basket';
 import { orderRefusal } from './order';
 import { isNotBusy, memberRoundCommand, type RoundRule } from './round-command';
@@ -47,7 +47,7 @@ const isInPlacedOrder: CorrectionRule = ({ order, baskets }, { data }) => {
  */
 function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
   const claims = groupBy(
-    basketsIn(round).flatMap(({ lines }) => lines),
+    listCountingBaskets(round).flatMap(({ lines }) => lines),
     ({ article }) => article,
   );
   return firstThatFit(codes, (code) => (claims.get(code)?.length ?? 0) / 2 + 4).length === codes.length;
@@ -57,7 +57,7 @@ const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
   const refused = basketRefusal(round, articlesOf(known), data.lines);
   if (refused) return refused;
   if (wantedLines(data.lines).length === 0) return refusal('BASKET_EMPTIED');
-  const changed = changedArticles(round, withoutEmptyLines(data));
+  const changed = listChangedArticles(round, withoutEmptyLines(data));
   if (changed.length === 0) return inputRefusal('lines', 'must differ from the present ones');
   return fitsOneAppend(round, changed) ? undefined : refusal('BASKET_CORRECTION_TOO_LONG');
 };
@@ -65,9 +65,9 @@ const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
 /** Once goods were handed out or billed, only a hand-out changes what a member pays for. */
 const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
   const { enterpriseId: member } = data;
-  const accepted = acceptedIn(withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member));
+  const accepted = listAcceptedQuantities(withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member));
   if (!isPlanFixed(round)) return undefined;
-  return firstRefusalIn(changedArticles(round, withoutEmptyLines(data)), (code) => {
+  return findFirstRefusal(listChangedArticles(round, withoutEmptyLines(data)), (code) => {
     const article = getOrThrow(articlesOf(known), code);
     const isCovered = heaviestFor(article, accepted.get(code) ?? '0').gte(plannedFor(round, member, code));
     if (isCovered || round.handOuts.get(member)?.has(code)) return undefined;
@@ -79,7 +79,7 @@ const sumNetCost = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>)
 
 /** A dearer order stays within the limits of a new one. A cheaper one may fall below the supplier's minimum. */
 const leavesValidOrder: CorrectionRule = (round, { data, now }, known) => {
-  const order = followingOrder(round, articlesOf(known), withoutEmptyLines(data));
+  const order = calculateCorrectedOrder(round, articlesOf(known), withoutEmptyLines(data));
   if (order.lines.length === 0) return refusal('NOTHING_STAYS_ORDERED');
   if (sumNetCost(order) <= sumNetCost(round.order ?? order)) return undefined;
   const agreement = requireExisting((known as typeof known & AgreementLookups).agreement.state);
@@ -104,6 +104,6 @@ export const CorrectBasket = memberRoundCommand({
   decide: ({ data }, round, known) =>
     accept<RoundEvent>(
       { type: 'BasketCorrected', data: { ...data, ...pricedBasket(round, articlesOf(known), data.lines) } },
-      ...followingRound(round, articlesOf(known), withoutEmptyLines(data)).events,
+      ...applyBasketCorrection(round, articlesOf(known), withoutEmptyLines(data)).events,
     ),
 });

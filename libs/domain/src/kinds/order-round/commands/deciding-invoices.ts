@@ -5,11 +5,11 @@ import { getRules, mayKeepBooks, mayVoidInvoice, undoneByTwo } from '../../../au
 import { replacedReason, secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema } from '../../../framework/schemas';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { refusal } from '../refusals';
 import { requireLastPaper } from '../required-parts';
 import { standingPapers } from '../rules/invoice';
-import { exceedsAgreed, excessIn } from '../rules/invoice-approval';
+import { exceedsAgreed, calculateInvoicedExcess } from '../rules/invoice-approval';
 import type { RoundEvent } from '../events';
 import { withoutPaper, type Round, type SupplierInvoice } from '../state';
 import { isNotBusy, roundCommand, type RoundRule } from './round-command';
@@ -56,12 +56,12 @@ const isTheLastInvoice: InvoiceRule = (round, { data }) => {
  * one person could hide a charge behind a discount, and then void the discount.
  */
 const isNotReliedOn: InvoiceRule = (round, { data: { invoiceId } }, known) => {
-  const articles = articlesIn(round, known);
+  const articles = getRoundArticles(round, known);
   const roundWithoutPaper = withoutPaper(round, invoiceId);
   const laterPapers = takeRightWhile(round.invoices, ({ owed }) => owed.invoiceId !== invoiceId);
   const isReliedOn =
     laterPapers.some(({ owed, approval }) => !owed.credits && approval !== 'GIVEN') &&
-    excessIn(roundWithoutPaper, articles) > excessIn(round, articles) &&
+    calculateInvoicedExcess(roundWithoutPaper, articles) > calculateInvoicedExcess(round, articles) &&
     exceedsAgreed(roundWithoutPaper, articles, getRules(known.association).invoiceTolerance);
   return isReliedOn ? refusal('RELIED_ON') : undefined;
 };

@@ -7,11 +7,17 @@ import { enterpriseIdSchema, nonEmptyListSchema, type FieldValues } from '../../
 import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
 import type { RoundEvent } from '../events';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { withExtra } from '../extras/folds';
 import { findFormerArticle } from '../extras/former-deposits';
 import { refusal } from '../refusals';
-import { heldEmpties, listNearbyRounds, nearbyRoundStreams, returnedIn, takenAtAnyPrice } from '../rules/held-empties';
+import {
+  calculateHeldEmpties,
+  listNearbyRounds,
+  nearbyRoundStreams,
+  getReturnedEmpties,
+  takenAtAnyPrice,
+} from '../rules/held-empties';
 import type { Round } from '../state';
 import {
   decimalsRefusal,
@@ -49,7 +55,7 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
   const codes = uniq([...(round.empties?.get(enterpriseId)?.keys() ?? []), ...lines.map(({ article }) => article)]);
   if (codes.length > mostArticles)
     return refusal('HAND_OUT_TOO_LONG', { most: mostArticles, each: mostArticles, field: 'lines' });
-  return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, article, field) => {
+  return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, article, field) => {
     const { code, name, deposit } = article;
     // The empties of a listed article are returned under its own code, at whatever price it was taken.
     if (!deposit || round.extras?.get(code)?.basedOn) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
@@ -64,8 +70,11 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
 /** A member can return only the empties that it holds. An earlier entry can always be lowered. */
 const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
   const nearby = listNearbyRounds(round, known);
-  return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
-    const most = Decimal.max(heldEmpties(round, nearby, enterpriseId, code), returnedIn(round, enterpriseId, code));
+  return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
+    const most = Decimal.max(
+      calculateHeldEmpties(round, nearby, enterpriseId, code),
+      getReturnedEmpties(round, enterpriseId, code),
+    );
     const held = { value: most.toFixed(), unit };
     return most.lt(quantity)
       ? refusal('MORE_EMPTIES_THAN_HELD', { name, held, field: `${field}.quantity` })
@@ -76,7 +85,7 @@ const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) =
 /** Finds the returned articles that only earlier rounds had. They are added to this round as unlisted articles. */
 const findFormerArticles = (round: Round, { association, data }: Command<Empties>, known: RoundLookups) =>
   uniq(data.lines.map(({ article }) => article))
-    .filter((code) => !articlesIn(round, known).has(code))
+    .filter((code) => !getRoundArticles(round, known).has(code))
     .flatMap((code) => findFormerArticle(round, { association, member: data.enterpriseId, code }, known) ?? []);
 
 export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof emptiesFields>({

@@ -9,12 +9,12 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { isNotBefore } from '../../../joint-action/in-order';
 import type { RoundEvent } from '../events';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
-import { deliverableIn } from '../extras/articles';
+import { listDeliverableArticles } from '../extras/articles';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { requireOrder } from '../required-parts';
 import { allotmentEvents, isPlanFixed } from '../rules/allotment';
-import { orderedOf, receivedOf } from '../rules/quantities';
+import { getOrderedQuantity, getReceivedQuantity } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import { isOrderSkipped, type Round } from '../state';
 import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule } from './round-command';
@@ -39,8 +39,8 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   { data: { lines } },
   known,
 ) =>
-  linesRefusal(deliverableIn(round, known), lines, 'lines', decimalsRefusal) ??
-  amountRefusal(new Decimal(valueAtListPrices(deliverableIn(round, known), lines)), 'lines');
+  linesRefusal(listDeliverableArticles(round, known), lines, 'lines', decimalsRefusal) ??
+  amountRefusal(new Decimal(valueAtListPrices(listDeliverableArticles(round, known), lines)), 'lines');
 
 /**
  * Lists the articles that have to be shared among the baskets again, because their quantity has changed. Once goods
@@ -48,11 +48,13 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
  */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
   const cameLate = (code: string): boolean =>
-    Decimal.min(orderedOf(before, code), receivedOf(after, code)).gt(receivedOf(before, code));
+    Decimal.min(getOrderedQuantity(before, code), getReceivedQuantity(after, code)).gt(
+      getReceivedQuantity(before, code),
+    );
   // A surplus of counted goods is not shared, but a higher weight is.
   const quantityToShare = (round: Round, code: string): Decimal => {
-    const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : orderedOf(round, code);
-    return Decimal.min(limit, receivedOf(round, code));
+    const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : getOrderedQuantity(round, code);
+    return Decimal.min(limit, getReceivedQuantity(round, code));
   };
   const hasChanged = (code: string): boolean => !quantityToShare(before, code).eq(quantityToShare(after, code));
   return [...requireOrder(before).lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
@@ -79,7 +81,7 @@ export const RecordRoundReceipt = roundCommand({
     hasValidReceiptLines,
   ],
   decide: ({ data, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
-    const lines = data.lines.filter(({ article, quantity }) => quantity !== orderedOf(round, article));
+    const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
     const received = { ...round, receipt: { receivedAt, recordedBy, differences } };
     const replanned = articlesToReplan(round, received, articlesOf(known));

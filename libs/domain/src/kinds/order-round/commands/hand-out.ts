@@ -4,7 +4,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, named, optional, orThrow, type Refusal, type StreamState } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
@@ -14,9 +14,9 @@ import { largeQuantityRefusal } from '../../../parts/item';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/article';
 import type { RoundEvent } from '../events';
-import { articlesIn, sharesCharges } from '../extras/articles';
+import { getRoundArticles, sharesCharges } from '../extras/articles';
 import { refusal } from '../refusals';
-import { takenBy, takenInAll, takenOf } from '../rules/quantities';
+import { listTakenQuantities, sumTakenQuantities, getTakenQuantity } from '../rules/quantities';
 import { findLineToSign } from '../rules/slips';
 import { takingEvents } from '../rules/taking';
 import { isInOrder, type Round } from '../state';
@@ -75,7 +75,7 @@ const listWholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[]
     enterpriseId,
     lines: lines.map(({ article, quantity }) => ({
       article,
-      quantity: isAdded ? Decimal.sum(quantity, takenOf(round, enterpriseId, article)).toFixed() : quantity,
+      quantity: isAdded ? Decimal.sum(quantity, getTakenQuantity(round, enterpriseId, article)).toFixed() : quantity,
     })),
   }));
 
@@ -90,7 +90,7 @@ const areMembers: HandOutRule = (round, { data: { members } }, known) =>
 const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   const countArticles = ({ enterpriseId, lines }: Taking): number => {
     const basket = round.baskets.get(enterpriseId);
-    const takenCodes = basket ? takenBy(round, basket).keys() : [];
+    const takenCodes = basket ? listTakenQuantities(round, basket).keys() : [];
     const unconfirmedCodes = round.asked?.get(enterpriseId)?.keys() ?? [];
     return uniq([...takenCodes, ...unconfirmedCodes, ...lines.map(({ article }) => article)]).length;
   };
@@ -110,26 +110,26 @@ export function quantityRefusal({ quantity }: ArticleQuantity, article: Article,
 }
 
 const hasValidLines: HandOutRule = (round, { data }, known) =>
-  firstRefusalIn(listWholeTakings(round, data), ({ lines }, index) =>
-    linesRefusal(articlesIn(round, known), lines, `members.${index}.lines`, quantityRefusal),
+  findFirstRefusal(listWholeTakings(round, data), ({ lines }, index) =>
+    linesRefusal(getRoundArticles(round, known), lines, `members.${index}.lines`, quantityRefusal),
   );
 
 /** Other hand-outs are checked at the billing, since goods can pass from one member to another in two entries. */
 const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, known) => {
   if (!isAdded) return undefined;
-  const taken = takenInAll(round);
+  const taken = sumTakenQuantities(round);
   const added = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
   for (const { article, quantity } of added) taken.set(article, Decimal.sum(quantity, taken.get(article) ?? 0));
-  return firstRefusalIn(added, ({ article }) =>
-    overdrawnRefusal(round, getOrThrow(articlesIn(round, known), article), getOrThrow(taken, article)),
+  return findFirstRefusal(added, ({ article }) =>
+    overdrawnRefusal(round, getOrThrow(getRoundArticles(round, known), article), getOrThrow(taken, article)),
   );
 };
 
 /** Among several members, the refusal points to the line, so that the officer sees who has to sign. */
 const hasSlips: HandOutRule = (round, { data }, known) => {
   if (data.evidence || data.asksMember) return undefined;
-  return firstRefusalIn(listWholeTakings(round, data), ({ enterpriseId, lines }, index) => {
-    const articles = articlesIn(round, known);
+  return findFirstRefusal(listWholeTakings(round, data), ({ enterpriseId, lines }, index) => {
+    const articles = getRoundArticles(round, known);
     const line = findLineToSign(round, articles, enterpriseId, lines);
     if (!line) return undefined;
     const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
@@ -140,11 +140,11 @@ const hasSlips: HandOutRule = (round, { data }, known) => {
 
 /** Checks a hand-out that is recorded together with its unlisted article. */
 export const handOutRefusal: HandOutRule = (round, command, known) =>
-  firstRefusalIn([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(round, command, known));
+  findFirstRefusal([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(round, command, known));
 
 export function handOutEvents(round: Round, data: HandOut, known: RoundLookups): RoundEvent[] {
   const { members, evidence, isAdded } = data;
-  const articles = articlesIn(round, known);
+  const articles = getRoundArticles(round, known);
   return listWholeTakings(round, data).flatMap(({ enterpriseId, lines }) => {
     // Among several members, the evidence counts only for those that need a slip.
     const isSigned = !!evidence && (members.length === 1 || !!findLineToSign(round, articles, enterpriseId, lines));

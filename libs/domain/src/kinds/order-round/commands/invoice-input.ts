@@ -19,7 +19,13 @@ import type { AgreementLookups } from '../agreement/state';
 import { freeLineSchema } from '../events/billing';
 import { articleCodeSchema } from '../price-list/article';
 import { articleLimits, type Articles } from '../price-list/price-list';
-import { expectedOfSupplier, grossAmountOf, nothingInvoiced, restated, standingPapers } from '../rules/invoice';
+import {
+  expectedOfSupplier,
+  calculateInvoiceGross,
+  nothingInvoiced,
+  applyStatedFigures,
+  standingPapers,
+} from '../rules/invoice';
 import { withoutPaper, type Round } from '../state';
 import { findInvoice } from './deciding-invoices';
 import type { RoundLookups } from './round-command';
@@ -78,8 +84,13 @@ export function readPaper(round: Round, articles: Articles, data: InvoiceInput) 
   const isFromRoundSupplier = findSender(round, data) === round.supplierId;
   const expected = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const before = credited ?? nothingInvoiced;
-  const after = restated(round, articles, credited ?? expected, data);
-  return { credited, before, after, grossChange: grossAmountOf(round, after) - grossAmountOf(round, before) };
+  const after = applyStatedFigures(round, articles, credited ?? expected, data);
+  return {
+    credited,
+    before,
+    after,
+    grossChange: calculateInvoiceGross(round, after) - calculateInvoiceGross(round, before),
+  };
 }
 export type PaperReading = ReturnType<typeof readPaper>;
 

@@ -4,13 +4,19 @@ import { compact, sumBy } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import { usedNumberRefusal } from '../../../accounts/rules/supplier-invoice';
 import { supplierIsActive } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { amountRefusal, moneyRefusal } from '../../../joint-action/amounts';
-import { articlesIn, deliverableIn } from '../extras/articles';
+import { getRoundArticles, listDeliverableArticles } from '../extras/articles';
 import { partRefusal } from '../price-list/article';
 import { refusal } from '../refusals';
-import { awaitsInvoice, invoicedIn, netAmountOf, sharedLinesOf, taxedLinesIn } from '../rules/invoice';
+import {
+  awaitsInvoice,
+  combineRecordedInvoices,
+  calculateInvoiceNet,
+  listSharedLines,
+  countTaxedLines,
+} from '../rules/invoice';
 import { canBeVoided } from './deciding-invoices';
 import {
   findCredited,
@@ -58,9 +64,9 @@ const hasNewNumber: InvoiceRule = (round, { data }, known) => {
 };
 
 const hasValidFreeLines: InvoiceRule = (round, { data }) => {
-  const sharedLineCount = sharedLinesOf(invoicedIn(round)).length + sharedLinesOf(data).length;
+  const sharedLineCount = listSharedLines(combineRecordedInvoices(round)).length + listSharedLines(data).length;
   if (sharedLineCount > mostFreeLines) return refusal('TOO_MANY_SHARED_LINES', { most: mostFreeLines });
-  return firstRefusalIn(data.freeLines ?? [], ({ amount }, index) => {
+  return findFirstRefusal(data.freeLines ?? [], ({ amount }, index) => {
     const field = `freeLines.${index}.amount`;
     return moneyRefusal(round, amount, field) ?? partRefusal(Math.abs(amount.minor), field);
   });
@@ -68,7 +74,7 @@ const hasValidFreeLines: InvoiceRule = (round, { data }) => {
 
 const hasValidLines: InvoiceRule = (round, { data }, known) =>
   linesRefusal(
-    deliverableIn(round, known),
+    listDeliverableArticles(round, known),
     data.lines,
     'lines',
     (line, article, field) =>
@@ -77,8 +83,8 @@ const hasValidLines: InvoiceRule = (round, { data }, known) =>
 
 /** All invoices of the round, with this paper, must add up to an amount that is not too large. */
 const hasValidSum: InvoiceRule = (round, { data }, known) => {
-  const { after } = readPaper(round, articlesIn(round, known), data);
-  return amountRefusal(new Decimal(sumBy([invoicedIn(round), after], netAmountOf)), 'lines');
+  const { after } = readPaper(round, getRoundArticles(round, known), data);
+  return amountRefusal(new Decimal(sumBy([combineRecordedInvoices(round), after], calculateInvoiceNet)), 'lines');
 };
 
 const hasValidFigures: InvoiceRule = (round, command, known) => {
@@ -97,14 +103,14 @@ const hasValidFigures: InvoiceRule = (round, command, known) => {
  * which the invoice falls. An invoice of nothing only says that goods which await one are free.
  */
 const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
-  const { credited, after, grossChange } = readPaper(round, articlesIn(round, known), data);
+  const { credited, after, grossChange } = readPaper(round, getRoundArticles(round, known), data);
   if (credited && (grossChange >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
   const isEmpty = grossChange === 0 && !after.freeLines && round.invoices.length > 0;
-  if (isEmpty && !awaitsInvoice(round, articlesIn(round, known))) return refusal('ROUND_INVOICED');
+  if (isEmpty && !awaitsInvoice(round, getRoundArticles(round, known))) return refusal('ROUND_INVOICED');
   // Each taxed line may be off by one minor unit. A credit note has only the lines that it changes, and the freight.
   const roundingTolerance = credited
-    ? Math.min(taxedLinesIn(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
-    : taxedLinesIn(round, after);
+    ? Math.min(countTaxedLines(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
+    : countTaxedLines(round, after);
   if (Math.abs(data.total.minor - Math.abs(grossChange)) <= roundingTolerance) return undefined;
   return refusal('WRONG_TOTAL', { sum: money(Math.abs(grossChange), round.currency) });
 };

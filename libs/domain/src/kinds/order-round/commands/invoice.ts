@@ -1,7 +1,7 @@
 // Records an invoice or a credit note (a "paper") of any supplier. One that differs from what was agreed waits for the
 // approval of a second person.
 import { omit } from 'es-toolkit';
-import { accept, money, newIdOf, refuse, type Command, type Instant } from '@jointly/kernel';
+import { accept, money, defineIdKind, refuse, type Command, type Instant } from '@jointly/kernel';
 import { dueByTerms } from '../../../accounts/rules/supplier-invoice';
 import { getRules, isNotClusterAgent, requiresRole } from '../../../authority';
 import { replacedReason } from '../../../framework/approval';
@@ -10,10 +10,15 @@ import { accountStream, bookOf, supplierStream, supplyAgreementStream } from '..
 import { orderedInLastYear, type AgreementLookups } from '../agreement/state';
 import type { RoundData, RoundEvent } from '../events';
 import type { Owed } from '../events/billing';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { requireReceipt } from '../required-parts';
-import { agreedAmount, netAmountOf } from '../rules/invoice';
-import { amountBeyondOrder, approvalGrounds, excessIn, hasPlainInvoice } from '../rules/invoice-approval';
+import { agreedAmount, calculateInvoiceNet } from '../rules/invoice';
+import {
+  amountBeyondOrder,
+  approvalGrounds,
+  calculateInvoicedExcess,
+  hasPlainInvoice,
+} from '../rules/invoice-approval';
 import { roundSpendingRefusal } from '../rules/spending';
 import { withPaper, type Round, type SupplierInvoice } from '../state';
 import { findInvoice, paperVoidedEvent } from './deciding-invoices';
@@ -30,7 +35,7 @@ import {
 import { newPaperRules } from './invoice-rules';
 import { roundCommand, withRound } from './round-command';
 
-export const newRoundInvoiceId = newIdOf('roundInvoice');
+export const newRoundInvoiceId = defineIdKind('roundInvoice');
 
 /**
  * Builds what is owed to the supplier for the paper. A correction keeps the wrong paper's dates, unless it has new
@@ -45,7 +50,7 @@ function buildOwed(
   const { terms, salesTax, currency } = round;
   // The amounts of a credit note are negative.
   const total = grossChange < 0 ? 0 - data.total.minor : data.total.minor;
-  const recoveredTax = salesTax === undefined ? 0 : total - netAmountOf(after) + netAmountOf(before);
+  const recoveredTax = salesTax === undefined ? 0 : total - calculateInvoiceNet(after) + calculateInvoiceNet(before);
   return {
     invoicedAt: corrected?.owed.invoicedAt ?? now,
     dueAt: corrected?.owed.dueAt ?? dueByTerms(terms.payment, requireReceipt(round).receivedAt, now),
@@ -99,7 +104,7 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
     const replaced = findReplaced(presentRound, data);
     const round = withoutCorrected(presentRound, data);
     const { agreementId, currency } = round;
-    const articles = articlesIn(round, known);
+    const articles = getRoundArticles(round, known);
     const reading = readPaper(round, articles, data);
     const { credited, after: invoice } = reading;
     const owed = buildOwed(round, command, reading, replaced.waiting ?? replaced.counted);
@@ -123,7 +128,9 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
       freight: money(invoice.freight, currency),
       ...(invoice.freeLines && { freeLines: [...invoice.freeLines] }),
       agreed: money(agreedAmount(round, articles), currency),
-      ...(!hasPlainInvoice(roundWithPaper) && { excess: money(excessIn(roundWithPaper, articles), currency) }),
+      ...(!hasPlainInvoice(roundWithPaper) && {
+        excess: money(calculateInvoicedExcess(roundWithPaper, articles), currency),
+      }),
       ...(beyondOrder !== 0 && { agreementId, beyondOrder: money(beyondOrder, currency) }),
       grounds,
     };

@@ -1,9 +1,9 @@
 // Moves a basket that was entered for the wrong member, with its goods and its part of the freight.
-import { accept, daysAfter, newIdOf, type Command } from '@jointly/kernel';
+import { accept, daysAfter, defineIdKind, type Command } from '@jointly/kernel';
 import { getRules, type MemberLookups } from '../../../authority';
 import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
 import { noSuch } from '../../../framework/refusals';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { refusal } from '../refusals';
 import { billingEvents } from '../rules/billing';
 import { takesPart, withMovedBasket } from '../rules/moved-basket';
@@ -30,8 +30,8 @@ function rebillingEvents({ id, now, data }: Command<MovedBetween>, round: Round,
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
   // The association's reserve pays no more than it did before the move.
   const freeReserve = 0;
-  return billingEvents(withMovedBasket(round, data), articlesIn(round, known), freeReserve, {
-    billingId: newIdOf('billing')(id),
+  return billingEvents(withMovedBasket(round, data), getRoundArticles(round, known), freeReserve, {
+    billingId: defineIdKind('billing')(id),
     dueAt,
   });
 }

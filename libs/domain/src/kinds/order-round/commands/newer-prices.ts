@@ -3,22 +3,22 @@ import { accept, Decimal, described, refuse } from '@jointly/kernel';
 import { withAccount } from '../../../accounts/member-record/allowance';
 import { coordinatorsOnly, isWithinMandate, requiresMembership, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { listSchema, type FieldValues } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { versionNumberSchema } from '../agreement/events';
 import type { AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
 import type { BasketLine } from '../events/ordering';
-import { asLine, listIdsIn, lookUpLists, repricingEvents } from '../newer-prices/repricing';
+import { asLine, listComparedListIds, lookUpLists, repricingEvents } from '../newer-prices/repricing';
 import { linesAwaitingYes, withNewerPrices } from '../newer-prices/state';
-import { takingOf, takingRefusal } from '../newer-prices/taking';
+import { buildPricesChanged, takingRefusal } from '../newer-prices/taking';
 import { articleCodeSchema } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketLimit, isWaivedByRecord } from '../rules/order';
 import type { Basket, Round } from '../state';
-import { basketRefusal, basketSet, isAtShownPrices } from './basket';
+import { basketRefusal, basketSetEvent, isAtShownPrices } from './basket';
 import {
   isNotBusy,
   isNotOrdered,
@@ -53,10 +53,10 @@ export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typ
   decide: ({ association }, round, known) => {
     const { approved } = requireExisting(known.agreement.state);
     if (!approved) return refuse(refusal('AGREEMENT_ENDED'));
-    const lists = lookUpLists(known, association, [...listIdsIn(round), approved.priceListId]);
+    const lists = lookUpLists(known, association, [...listComparedListIds(round), approved.priceListId]);
     const refused = takingRefusal(round, approved, lists);
     if (refused) return refuse(refused);
-    const data = takingOf(round, approved, lists);
+    const data = buildPricesChanged(round, approved, lists);
     return accept<RoundEvent>(
       { type: 'RoundPricesChanged', data },
       ...repricingEvents(withNewerPrices(round, data), lists),
@@ -85,7 +85,7 @@ const namesWaitingLines: AnswerRule = (round, { data }, known) => {
   const waiting = linesAwaitingYes(round.baskets.get(data.enterpriseId)).map(({ article }) => article);
   if (waiting.length === 0) return refusal('NO_LINE_WAITS');
   return (
-    firstRefusalIn(data.accepts, (code, index) =>
+    findFirstRefusal(data.accepts, (code, index) =>
       waiting.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${index}` }),
     ) ?? basketRefusal(round, articlesOf(known), linesAfterAnswer(round, data))
   );
@@ -111,5 +111,5 @@ export const AnswerNewPrices = memberRoundCommand({
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
   rules: [isMember, isNotOrdered, isNotBusy, isAtShownPrices, namesWaitingLines, isCoveredByMandate],
   decide: ({ now, data }, round, known) =>
-    accept(basketSet(round, { ...data, lines: linesAfterAnswer(round, data) }, now, known)),
+    accept(basketSetEvent(round, { ...data, lines: linesAfterAnswer(round, data) }, now, known)),
 });

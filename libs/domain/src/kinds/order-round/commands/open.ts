@@ -27,7 +27,7 @@ import { roundIdOf, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
 import { collectionFields, roundFields } from '../events/ordering';
 import { refusal } from '../refusals';
-import { placesOf } from '../rules/places';
+import { inheritPlaces } from '../rules/places';
 import type { RoundState } from '../state';
 import { isNotBusy, isNotOrdered, roundCommand } from './round-command';
 
@@ -95,7 +95,7 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     };
     const fromAssociation = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
     const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
-    const places = placesOf(known.previous.state);
+    const places = inheritPlaces(known.previous.state);
     return accept({ type: 'OrderRoundOpened', data: { ...round, ...fromAgreement, ...fromAssociation, ...places } });
   },
 });

@@ -1,21 +1,21 @@
 // A coordinator turns the baskets into one order.
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { listSchema, memberIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
-import { listIdsIn, lookUpLists, repricingEvents } from '../newer-prices/repricing';
+import { listComparedListIds, lookUpLists, repricingEvents } from '../newer-prices/repricing';
 import { articleCodeSchema } from '../price-list/article';
-import { articlesIn } from '../extras/articles';
+import { getRoundArticles } from '../extras/articles';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { isBilled } from '../required-parts';
 import { allotmentEvents } from '../rules/allotment';
 import { memberBillEvents } from '../rules/member-documents';
-import { demandsIn, orderOf, type OrderFigures } from '../rules/order';
+import { sumArticleDemands, calculateRoundOrder, type OrderFigures } from '../rules/order';
 import { roundSpendingRefusal } from '../rules/spending';
 import { isBusy, isInOrder, withLeftOut, type Round } from '../state';
 import {
@@ -55,7 +55,7 @@ const namesBasketsAndArticles: RoundRule<FieldValues<typeof orderingFields>> = (
   membersRefusal(data.leftOut ?? [], 'leftOut', (member, field) =>
     isInOrder(baskets.get(member)) ? undefined : refusal('NO_BASKET', { field }),
   ) ??
-  firstRefusalIn(data.roundUp ?? [], (code, index) =>
+  findFirstRefusal(data.roundUp ?? [], (code, index) =>
     articlesOf(known).has(code) ? undefined : refusal('ARTICLE_NOT_LISTED', { code, field: `roundUp.${index}` }),
   );
 
@@ -91,7 +91,7 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
       withAllBaskets,
       leftOut.map(({ enterpriseId }) => enterpriseId),
     );
-    const order = orderOf(round, articlesOf(known), demandsIn(round), roundUp);
+    const order = calculateRoundOrder(round, articlesOf(known), sumArticleDemands(round), roundUp);
     const ordered = withOrder(round, order, now);
     const refused =
       orderRefusal(round, order, requireExisting(known.agreement.state), now) ??
@@ -114,8 +114,9 @@ export const ContinueRound = roundCommand({
   allowedWhenClosed: true,
   decide: ({ association }, round, known: RoundLookups) => {
     if (!isBusy(round)) return accept();
-    if (round.repricing) return accept(...repricingEvents(round, lookUpLists(known, association, listIdsIn(round))));
-    const articles = articlesIn(round, known);
+    if (round.repricing)
+      return accept(...repricingEvents(round, lookUpLists(known, association, listComparedListIds(round))));
+    const articles = getRoundArticles(round, known);
     if (round.allotting) return accept(...allotmentEvents(round, articles));
     return isBilled(round) ? accept(...memberBillEvents(round, articles)) : accept();
   },

@@ -2,7 +2,7 @@
 // the member was sent a message about it. Until then it waits among the round's unconfirmed commands (`words`).
 import { accept, described, type Deadline } from '@jointly/kernel';
 import {
-  consentIn,
+  toConfirmedConsent,
   newWordId,
   rejectReplacedPapers,
   coordinatorsAndTreasurers,
@@ -79,6 +79,6 @@ export function unopposedOrder({ words }: Round, wordId: string): RoundEvent {
   const unconfirmed = getOrThrow(words, wordId);
   return {
     type: 'BasketSet',
-    data: { ...(unconfirmed.said as RoundData<'BasketSet'>), consent: consentIn(unconfirmed) },
+    data: { ...(unconfirmed.said as RoundData<'BasketSet'>), consent: toConfirmedConsent(unconfirmed) },
   };
 }

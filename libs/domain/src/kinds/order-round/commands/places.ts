@@ -2,7 +2,7 @@
 import { isEqual } from 'es-toolkit';
 import { accept, described, ifSet, named, optional } from '@jointly/kernel';
 import { requiresMembership, requiresRole, isNotClusterAgent, type MemberLookups } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { idSchema, memberIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import type { RoundData, RoundEvent } from '../events';
 import { mostPlaces, placeFields } from '../events/places';
@@ -21,7 +21,7 @@ const enteredPlaceSchema = named(
 );
 
 const hasDistinctPlaces: RoundRule<{ readonly places: readonly EnteredPlace[] }> = (round, { data: { places } }) =>
-  firstRefusalIn(places, (place, index) => {
+  findFirstRefusal(places, (place, index) => {
     const { placeId, name } = place;
     if (placeId && !findPlace(round.places, placeId))
       return refusal('PLACE_NOT_OFFERED', { field: `places.${index}.placeId` });

@@ -2,7 +2,7 @@
 import { Decimal, type EnterpriseId, type Refusal, type StreamId } from '@jointly/kernel';
 import type { AssociationLookups, MemberLookups } from '../../../authority';
 import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { withAssociation, withEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { orderRoundStream, priceListStream } from '../../../framework/streams';
@@ -11,7 +11,7 @@ import { withCodes } from '../price-list/aliases';
 import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { receivedOf } from '../rules/quantities';
+import { getReceivedQuantity } from '../rules/quantities';
 import { mostToTake } from '../rules/weighing';
 import { isBusy, isCalledOff, type Basket, type Round } from '../state';
 
@@ -75,7 +75,7 @@ export function linesRefusal<Line extends { readonly article: string }>(
   lineRefusal: (line: Line, article: Article, field: string) => Refusal | undefined,
 ): Refusal | undefined {
   const seen = new Set<string>();
-  return firstRefusalIn(lines, (line, index) => {
+  return findFirstRefusal(lines, (line, index) => {
     const code = line.article;
     const article = articles.get(line.article);
     const field = `${listField}.${index}`;
@@ -103,7 +103,7 @@ export function membersRefusal(
   memberRefusal: (member: EnterpriseId, field: string) => Refusal | undefined,
 ): Refusal | undefined {
   const seen = new Set<string>();
-  return firstRefusalIn(entries, ({ enterpriseId }, index) => {
+  return findFirstRefusal(entries, ({ enterpriseId }, index) => {
     const field = `${list}.${index}.enterpriseId`;
     if (seen.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
     seen.add(enterpriseId);
@@ -122,7 +122,7 @@ export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): R
 /** The refusal if members take more than arrived. */
 export function overdrawnRefusal(round: Round, article: Article, taken: Decimal): Refusal | undefined {
   const { code, name, unit } = article;
-  const received = receivedOf(round, article.code);
+  const received = getReceivedQuantity(round, article.code);
   if (taken.lte(mostToTake(article, received))) return undefined;
   const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
   return refusal('MORE_THAN_RECEIVED', { code, name, ...figures });

@@ -2,7 +2,7 @@
 // members taking more of an article than arrived. The officer accepts them with the billing, or before it.
 import { accept, described, ifSet, lookUpFurther, type Command, type Refusal } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -10,14 +10,14 @@ import { isNotBusy, isReceived, roundCommand, type RoundLookups, type RoundRule 
 import type { RoundEvent } from '../events';
 import { refusal } from '../refusals';
 import type { Round } from '../state';
-import { articlesIn } from './articles';
+import { getRoundArticles } from './articles';
 import { figuresToAccept, mayAccept, staysOpen, type RoundFigure } from './figures';
 
 export const mostFiguresAtOnce = 100;
 
 type Accepting = { readonly accepts?: readonly string[] };
 
-const listOpenFigures = (round: Round, known: RoundLookups) => figuresToAccept(round, articlesIn(round, known));
+const listOpenFigures = (round: Round, known: RoundLookups) => figuresToAccept(round, getRoundArticles(round, known));
 
 function unacceptedRefusal({ kind, article: { code, name, unit }, taken, received = '0' }: RoundFigure): Refusal {
   const quantities = { taken: { value: taken, unit }, received: { value: received, unit } };
@@ -30,7 +30,7 @@ function unacceptedRefusal({ kind, article: { code, name, unit }, taken, receive
 export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, known) => {
   // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
   const { accepts } = { ...data };
-  return firstRefusalIn(listOpenFigures(round, known), (figure) => {
+  return findFirstRefusal(listOpenFigures(round, known), (figure) => {
     if (!accepts) return unacceptedRefusal(figure);
     if (!accepts.includes(figure.key)) return refusal('FIGURES_CHANGED');
     return staysOpen(figure, actor) ? refusal('SAME_PERSON') : undefined;
@@ -70,7 +70,7 @@ export const acceptanceEvents = (round: Round, command: Command<Accepting>, know
     });
 
 const mayAcceptNamedFigures: RoundRule<Required<Accepting>> = (round, { actor, data }, known) =>
-  firstRefusalIn(data.accepts, (key) => {
+  findFirstRefusal(data.accepts, (key) => {
     const figure = listOpenFigures(round, known).find((openFigure) => openFigure.key === key);
     if (!figure) return refusal('FIGURES_CHANGED');
     return mayAccept(figure, actor) ? undefined : refusal('SAME_PERSON');

@@ -23,10 +23,12 @@ const addExtras = (round: WithExtras, listed: Articles, isWanted: (extra: Extra)
 export const withExtras = (round: WithExtras, listed: Articles): Articles => addExtras(round, listed, () => true);
 
 /** All that members can take or return in a round. */
-export const articlesIn = oncePerState((round: Round, known: PriceListLookups) => withExtras(round, articlesOf(known)));
+export const getRoundArticles = oncePerState((round: Round, known: PriceListLookups) =>
+  withExtras(round, articlesOf(known)),
+);
 
 /** All that can be on a receipt or on a supplier's invoice. */
-export const deliverableIn = (round: Round, known: PriceListLookups): Articles =>
+export const listDeliverableArticles = (round: Round, known: PriceListLookups): Articles =>
   addExtras(round, articlesOf(known), ({ source }) => source === 'DELIVERY');
 
 /**
@@ -40,7 +42,7 @@ export const isDepositOnly = ({ extras }: Pick<Round, 'extras'>, code = ''): boo
   extras?.has(code) === true && extras.get(code)?.unitPrice === undefined;
 
 /** The code of the article whose stock these goods come from. */
-export function stockCodeOf({ extras }: Pick<Round, 'extras'>, code: string): string {
+export function findStockCode({ extras }: Pick<Round, 'extras'>, code: string): string {
   const extra = extras?.get(code);
   return extra?.source === 'LEFTOVERS' ? (extra.basedOn ?? code) : code;
 }

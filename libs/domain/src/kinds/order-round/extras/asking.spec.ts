@@ -65,7 +65,7 @@ describe('Goods without a slip', () => {
     const story = received();
     withoutSlip(story, { asksMember: true });
     mend(story);
-    expect(rounds.askedOf(story.round, bekele)).toEqual([]);
+    expect(rounds.listLinesToConfirm(story.round, bekele)).toEqual([]);
   });
 });
 

@@ -14,10 +14,10 @@ import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { depositsOn } from '../rules/order';
 import type { Round } from '../state';
-import { articlesIn } from './articles';
+import { getRoundArticles } from './articles';
 
 /** Lists the goods that the member is asked to confirm, sorted by their codes. */
-export function askedOf(round: Round, member: EnterpriseId): ArticleQuantity[] {
+export function listLinesToConfirm(round: Round, member: EnterpriseId): ArticleQuantity[] {
   const waitingLines = round.asked?.get(member)?.sortBy((_line, code) => code) ?? [];
   return [...waitingLines].map(([article, { quantity }]) => ({ article, quantity }));
 }
@@ -40,7 +40,11 @@ const isAsked: RoundRule<OfMember> = ({ asked }, { data }) =>
 type Answer = OfMember & { readonly total: { readonly minor: number; readonly currency: string } };
 
 const isAsShown: RoundRule<Answer, MemberLookups> = (round, { data: { enterpriseId, total } }, known) => {
-  const { minor, currency } = costOfTaking(round, articlesIn(round, known), askedOf(round, enterpriseId));
+  const { minor, currency } = costOfTaking(
+    round,
+    getRoundArticles(round, known),
+    listLinesToConfirm(round, enterpriseId),
+  );
   return minor === total.minor && currency === total.currency ? undefined : refusal('TAKING_CHANGED');
 };
 
@@ -56,7 +60,7 @@ export const AnswerRoundTaking = memberRoundCommand({
   worth: ({ isAccepted, total }) => new Decimal(isAccepted ? total.minor : 0),
   rules: [isAsked, isNotBusy, isAsShown],
   decide: ({ data }, round) =>
-    accept({ type: 'RoundTakingAnswered', data: { ...data, lines: askedOf(round, data.enterpriseId) } }),
+    accept({ type: 'RoundTakingAnswered', data: { ...data, lines: listLinesToConfirm(round, data.enterpriseId) } }),
 });
 
 export const WithdrawRoundTaking = roundCommand({
@@ -67,7 +71,7 @@ export const WithdrawRoundTaking = roundCommand({
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isAsked],
   decide: ({ data }, round) => {
-    const articles = askedOf(round, data.enterpriseId).map(({ article }) => article);
+    const articles = listLinesToConfirm(round, data.enterpriseId).map(({ article }) => article);
     return accept({ type: 'RoundTakingWithdrawn', data: { ...data, articles } });
   },
 });

@@ -74,7 +74,7 @@ describe('What the supplier delivered beside the list', () => {
 it('Leftovers at a lower price count against what arrived, and their bottles come back as the listed ones', () => {
   const story = received(12).billed();
   takeExtra(story, chala, { source: 'LEFTOVERS', basedOn: 'MILK', unitPrice: price('5'), quantity: '2' });
-  expect(rounds.takenInAll(story.round).get('MILK')?.toFixed()).toBe('12');
+  expect(rounds.sumTakenQuantities(story.round).get('MILK')?.toFixed()).toBe('12');
   story.does(rounds.RecordRoundEmpties, { enterpriseId: chala, lines: [{ article: 'MILK', quantity: '1' }] });
   billAccepting(story);
   expect(sumsOf(story, chala)).toMatchObject({ goods: 10_00, freight: 0, other: 1_00 });
@@ -86,7 +86,7 @@ it('Leftovers of a replacement can go at a lower price too', () => {
   takeExtra(story, ama, { ...honey, source: 'DELIVERY', received: '3', quantity: '1' });
   const basedOn = lastExtraCode(story);
   takeExtra(story, chala, { source: 'LEFTOVERS', basedOn, unitPrice: price('1'), quantity: '2' });
-  expect(rounds.takenInAll(story.round).get(basedOn)?.toFixed()).toBe('3');
+  expect(rounds.sumTakenQuantities(story.round).get(basedOn)?.toFixed()).toBe('3');
   billAccepting(story);
   expect(sumsOf(story, chala)).toMatchObject({ goods: 2_00, freight: 0 });
 });

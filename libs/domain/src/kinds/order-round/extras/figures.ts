@@ -7,11 +7,11 @@ import type { UnitPrice } from '../../../framework/price';
 import type { RoundData } from '../events';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { membersPrices } from '../rules/invoice';
-import { receivedOf, takenBy, takenInAll } from '../rules/quantities';
+import { createMemberPriceLookup } from '../rules/invoice';
+import { getReceivedQuantity, listTakenQuantities, sumTakenQuantities } from '../rules/quantities';
 import { mostToTake } from '../rules/weighing';
-import { takersIn, type Round, type RoundExtra } from '../state';
-import { sharesCharges, stockCodeOf } from './articles';
+import { listTakerBaskets, type Round, type RoundExtra } from '../state';
+import { sharesCharges, findStockCode } from './articles';
 
 interface Taker {
   readonly enterpriseId: EnterpriseId;
@@ -42,8 +42,8 @@ type FigureContent = Omit<RoundFigure, 'key' | 'recorders' | 'acceptors'>;
 /** Lists what each member takes of each article. */
 function listTakings(round: Round) {
   const takings: (Taker & { readonly code: string })[] = [];
-  for (const basket of takersIn(round))
-    for (const [code, quantity] of takenBy(round, basket))
+  for (const basket of listTakerBaskets(round))
+    for (const [code, quantity] of listTakenQuantities(round, basket))
       if (quantity !== '0') takings.push({ code, enterpriseId: basket.enterpriseId, quantity });
   return takings;
 }
@@ -80,21 +80,21 @@ function buildPriceFigure(
 }
 
 function listFigures(round: Round, articles: Articles): FigureContent[] {
-  const overdrawn = [...takenInAll(round)].filter(
+  const overdrawn = [...sumTakenQuantities(round)].filter(
     ([code, taken]) =>
-      sharesCharges(round, code) && taken.gt(mostToTake(getOrThrow(articles, code), receivedOf(round, code))),
+      sharesCharges(round, code) && taken.gt(mostToTake(getOrThrow(articles, code), getReceivedQuantity(round, code))),
   );
   if (overdrawn.length === 0 && !round.extras) return [];
   const takings = listTakings(round);
   const byCode = groupBy(takings, ({ code }) => code);
-  const byStock = groupBy(takings, ({ code }) => stockCodeOf(round, code));
-  const priceOf = membersPrices(round);
+  const byStock = groupBy(takings, ({ code }) => findStockCode(round, code));
+  const priceOf = createMemberPriceLookup(round);
   const prices = [...(round.extras?.values() ?? [])].map((extra) =>
     buildPriceFigure(round, articles, extra, byCode.get(extra.code) ?? []),
   );
   const differences = overdrawn.map(([code, taken]): FigureContent => {
     const article = getOrThrow(articles, code);
-    const received = receivedOf(round, code);
+    const received = getReceivedQuantity(round, code);
     const quantity = new Decimal(taken).minus(received).toFixed();
     const amount = money(minorAt(priceOf(article).unitPrice, quantity), round.currency);
     const figures = { taken: taken.toFixed(), received, quantity, amount };

@@ -5,15 +5,15 @@ import { omit, union } from 'es-toolkit';
 import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { RoundData } from '../events';
-import { receivedOf, takenOf } from '../rules/quantities';
-import { basketsIn, withLeftOut, type HandedOut, type Round, type RoundExtra } from '../state';
-import { stockCodeOf } from './articles';
+import { getReceivedQuantity, getTakenQuantity } from '../rules/quantities';
+import { listCountingBaskets, withLeftOut, type HandedOut, type Round, type RoundExtra } from '../state';
+import { findStockCode } from './articles';
 
 /** Notes who changed a figure of these articles, until the next billing. */
-export function withRecorderOf(round: Round, codes: readonly string[], person: PersonId): Round {
+export function withFigureRecorder(round: Round, codes: readonly string[], person: PersonId): Round {
   let { recorders } = round;
   // Leftovers at a lower price also change the figures of the article whose stock they come from.
-  const affectedCodes = codes.flatMap((code) => [code, stockCodeOf(round, code)]);
+  const affectedCodes = codes.flatMap((code) => [code, findStockCode(round, code)]);
   for (const code of affectedCodes)
     recorders = (recorders ?? Map<string, PersonId[]>()).update(code, (people = []) => union(people, [person]));
   return { ...round, ...ifSet({ recorders }) };
@@ -42,11 +42,11 @@ export function recountedArticles(round: Round, lines: RoundData<'RoundReceiptRe
   const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
   const after = { ...round, receipt: { ...round.receipt, differences } };
   const codes = union([...differences.keys()], [...round.receipt.differences.keys()]);
-  return codes.filter((code) => receivedOf(round, code) !== receivedOf(after, code));
+  return codes.filter((code) => getReceivedQuantity(round, code) !== getReceivedQuantity(after, code));
 }
 
 function withReceived(round: Round, code: string, received = '0'): Round {
-  if (!round.receipt || received === receivedOf(round, code)) return round;
+  if (!round.receipt || received === getReceivedQuantity(round, code)) return round;
   const { differences } = round.receipt;
   const counted = received === '0' ? differences.delete(code) : differences.set(code, received);
   return { ...round, receipt: { ...round.receipt, differences: counted } };
@@ -64,7 +64,7 @@ export function withExtra(round: Round, data: RoundData<'RoundExtraSet'>, record
     ...(isRaised && { handOuts: asUnsigned(round.handOuts, code) }),
     isUnbilled: true,
   };
-  return withRecorderOf(next, [code], recordedBy);
+  return withFigureRecorder(next, [code], recordedBy);
 }
 
 export function withAsked(round: Round, { enterpriseId, lines }: RoundData<'RoundTakingAsked'>, by: PersonId): Round {
@@ -91,11 +91,11 @@ export function withAnswer(round: Round, data: RoundData<'RoundTakingAnswered'>)
   const earlier = round.handOuts.get(member) ?? Map<string, HandedOut>();
   const stated = waitingLines.map(({ quantity, by }, code) => ({
     ...earlier.get(code),
-    quantity: Decimal.sum(quantity, takenOf(round, member, code)).toFixed(),
+    quantity: Decimal.sum(quantity, getTakenQuantity(round, member, code)).toFixed(),
     by,
   }));
   const next: Round = { ...answered, handOuts: round.handOuts.set(member, earlier.merge(stated)), isUnbilled: true };
-  return waitingLines.reduce((state, { by }, code) => withRecorderOf(state, [code], by), next);
+  return waitingLines.reduce((state, { by }, code) => withFigureRecorder(state, [code], by), next);
 }
 
 export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAccepted'>): Round {
@@ -110,7 +110,7 @@ export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAcc
 /** The round is like one whose order of nothing has arrived. Its baskets and papers bind nobody. */
 export function withSkippedOrder(round: Round, at: Instant, recordedBy: PersonId): Round {
   const nothing = money(0, round.currency);
-  const members = basketsIn(round).map(({ enterpriseId }) => enterpriseId);
+  const members = listCountingBaskets(round).map(({ enterpriseId }) => enterpriseId);
   return {
     ...withLeftOut(round, members),
     status: 'RECEIVED',

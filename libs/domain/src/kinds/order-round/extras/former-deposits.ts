@@ -4,7 +4,7 @@ import { priceListStream } from '../../../framework/streams';
 import type { Extra } from '../events/extras';
 import { listPriceOf, type Article } from '../price-list/article';
 import { articlesOf, type PriceListLookups } from '../price-list/price-list';
-import { gotWithDeposit, listNearbyRounds } from '../rules/held-empties';
+import { sumTakenWithDeposit, listNearbyRounds } from '../rules/held-empties';
 import type { Round } from '../state';
 import { withExtras } from './articles';
 
@@ -27,7 +27,7 @@ export function findFormerArticle(
   known: Record<string, StreamState>,
 ): Extra | undefined {
   const lastRoundWithDeposit = listNearbyRounds(round, known).findLast(
-    (nearbyRound) => nearbyRound.number < round.number && gotWithDeposit(nearbyRound, round, member, code).gt(0),
+    (nearbyRound) => nearbyRound.number < round.number && sumTakenWithDeposit(nearbyRound, round, member, code).gt(0),
   );
   if (!lastRoundWithDeposit) return undefined;
   const list = lookUpFurther(known, { priceList: priceListStream(association, lastRoundWithDeposit.priceListId) });

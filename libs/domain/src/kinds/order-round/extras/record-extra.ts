@@ -9,10 +9,10 @@ import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups } fro
 import type { RoundData, RoundEvent } from '../events';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { receivedOf, takenInAll } from '../rules/quantities';
+import { getReceivedQuantity, sumTakenQuantities } from '../rules/quantities';
 import { findLineToSign } from '../rules/slips';
 import type { Round } from '../state';
-import { articlesIn, asArticle, deliverableIn } from './articles';
+import { getRoundArticles, asArticle, listDeliverableArticles } from './articles';
 import { withExtra } from './folds';
 import {
   extraInput,
@@ -34,18 +34,20 @@ const mostAsked = 150;
 function receivedAfter(round: Round, code: string, { received, quantity = '0' }: ExtraInput): string {
   if (received !== undefined) return received;
   const unconfirmed = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
-  const taken = Decimal.sum(quantity, takenInAll(round).get(code) ?? 0, ...unconfirmed);
-  return quantity === '0' ? receivedOf(round, code) : Decimal.max(receivedOf(round, code), taken).toFixed();
+  const taken = Decimal.sum(quantity, sumTakenQuantities(round).get(code) ?? 0, ...unconfirmed);
+  return quantity === '0'
+    ? getReceivedQuantity(round, code)
+    : Decimal.max(getReceivedQuantity(round, code), taken).toFixed();
 }
 
 /** Lists the articles that an extra can be based on. Leftovers can also be those of a delivered replacement. */
 function listPossibleBases(round: Round, { source, corrects = '' }: ExtraInput, known: Lookups): Articles {
   if (source !== 'LEFTOVERS') return articlesOf(known);
-  return deliverableIn(round, known).filter(({ code }) => code !== corrects);
+  return listDeliverableArticles(round, known).filter(({ code }) => code !== corrects);
 }
 
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
-  const extra = readExtra(round, listPossibleBases(round, input, known), articlesIn(round, known), input);
+  const extra = readExtra(round, listPossibleBases(round, input, known), getRoundArticles(round, known), input);
   const earlier = round.extras?.get(extra.code);
   return {
     roundId: round.roundId,
@@ -57,7 +59,7 @@ function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
 
 function isUnchanged(round: Round, change: ExtraSet): boolean {
   const earlier = round.extras?.get(change.code);
-  const hasSameCount = (change.received ?? '0') === receivedOf(round, change.code);
+  const hasSameCount = (change.received ?? '0') === getReceivedQuantity(round, change.code);
   return !!earlier && hasSameFigures(earlier, change) && earlier.unitDecimals === change.unitDecimals && hasSameCount;
 }
 
@@ -70,7 +72,7 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
   return [...round.handOuts].flatMap(([enterpriseId, handedOut]): RoundEvent[] => {
     const { quantity = '0' } = handedOut.get(code) ?? {};
     const roundWithoutLine = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
-    if (!findLineToSign(roundWithoutLine, articlesIn(round, known), enterpriseId, [{ article: code, quantity }]))
+    if (!findLineToSign(roundWithoutLine, getRoundArticles(round, known), enterpriseId, [{ article: code, quantity }]))
       return [];
     const waiting = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
     return [
@@ -82,7 +84,7 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
 
 function changeRefusal(round: Round, change: ExtraSet, command: Command<ExtraInput>, known: Lookups) {
   const { code, source, received = '0' } = change;
-  const largestQuantity = Decimal.max(1, received, takenInAll(round).get(code) ?? 0).toFixed();
+  const largestQuantity = Decimal.max(1, received, sumTakenQuantities(round).get(code) ?? 0).toFixed();
   const tooLarge = quantityRefusal({ article: code, quantity: largestQuantity }, asArticle(change, round.currency), '');
   const isRecounted = source === 'DELIVERY' && !isUnchanged(round, change);
   const refused = unfitRefusal(round, change);

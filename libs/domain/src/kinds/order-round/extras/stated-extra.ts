@@ -11,7 +11,7 @@ import { extraFields, type Extra } from '../events/extras';
 import { articleCodeSchema } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { receivedOf } from '../rules/quantities';
+import { getReceivedQuantity } from '../rules/quantities';
 import { isOrderSkipped, type Round } from '../state';
 import { newExtraCode, sharesCharges } from './articles';
 
@@ -97,7 +97,7 @@ export function unfitRefusal(round: Round, { code, name, source, basedOn = '' }:
   if ((round.extras?.size ?? 0) >= mostExtras && !round.extras?.has(code))
     return refusal('TOO_MANY_EXTRAS', { most: mostExtras });
   if (source === 'DELIVERY') return isOrderSkipped(round) ? refusal('ORDER_SKIPPED', { field: 'source' }) : undefined;
-  if (source === 'LEFTOVERS' && receivedOf(round, basedOn) === '0') return refusal('NOT_RECEIVED', { name });
+  if (source === 'LEFTOVERS' && getReceivedQuantity(round, basedOn) === '0') return refusal('NOT_RECEIVED', { name });
   const isInvoiced = round.invoices.some(({ lines }) => lines.some(({ article }) => article === code));
   return isInvoiced ? refusal('EXTRA_INVOICED', { name }) : undefined;
 }

@@ -61,7 +61,11 @@ const fitsStep = ({ quantity, most = quantity }: BasketLine, { step }: Article):
   millionths(quantity) % millionths(step) === 0n && millionths(most) % millionths(step) === 0n;
 
 /** Undefined if the line costs what it did. */
-export function outcomeOf(line: BasketLine, accepted: Article, offered: Article | undefined): LineOutcome | undefined {
+export function judgeBasketLine(
+  line: BasketLine,
+  accepted: Article,
+  offered: Article | undefined,
+): LineOutcome | undefined {
   if (!offered) return 'WITHDRAWN';
   if (offered.step !== accepted.step && !fitsStep(line, offered)) return 'RESIZED';
   return compareOnce(accepted, offered);

@@ -13,14 +13,14 @@ import type { BasketLine } from '../events/ordering';
 import type { Articles, PriceListState } from '../price-list/price-list';
 import { basketValue } from '../rules/order';
 import type { Basket, Round } from '../state';
-import { outcomeOf, stillCounts } from './line-outcome';
+import { judgeBasketLine, stillCounts } from './line-outcome';
 import { linesSetAside } from './state';
 
 /** The articles of several price lists, by the lists' ids. */
 export type Lists = Map<string, Articles>;
 
 /** The lists that baskets are compared with: the round's own, and those under which lines were set aside. */
-export function listIdsIn({ priceListId, baskets, repricing }: Round): string[] {
+export function listComparedListIds({ priceListId, baskets, repricing }: Round): string[] {
   const ids = new Set([priceListId, repricing?.formerListId ?? priceListId]);
   for (const basket of (repricing?.baskets ?? baskets).values())
     for (const change of linesSetAside(basket)) ids.add(change.priceListId);
@@ -49,11 +49,11 @@ export const asLine = ({ article, quantity, most }: BasketLine): BasketLine => (
 
 function outcomeUnder({ lists, priceListId }: ListChange, line: BasketLine, acceptedListId: string) {
   const accepted = getOrThrow(getOrThrow(lists, acceptedListId), line.article);
-  return outcomeOf(line, accepted, getOrThrow(lists, priceListId).get(line.article));
+  return judgeBasketLine(line, accepted, getOrThrow(lists, priceListId).get(line.article));
 }
 
 /** What becomes of those of these lines that the newer list changes. */
-export const changesTo = (lines: readonly BasketLine[], listChange: ListChange): LineChange[] =>
+export const listLineChanges = (lines: readonly BasketLine[], listChange: ListChange): LineChange[] =>
   lines.flatMap((line) => {
     const outcome = outcomeUnder(listChange, line, listChange.formerListId);
     return outcome ? { ...asLine(line), outcome, priceListId: listChange.formerListId } : [];
@@ -69,8 +69,8 @@ function reviewSetAsideLine(change: LineChange, listChange: ListChange): LineCha
  * Lists what the newer list does to the basket's lines. A line that was set aside is listed only if there is news for
  * it.
  */
-export const changesIn = (basket: Basket, listChange: ListChange): LineChange[] => [
-  ...changesTo(basket.lines, listChange),
+export const listBasketChanges = (basket: Basket, listChange: ListChange): LineChange[] => [
+  ...listLineChanges(basket.lines, listChange),
   ...linesSetAside(basket).flatMap((change) => {
     const reviewed = reviewSetAsideLine(change, listChange);
     const wasListed = getOrThrow(listChange.lists, listChange.formerListId).has(change.article);
@@ -82,7 +82,7 @@ export const changesIn = (basket: Basket, listChange: ListChange): LineChange[] 
 
 /** The lines that count under the newer list, and all that has changed since the member last answered. */
 function reprice(basket: Basket, listChange: ListChange) {
-  const latest = changesIn(basket, listChange);
+  const latest = listBasketChanges(basket, listChange);
   const byCode = indexBy(latest, 'article');
   const countingLines = basket.lines.filter(({ article }) => {
     const change = byCode.get(article);

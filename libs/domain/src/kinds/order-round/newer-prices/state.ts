@@ -36,7 +36,7 @@ export function withNewerPrices(
 }
 
 /** The round once a basket no longer waits to be repriced. */
-export function withoutRepricingOf(round: Round, member: EnterpriseId): Round {
+export function withoutPendingRepricing(round: Round, member: EnterpriseId): Round {
   if (!round.repricing) return round;
   const baskets = round.repricing.baskets.delete(member);
   return baskets.isEmpty() ? omit(round, ['repricing']) : { ...round, repricing: { ...round.repricing, baskets } };

@@ -11,7 +11,7 @@ import type { RoundData } from '../events';
 import type { BasketLine } from '../events/ordering';
 import { refusal } from '../refusals';
 import type { Round } from '../state';
-import { changesIn, changesTo, type ListChange, type Lists } from './repricing';
+import { listBasketChanges, listLineChanges, type ListChange, type Lists } from './repricing';
 import { linesSetAside } from './state';
 
 type ApprovedVersion = NonNullable<Agreement['approved']>;
@@ -56,7 +56,7 @@ function progressAfter({ progress, terms }: Round, { minimumOrder }: SupplyTerms
   return withRescaledStep(progress, asTarget(before), asTarget(after)).told;
 }
 
-export const stepTo = (
+export const buildListChange = (
   round: Round,
   { priceListId }: Pick<ApprovedVersion, 'priceListId'>,
   lists: Lists,
@@ -66,13 +66,17 @@ export const stepTo = (
   priceListId,
 });
 
-export function takingOf(round: Round, approved: ApprovedVersion, lists: Lists): RoundData<'RoundPricesChanged'> {
+export function buildPricesChanged(
+  round: Round,
+  approved: ApprovedVersion,
+  lists: Lists,
+): RoundData<'RoundPricesChanged'> {
   const terms = termsAfter(round, approved.terms);
-  const listChange = stepTo(round, approved, lists);
+  const listChange = buildListChange(round, approved, lists);
   // The most that a basket can cost includes all the freight.
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
   const repriced = round.baskets
-    .filter((basket) => (changesLimits && basket.lines.length > 0) || changesIn(basket, listChange).length > 0)
+    .filter((basket) => (changesLimits && basket.lines.length > 0) || listBasketChanges(basket, listChange).length > 0)
     .sortBy(({ number }) => number);
   return {
     roundId: round.roundId,
@@ -91,7 +95,7 @@ function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListC
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
   return round.words.count(({ said: input }) => {
     const lines = (input['lines'] ?? []) as readonly BasketLine[];
-    return 'accepts' in input || (changesLimits && lines.length > 0) || changesTo(lines, listChange).length > 0;
+    return 'accepts' in input || (changesLimits && lines.length > 0) || listLineChanges(lines, listChange).length > 0;
   });
 }
 
@@ -99,6 +103,6 @@ function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListC
 export function takingRefusal(round: Round, approved: ApprovedVersion, lists: Lists): Refusal | undefined {
   const terms = termsAfter(round, approved.terms);
   if (weightRefusal(terms, getOrThrow(lists, approved.priceListId))) return refusal('ROUND_NEEDS_WEIGHTS');
-  const count = countOutdatedPapers(round, terms, stepTo(round, approved, lists));
+  const count = countOutdatedPapers(round, terms, buildListChange(round, approved, lists));
   return count > 0 ? refusal('PAPERS_AT_FORMER_PRICES', { count }) : undefined;
 }

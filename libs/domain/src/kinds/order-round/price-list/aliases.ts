@@ -12,7 +12,8 @@ const codesByAlias = oncePerState((articles: Articles) => {
 });
 
 /** The code of the article that has this alias. Any other text is returned as it is. */
-export const codeIn = (articles: Articles, written: string): string => codesByAlias(articles).get(written) ?? written;
+export const resolveArticleCode = (articles: Articles, written: string): string =>
+  codesByAlias(articles).get(written) ?? written;
 
 /** The fields of an input that name articles. */
 const namingFields = new Set(['article', 'roundUp', 'basedOn', 'accepts']);
@@ -25,8 +26,8 @@ export function withCodes<Input>(articles: Articles, input: Input): Input {
     if (Array.isArray(value)) return value.map((element) => resolve(element, field));
     if (isPlainObject(value)) return mapValues(value, (fieldValue, name) => resolve(fieldValue, String(name)));
     if (typeof value !== 'string' || !namingFields.has(field)) return value;
-    hasAlias ||= codeIn(articles, value) !== value;
-    return codeIn(articles, value);
+    hasAlias ||= resolveArticleCode(articles, value) !== value;
+    return resolveArticleCode(articles, value);
   };
   const resolved = resolve(input, '') as Input;
   return hasAlias ? resolved : input;

@@ -12,7 +12,7 @@ import {
   type Currency,
   type Refusal,
 } from '@jointly/kernel';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { listSchema, nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
@@ -92,7 +92,7 @@ export function articleRefusal(
   const prices = [...tiers.map(({ unitPrice }) => unitPrice), ...compact([priceAlone, deposit])];
   return (
     largeQuantityRefusal({ value: caseSize, unit }, `${field}.caseSize`) ??
-    firstRefusalIn(prices, (price) =>
+    findFirstRefusal(prices, (price) =>
       price.currency === currency
         ? partRefusal(minorAt(price, caseSize), field)
         : refusal('WRONG_CURRENCY', { currency, field }),

@@ -20,7 +20,7 @@ import {
   type SupplierLookups,
 } from '../../../authority';
 import { requireExisting, type Absent } from '../../../framework/existing';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { evolveByType } from '../../../framework/fold-table';
 import { bookField, bookOfCommand, withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -89,7 +89,7 @@ const hasValidArticles: Rule = ({ data: { articles } }, state, { association }) 
   const codes = new Set(articlesSoFar(state).keys());
   if (codes.size + articles.length > articleLimits.inList)
     return refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList });
-  return firstRefusalIn(articles, (article, index) => {
+  return findFirstRefusal(articles, (article, index) => {
     const { code } = article;
     const row = codes.size + 1;
     const field = `articles.${index}`;

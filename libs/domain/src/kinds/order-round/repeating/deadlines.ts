@@ -4,14 +4,15 @@ import { accept, latest, type Command, type Deadline, type Instant, type Recorde
 import { requireExisting } from '../../../framework/existing';
 import type { AgreementEvent } from '../agreement/events';
 import { evolveAgreement, hasPricesUntil, type Agreement, type AgreementState } from '../agreement/state';
-import { comingDates, isSkipped, openingOf, type RoundDates } from './rhythm';
+import { comingDates, isSkipped, calculateOpeningTime, type RoundDates } from './rhythm';
 
 function* datesToOpen(agreement: Agreement): Generator<RoundDates & { readonly due: Instant }, void> {
   const { rhythm } = agreement;
   if (!rhythm) return;
   for (const dates of comingDates(rhythm, rhythm.resumedAt)) {
     if (!hasPricesUntil(agreement, dates.closesAt)) return;
-    if (!isSkipped(rhythm, dates)) yield { ...dates, due: latest(openingOf(rhythm, dates), rhythm.resumedAt) };
+    if (!isSkipped(rhythm, dates))
+      yield { ...dates, due: latest(calculateOpeningTime(rhythm, dates), rhythm.resumedAt) };
   }
 }
 

@@ -42,7 +42,7 @@ export function* datesAfter(series: Series, after: Instant): Generator<RoundDate
 export const comingDates = (rhythm: Rhythm, from: Instant) =>
   datesAfter(rhythm, latest(from, rhythm.lastDue?.closesAt ?? from));
 
-export const openingOf = ({ daysOpen, timeZone }: Rhythm, { closesAt }: RoundDates): Instant =>
+export const calculateOpeningTime = ({ daysOpen, timeZone }: Rhythm, { closesAt }: RoundDates): Instant =>
   calendarLater(closesAt, { days: -daysOpen }, timeZone);
 
 const toLocalDay = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlainDate();

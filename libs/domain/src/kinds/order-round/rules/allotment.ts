@@ -6,9 +6,16 @@ import { firstThatFit } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { basketsIn, type Basket, type Round } from '../state';
-import { allottedTo, orderedOf, plannedFor, receivedOf, takenInAll, takenOf } from './quantities';
-import { heaviestFor, isWeighed, lightestFor, stepsIn } from './weighing';
+import { listCountingBaskets, type Basket, type Round } from '../state';
+import {
+  allottedTo,
+  getOrderedQuantity,
+  plannedFor,
+  getReceivedQuantity,
+  sumTakenQuantities,
+  getTakenQuantity,
+} from './quantities';
+import { heaviestFor, isWeighed, lightestFor, countDeliveredSteps } from './weighing';
 
 /** One basket's line for an article: the quantity that the member wants, and the most that it accepts. */
 interface Claim {
@@ -68,8 +75,8 @@ function allotSteps(
  */
 function allot(round: Round, article: Article, claims: readonly Claim[]): Allotment[] {
   const { code, step, unitDecimals } = article;
-  const received = receivedOf(round, code);
-  const availableSteps = stepsIn(article, orderedOf(round, code), received);
+  const received = getReceivedQuantity(round, code);
+  const availableSteps = countDeliveredSteps(article, getOrderedQuantity(round, code), received);
   const parts = allotSteps(round, article, claims, availableSteps);
   if (parts.length === 0) return [];
   const allottedSteps = Decimal.sum(...parts.map(({ steps }) => steps));
@@ -110,8 +117,8 @@ function allotLateGoods(
   const { code, unitDecimals } = article;
   // Late goods that are weighed are shared to their last decimal.
   const step = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : article.step;
-  const ordered = orderedOf(round, code);
-  const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
+  const ordered = getOrderedQuantity(round, code);
+  const received = Decimal.min(getReceivedQuantity(round, code), heaviestFor(article, ordered));
   const plannedForAll = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
   const hasLeftovers = plannedForAll.gt(takenByAll);
 
@@ -119,7 +126,7 @@ function allotLateGoods(
   for (const { basket } of claims) {
     const member = basket.enterpriseId;
     const planned = plannedFor(round, member, code);
-    const taken = takenOf(round, member, code);
+    const taken = getTakenQuantity(round, member, code);
     const hasLeftGoods = hasLeftovers && lightestFor(article, planned).gt(taken);
     if (hasLeftGoods) continue;
 
@@ -144,7 +151,7 @@ function allotLateGoods(
 /** Collects the baskets' lines for these articles, by the articles' codes. */
 function collectClaims(round: Round, codes: readonly string[]): Map<string, Claim[]> {
   const claims = new Map<string, Claim[]>(codes.map((code) => [code, []]));
-  for (const basket of basketsIn(round))
+  for (const basket of listCountingBaskets(round))
     for (const { article, quantity, most = quantity } of basket.lines)
       claims.get(article)?.push({ basket, quantity, most });
   return claims;
@@ -161,7 +168,7 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
   const batch = firstThatFit([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
   if (batch.length === 0) return [];
   const areGoodsLate = isPlanFixed(round);
-  const takenByCode = areGoodsLate ? takenInAll(round) : undefined;
+  const takenByCode = areGoodsLate ? sumTakenQuantities(round) : undefined;
 
   return batch.map(([code, claims], index) => {
     const article = getOrThrow(articles, code);

@@ -6,13 +6,19 @@ import type { BilledLine } from '../../../invoices/content';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
-import { takersIn, type Round } from '../state';
+import { listTakerBaskets, type Round } from '../state';
 import { correctingLines } from './correction';
 import { calculateFreightWeights, shareFreight } from './freight';
-import { awaitedInvoice, grossAmountOf, invoicedIn, netAmountOf, standingInvoice } from './invoice';
-import { basketPricer, billOf, deliveredAmong, noSums } from './member-bill';
+import {
+  awaitedInvoice,
+  calculateInvoiceGross,
+  combineRecordedInvoices,
+  calculateInvoiceNet,
+  standingInvoice,
+} from './invoice';
+import { createBasketPricer, calculateMemberBill, keepDeliveredGoods, noSums } from './member-bill';
 import { memberBillEvents } from './member-documents';
-import { invoiceWeightsIn, lineSharer } from './shared-lines';
+import { calculateInvoiceWeights, createLineSharer } from './shared-lines';
 
 type Billing = RoundData<'RoundBilled'>;
 
@@ -24,25 +30,25 @@ const addSums = (left: Sums, right: Sums): Sums =>
  * Calculates every member's whole bill as the round stands now, whatever was billed before. Until the supplier's
  * invoice is recorded, it is assumed to be as agreed.
  */
-export function billsIn(round: Round, articles: Articles) {
-  const priceBasket = basketPricer(round, articles);
-  const goodsByBasket = new Map(takersIn(round).map((basket) => [basket, priceBasket(basket)]));
+export function calculateRoundBills(round: Round, articles: Articles) {
+  const priceBasket = createBasketPricer(round, articles);
+  const goodsByBasket = new Map(listTakerBaskets(round).map((basket) => [basket, priceBasket(basket)]));
 
   // Only goods from this round's delivery bear freight and the supplier's other charges and discounts.
   const deliveredByBasket = new Map(
-    [...goodsByBasket].map(([basket, goods]) => [basket, deliveredAmong(round, goods)]),
+    [...goodsByBasket].map(([basket, goods]) => [basket, keepDeliveredGoods(round, goods)]),
   );
   const weights = calculateFreightWeights(round, articles, deliveredByBasket);
   const freightByMember = shareFreight(round, weights, standingInvoice(round, articles).freight);
   const deliveredByBasketNumber = new Map([...deliveredByBasket].map(([basket, goods]) => [basket.number, goods]));
-  const invoiceWeights = invoiceWeightsIn(round, articles, deliveredByBasketNumber);
-  const shareLines = lineSharer(round, articles, invoiceWeights);
+  const invoiceWeights = calculateInvoiceWeights(round, articles, deliveredByBasketNumber);
+  const shareLines = createLineSharer(round, articles, invoiceWeights);
 
   const bills = [...goodsByBasket].map(([basket, goodsLines]) => {
     const { enterpriseId } = basket;
-    const sharedLines = shareLines(basket.number, deliveredAmong(round, goodsLines));
+    const sharedLines = shareLines(basket.number, keepDeliveredGoods(round, goodsLines));
     const freight = freightByMember.get(enterpriseId) ?? 0;
-    return { enterpriseId, ...billOf(round, articles, basket, { goodsLines, freight, sharedLines }) };
+    return { enterpriseId, ...calculateMemberBill(round, articles, basket, { goodsLines, freight, sharedLines }) };
   });
   const sums = bills.reduce((total, bill) => addSums(total, bill.sums), noSums);
   return { weights, invoiceWeights, bills, sums };
@@ -53,8 +59,8 @@ const listCorrections = (round: Round, member: EnterpriseId, rightLines: readonl
   correctingLines(round.bills.get(member)?.lines ?? [], rightLines);
 
 /** Lists the members whose bill differs from what they were billed, with the lines that would correct it. */
-export const billDifferences = (round: Round, articles: Articles) =>
-  billsIn(round, articles).bills.flatMap(({ enterpriseId, lines, sums }) => {
+export const calculateBillDifferences = (round: Round, articles: Articles) =>
+  calculateRoundBills(round, articles).bills.flatMap(({ enterpriseId, lines, sums }) => {
     const corrections = listCorrections(round, enterpriseId, lines);
     if (corrections.length === 0) return [];
     const before = round.bills.get(enterpriseId)?.sums ?? noSums;
@@ -66,14 +72,15 @@ export const billDifferences = (round: Round, articles: Articles) =>
  * the cost that members don't pay (`borne`). If suppliers charge 1,000 and members pay 900 for goods and 60 for
  * freight, the association bears 40. A negative amount is a gain.
  */
-export function borneIn(round: Round, articles: Articles, memberSums: Sums) {
+export function calculateAssociationCost(round: Round, articles: Articles, memberSums: Sums) {
   const { goods, freight, other: otherCharges = 0, tax } = memberSums;
   const outstanding = awaitedInvoice(round, articles);
   // An association that is registered for tax gets the suppliers' tax back. Any other passes it on to its members.
   const isTaxCost = round.salesTax === undefined;
-  const supplierTotal = sumBy(round.invoices, ({ owed }) => owed.total.minor) + grossAmountOf(round, outstanding);
-  const awaited = isTaxCost ? grossAmountOf(round, outstanding) : netAmountOf(outstanding);
-  const cost = isTaxCost ? supplierTotal - tax : netAmountOf(invoicedIn(round)) + awaited;
+  const supplierTotal =
+    sumBy(round.invoices, ({ owed }) => owed.total.minor) + calculateInvoiceGross(round, outstanding);
+  const awaited = isTaxCost ? calculateInvoiceGross(round, outstanding) : calculateInvoiceNet(outstanding);
+  const cost = isTaxCost ? supplierTotal - tax : calculateInvoiceNet(combineRecordedInvoices(round)) + awaited;
   return { supplierTotal, awaited, borne: cost - goods - freight - otherCharges };
 }
 
@@ -83,12 +90,12 @@ export function borneIn(round: Round, articles: Articles, memberSums: Sums) {
  */
 function calculateBilling(round: Round, articles: Articles, reserve: number): Omit<Billing, 'billingId' | 'dueAt'> {
   const { roundId, currency, billing: lastBilling, salesTax } = round;
-  const { weights, invoiceWeights, bills, sums } = billsIn(round, articles);
+  const { weights, invoiceWeights, bills, sums } = calculateRoundBills(round, articles);
   const membersWithChanges = bills
     .filter(({ enterpriseId, lines }) => listCorrections(round, enterpriseId, lines).length > 0)
     .map((bill) => ({ enterpriseId: bill.enterpriseId, freight: bill.sums.freight }));
 
-  const { supplierTotal, awaited, borne } = borneIn(round, articles, sums);
+  const { supplierTotal, awaited, borne } = calculateAssociationCost(round, articles, sums);
   const alreadyPaidFromReserve = Math.max(0, lastBilling?.fromReserve.minor ?? 0);
   // A gain goes to the reserve. What the reserve can't pay is a loss.
   const fromReserve = Math.min(borne, Math.max(0, reserve) + alreadyPaidFromReserve);

@@ -7,14 +7,14 @@ import type { RoundEvent } from '../events';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
 import { allotmentEvents, isPlanFixed } from './allotment';
-import { demandsIn, orderedQuantity, orderWith, type OrderFigures } from './order';
-import { orderedOf, receivedOf } from './quantities';
-import { stepsIn } from './weighing';
+import { sumArticleDemands, orderedQuantity, priceOrderQuantities, type OrderFigures } from './order';
+import { getOrderedQuantity, getReceivedQuantity } from './quantities';
+import { countDeliveredSteps } from './weighing';
 
 export type BasketCorrection = Pick<Basket, 'enterpriseId' | 'lines'>;
 
 /** The articles of which the member wants or accepts another quantity than its basket says. */
-export function changedArticles({ baskets }: Round, { enterpriseId, lines }: BasketCorrection): string[] {
+export function listChangedArticles({ baskets }: Round, { enterpriseId, lines }: BasketCorrection): string[] {
   const before = indexBy(baskets.get(enterpriseId)?.lines ?? [], 'article');
   const after = indexBy(lines, 'article');
   const describeQuantities = (basket: typeof before, code: string) => {
@@ -29,7 +29,7 @@ export function changedArticles({ baskets }: Round, { enterpriseId, lines }: Bas
 /** Once goods were handed out or billed, everybody keeps the plan that they have. */
 export function withCorrectedLines(round: Round, correction: BasketCorrection): Round {
   const { enterpriseId, lines } = correction;
-  const fixedCodes = isPlanFixed(round) ? changedArticles(round, correction) : [];
+  const fixedCodes = isPlanFixed(round) ? listChangedArticles(round, correction) : [];
   // The correction allots these articles anew. An entry in `replanned` takes precedence, and so preserves the plan.
   const fixedPlans = Map(fixedCodes.map((code) => [code, round.allotted.get(code, Map<never, never>())]));
   return {
@@ -49,8 +49,8 @@ export function withCorrectedOrder(round: Round, { lines, goods, freight, total 
   if (!round.receipt) return { ...round, order };
   const affectedArticles = order.lines.merge(round.order.lines).merge(round.receipt.differences);
   const differences = affectedArticles
-    .map((_line, code) => receivedOf(round, code))
-    .filter((received, code) => received !== orderedOf({ order }, code));
+    .map((_line, code) => getReceivedQuantity(round, code))
+    .filter((received, code) => received !== getOrderedQuantity({ order }, code));
   return { ...round, order, receipt: { ...round.receipt, differences } };
 }
 
@@ -58,12 +58,12 @@ export function withCorrectedOrder(round: Round, { lines, goods, freight, total 
  * Only the changed articles are ordered anew. A case that was rounded up still is, and goods that have arrived stay
  * ordered.
  */
-export function followingOrder(round: Round, articles: Articles, correction: BasketCorrection): OrderFigures {
-  const before = demandsIn(round);
-  const after = demandsIn(withCorrectedLines(round, correction));
-  const changed = new Set(changedArticles(round, correction));
-  return orderWith(round, articles, after, (article) => {
-    const ordered = new Decimal(orderedOf(round, article.code));
+export function calculateCorrectedOrder(round: Round, articles: Articles, correction: BasketCorrection): OrderFigures {
+  const before = sumArticleDemands(round);
+  const after = sumArticleDemands(withCorrectedLines(round, correction));
+  const changed = new Set(listChangedArticles(round, correction));
+  return priceOrderQuantities(round, articles, after, (article) => {
+    const ordered = new Decimal(getOrderedQuantity(round, article.code));
     if (!changed.has(article.code)) return ordered;
     const { fillFrom } = round.terms;
     const demandBefore = before.get(article.code);
@@ -73,7 +73,7 @@ export function followingOrder(round: Round, articles: Articles, correction: Bas
       orderedQuantity(article, demandBefore, '0').eq(ordered);
     const needed = orderedQuantity(article, after.get(article.code), wasRoundedUp ? '0' : fillFrom);
     const arrivedSteps = round.receipt
-      ? stepsIn(article, ordered.toFixed(), receivedOf(round, article.code))
+      ? countDeliveredSteps(article, ordered.toFixed(), getReceivedQuantity(round, article.code))
       : new Decimal(0);
     return Decimal.max(needed, arrivedSteps.times(article.step));
   });
@@ -91,13 +91,13 @@ function reallotmentEvents(corrected: Round, articles: Articles, codes: readonly
 /**
  * The round with the corrected basket and its order, and the events by which the order and the members' parts follow.
  */
-export function followingRound(round: Round, articles: Articles, correction: BasketCorrection) {
+export function applyBasketCorrection(round: Round, articles: Articles, correction: BasketCorrection) {
   const { roundId, agreementId } = round;
-  const order = followingOrder(round, articles, correction);
+  const order = calculateCorrectedOrder(round, articles, correction);
   const corrected = withCorrectedOrder(withCorrectedLines(round, correction), order);
   const events: RoundEvent[] = [
     { type: 'RoundOrderCorrected', data: { roundId, agreementId, ...order } },
-    ...reallotmentEvents(corrected, articles, changedArticles(round, correction)),
+    ...reallotmentEvents(corrected, articles, listChangedArticles(round, correction)),
   ];
   return { corrected, events };
 }

@@ -10,7 +10,7 @@ const buildLineKey = ({ kind, code, name, taxRate }: BilledLine): string =>
 /**
  * Adds up shared lines of the same name, so that a correction can tell all lines apart. Charges of zero are left out.
  */
-export const merged = (lines: readonly BilledLine[]): BilledLine[] =>
+export const mergeBilledLines = (lines: readonly BilledLine[]): BilledLine[] =>
   [...groupBy(lines, buildLineKey).values()]
     .map((group) => ({ ...orThrow(group[0], 'the first line of a group'), minor: sumMinor(group) }))
     .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
@@ -26,7 +26,7 @@ const isSame = (billed: BilledLine, right: BilledLine): boolean =>
 const indexLines = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [buildLineKey(line), line]));
 
 /** The line with the opposite sign. `0 - minor` avoids the negative zero that `-minor` would give. */
-export const takenBack = (line: BilledLine): BilledLine => ({
+export const reverseBilledLine = (line: BilledLine): BilledLine => ({
   ...line,
   minor: 0 - line.minor,
   ...(line.quantity !== undefined && { quantity: new Decimal(line.quantity).neg().toFixed() }),
@@ -41,7 +41,7 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
     const billedLine = before.get(key);
     const rightLine = after.get(key);
     if (billedLine && rightLine && isSame(billedLine, rightLine)) return [];
-    return compact([billedLine && takenBack(billedLine), rightLine]);
+    return compact([billedLine && reverseBilledLine(billedLine), rightLine]);
   });
 }
 

@@ -12,7 +12,7 @@ import {
 import { orderRoundStream } from '../../../framework/streams';
 import { roundIdOf } from '../agreement/state';
 import type { Round, RoundState } from '../state';
-import { takenOf } from './quantities';
+import { getTakenQuantity } from './quantities';
 
 /** So many rounds before and after this one are read. */
 const nearbyRoundCount = 26;
@@ -39,20 +39,20 @@ export const listNearbyRounds = (round: Round, known: Readonly<Record<string, St
     return nearbyRound && nearbyRound.status !== 'ABSENT' && nearbyRound.receipt ? [nearbyRound] : [];
   });
 
-export const returnedIn = ({ empties }: Round, member: EnterpriseId, article: string): string =>
+export const getReturnedEmpties = ({ empties }: Round, member: EnterpriseId, article: string): string =>
   empties?.get(member)?.get(article)?.quantity ?? '0';
 
 /** What a member took of an article, also at other prices. */
 export function takenAtAnyPrice(round: Round, member: EnterpriseId, article: string): Decimal {
   const repricedCodes = round.extras?.filter(({ basedOn }) => basedOn === article).keys() ?? [];
-  return sumDecimalsBy([article, ...repricedCodes], (code) => takenOf(round, member, code));
+  return sumDecimalsBy([article, ...repricedCodes], (code) => getTakenQuantity(round, member, code));
 }
 
 /**
  * Sums what a member took with a deposit in a nearby round. If that round had another price list than the present one,
  * the article may have had no deposit there. The member's invoice then says what counts.
  */
-export function gotWithDeposit(
+export function sumTakenWithDeposit(
   nearbyRound: Round,
   { priceListId }: Round,
   member: EnterpriseId,
@@ -70,9 +70,14 @@ export function gotWithDeposit(
 }
 
 /** The most that the member can return in this round. What it returned in later rounds may have come from this one. */
-export function heldEmpties(round: Round, nearby: readonly Round[], member: EnterpriseId, article: string): Decimal {
+export function calculateHeldEmpties(
+  round: Round,
+  nearby: readonly Round[],
+  member: EnterpriseId,
+  article: string,
+): Decimal {
   const takenLessReturned = (nearbyRound: Round) =>
-    gotWithDeposit(nearbyRound, round, member, article).minus(returnedIn(nearbyRound, member, article));
+    sumTakenWithDeposit(nearbyRound, round, member, article).minus(getReturnedEmpties(nearbyRound, member, article));
 
   let carriedOver = new Decimal(0);
   for (const earlierRound of nearby.filter(({ number }) => number < round.number))

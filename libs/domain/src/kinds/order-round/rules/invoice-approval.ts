@@ -12,13 +12,13 @@ import {
   agreedAmount,
   agreedLine,
   awaitedInvoice,
-  invoicedIn,
-  isHigher,
-  netAmountOf,
-  sharedLinesOf,
+  combineRecordedInvoices,
+  isHigherPrice,
+  calculateInvoiceNet,
+  listSharedLines,
   standingInvoice,
   standingPapers,
-  together,
+  combineInvoices,
   type Invoiced,
 } from './invoice';
 
@@ -26,18 +26,18 @@ import {
  * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the
  * association keeps does not make up for what members are charged.
  */
-export const excessIn = oncePerState((round: Round, articles: Articles): number => {
-  const charged = together(invoicedIn(round), { ...awaitedInvoice(round, articles), freight: 0 });
+export const calculateInvoicedExcess = oncePerState((round: Round, articles: Articles): number => {
+  const charged = combineInvoices(combineRecordedInvoices(round), { ...awaitedInvoice(round, articles), freight: 0 });
   const associationLines = charged.freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
   const keptDiscount = Math.min(
     0,
     sumBy(associationLines, ({ amount }) => amount.minor),
   );
-  return netAmountOf(charged) - keptDiscount - agreedAmount(round, articles);
+  return calculateInvoiceNet(charged) - keptDiscount - agreedAmount(round, articles);
 });
 
 export const exceedsAgreed = (round: Round, articles: Articles, tolerance: string): boolean =>
-  new Decimal(tolerance).times(agreedAmount(round, articles)).lt(excessIn(round, articles));
+  new Decimal(tolerance).times(agreedAmount(round, articles)).lt(calculateInvoicedExcess(round, articles));
 
 /** Whether the round has at most one invoice, which is its supplier's and has no free lines. */
 export function hasPlainInvoice(round: Round): boolean {
@@ -49,7 +49,7 @@ export function hasPlainInvoice(round: Round): boolean {
 export function unlistedBeyondOrder(round: Round, articles: Articles): number {
   const { extras, order } = round;
   if (!extras || !order) return 0;
-  const { lines } = invoicedIn(round);
+  const { lines } = combineRecordedInvoices(round);
   const valueAtAgreedPrice = ({ article, quantity }: InvoicedLine) =>
     minorAt(agreedLine(round, getOrThrow(articles, article)).unitPrice, quantity);
   const unlisted = sumBy(lines, (line) => (extras.has(line.article) ? valueAtAgreedPrice(line) : 0));
@@ -58,11 +58,12 @@ export function unlistedBeyondOrder(round: Round, articles: Articles): number {
 
 /** What free lines, further invoices and unlisted goods add to the order, for the ceiling. */
 export const amountBeyondOrder = (round: Round, articles: Articles): number =>
-  unlistedBeyondOrder(round, articles) + (hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles)));
+  unlistedBeyondOrder(round, articles) +
+  (hasPlainInvoice(round) ? 0 : Math.max(0, calculateInvoicedExcess(round, articles)));
 
 /** Whether the discounts that members share are worth more than the goods. */
 const hasDiscountAboveGoods = ({ lines, ...rest }: Invoiced): boolean =>
-  lines.length > 0 && netAmountOf({ lines, freight: 0, freeLines: sharedLinesOf(rest) }) < 0;
+  lines.length > 0 && calculateInvoiceNet({ lines, freight: 0, freeLines: listSharedLines(rest) }) < 0;
 
 /**
  * Whether this person has recorded unlisted goods as delivered. Such goods raise the agreed amount, also for a paper
@@ -92,7 +93,7 @@ export function approvalGrounds(round: Round, articles: Articles, circumstances:
   const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
   const raisesAnyCharge = (invoice: Invoiced): boolean =>
     paper.freight > invoice.freight ||
-    paper.lines.some((line) => isHigher(line.unitPrice, expectedLine(line).unitPrice)) ||
+    paper.lines.some((line) => isHigherPrice(line.unitPrice, expectedLine(line).unitPrice)) ||
     newFreeLines.some(({ amount }) => amount.minor > 0);
 
   const grounds: Record<ApprovalGround, boolean> = {
@@ -104,7 +105,7 @@ export function approvalGrounds(round: Round, articles: Articles, circumstances:
     CORRECTS_APPROVED: correctsApproved,
     CREDITS_APPROVED: creditsApproved && !correctsApproved,
     DISCOUNT_ABOVE_GOODS:
-      sharedLinesOf({ freeLines: newFreeLines }).length > 0 &&
+      listSharedLines({ freeLines: newFreeLines }).length > 0 &&
       [paper, standingInvoice(round, articles)].some(hasDiscountAboveGoods),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);

@@ -20,7 +20,7 @@ import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { requireOrder } from '../required-parts';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
-import { deliveredArticles, receivedOf } from './quantities';
+import { deliveredArticles, getReceivedQuantity } from './quantities';
 import { depositAmounts } from './order';
 
 /** What one invoice charges, or several together. */
@@ -28,13 +28,13 @@ export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
 
 export const nothingInvoiced: Invoiced = { lines: [], freight: 0 };
 
-export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
+export const listSharedLines = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
   freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
 /** The received quantity at the agreed price: the tier that the order reached, or else the list price. */
 export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   article: article.code,
-  quantity: receivedOf(round, article.code),
+  quantity: getReceivedQuantity(round, article.code),
   unitPrice: round.order?.lines.get(article.code)?.unitPrice ?? listPriceOf(article),
   taxRate: article.taxRate,
   ...ifSet({ deposit: article.deposit, depositTaxRate: article.depositTaxRate }),
@@ -54,14 +54,15 @@ export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
 export const standingPapers = ({ invoices }: Pick<Round, 'invoices'>): Map<string, SupplierInvoice> =>
   new Map(invoices.map((paper) => [paper.owed.credits ?? paper.owed.invoiceId, paper]));
 
-export const together = (...invoices: readonly Invoiced[]): Required<Invoiced> => ({
+export const combineInvoices = (...invoices: readonly Invoiced[]): Required<Invoiced> => ({
   lines: invoices.flatMap(({ lines }) => lines),
   freight: sumBy(invoices, ({ freight }) => freight),
   freeLines: invoices.flatMap(({ freeLines = [] }) => freeLines),
 });
 
 /** What all recorded invoices charge together, after their credit notes. */
-export const invoicedIn = (round: Round): Required<Invoiced> => together(...standingPapers(round).values());
+export const combineRecordedInvoices = (round: Round): Required<Invoiced> =>
+  combineInvoices(...standingPapers(round).values());
 
 const sumQuantities = (lines: readonly InvoicedLine[] = []): Decimal =>
   sumDecimalsBy(lines, ({ quantity }) => quantity);
@@ -70,19 +71,21 @@ const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper
 
 /** The agreed freight that no invoice states. It is expected on the supplier's first invoice only. */
 const unstatedFreight = (round: Round): number =>
-  hasInvoiceForGoods(round) ? 0 : Math.max(0, (round.order?.freight.minor ?? 0) - invoicedIn(round).freight);
+  hasInvoiceForGoods(round)
+    ? 0
+    : Math.max(0, (round.order?.freight.minor ?? 0) - combineRecordedInvoices(round).freight);
 
 /** What members share of invoices without goods. A driver's bill is often typed as such a free line. */
 function chargedWithoutGoods(round: Round): number {
   const invoicesWithoutGoods = [...standingPapers(round).values()].filter(({ lines }) => lines.length === 0);
-  const sharedLines = sharedLinesOf(together(...invoicesWithoutGoods));
+  const sharedLines = listSharedLines(combineInvoices(...invoicesWithoutGoods));
   return Math.max(0, sumMinor(sharedLines.map(({ amount }) => amount)));
 }
 
 /** The agreed goods and freight that no invoice has charged yet. */
 export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoiced => {
   const agreed = agreedInvoice(round, articles);
-  const invoiced = invoicedIn(round);
+  const invoiced = combineRecordedInvoices(round);
   const charged = groupBy(invoiced.lines, ({ article }) => article);
   const lines = agreed.lines.map((line) => ({
     ...line,
@@ -103,17 +106,22 @@ export const awaitsInvoice = (round: Round, articles: Articles): boolean =>
 
 /** The cost of a round: its invoices, and the one that is awaited. */
 export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
-  together(invoicedIn(round), awaitedInvoice(round, articles));
+  combineInvoices(combineRecordedInvoices(round), awaitedInvoice(round, articles));
 
 /** What a treasurer states of a paper. What is left out stays as it was. */
-export interface Stated {
+export interface StatedInvoiceFigures {
   readonly lines: readonly (Pick<InvoicedLine, 'article'> & Partial<InvoicedLine>)[];
   readonly freight?: { readonly minor: number } | undefined;
   readonly freeLines?: readonly FreeLine[] | undefined;
 }
 
 /** The invoice as it stands after what is stated. Free lines are added to its earlier ones. */
-export function restated(round: Round, articles: Articles, before: Invoiced, stated: Stated): Invoiced {
+export function applyStatedFigures(
+  round: Round,
+  articles: Articles,
+  before: Invoiced,
+  stated: StatedInvoiceFigures,
+): Invoiced {
   const lines = indexBy(before.lines, 'article');
   for (const line of stated.lines) {
     const earlierLine = lines.get(line.article) ?? agreedLine(round, getOrThrow(articles, line.article));
@@ -131,14 +139,14 @@ const listTaxableAmounts = ({ lines, freight, freeLines = [] }: Invoiced, freigh
   { minor: freight, taxRate: freightTaxRate },
 ];
 
-export const netAmountOf = (invoice: Invoiced): number => sumMinor(listTaxableAmounts(invoice));
+export const calculateInvoiceNet = (invoice: Invoiced): number => sumMinor(listTaxableAmounts(invoice));
 
 /** What all invoices together should ask for, without tax. */
 export const agreedAmount = oncePerState((round: Round, articles: Articles): number =>
-  netAmountOf(agreedInvoice(round, articles)),
+  calculateInvoiceNet(agreedInvoice(round, articles)),
 );
 
-export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
+export const calculateInvoiceGross = ({ terms }: Round, invoice: Invoiced): number =>
   sumWithTax(listTaxableAmounts(invoice, terms.freightTaxRate));
 
 /**
@@ -148,18 +156,18 @@ export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
 export function expectedOfSupplier(
   round: Round,
   articles: Articles,
-  paper: Stated & { readonly total: Money },
+  paper: StatedInvoiceFigures & { readonly total: Money },
 ): Invoiced {
   const expected = uninvoiced(round, articles);
   const withFreight = { ...expected, freight: unstatedFreight(round) };
   if (withFreight.freight === expected.freight) return expected;
   const distanceFromTotal = (before: Invoiced) =>
-    Math.abs(grossAmountOf(round, restated(round, articles, before, paper)) - paper.total.minor);
+    Math.abs(calculateInvoiceGross(round, applyStatedFigures(round, articles, before, paper)) - paper.total.minor);
   return distanceFromTotal(withFreight) < distanceFromTotal(expected) ? withFreight : expected;
 }
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
-export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>
+export const countTaxedLines = ({ terms }: Round, invoice: Invoiced): number =>
   listTaxableAmounts(invoice, terms.freightTaxRate).filter(({ minor, taxRate }) => minor !== 0 && Number(taxRate) > 0)
     .length;
 
@@ -179,15 +187,16 @@ export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
   return new Map([...groups].map(([code, group]) => [code, mergeAtAveragePrice(group)]));
 }
 
-export const isHigher = (price: UnitPrice, limit: UnitPrice): boolean => new Decimal(price.amount).gt(limit.amount);
+export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean =>
+  new Decimal(price.amount).gt(limit.amount);
 
 /** What members pay for an article: the invoiced price, but at most the list price, and the invoiced rate of tax. */
-export function membersPrices(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
-  const invoiced = linesByArticle(invoicedIn(round));
+export function createMemberPriceLookup(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
+  const invoiced = linesByArticle(combineRecordedInvoices(round));
   return (article) => {
     const line = invoiced.get(article.code);
     const listPrice = listPriceOf(article);
     if (!line) return agreedLine(round, article);
-    return isHigher(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line;
+    return isHigherPrice(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line;
   };
 }

@@ -8,9 +8,9 @@ import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
-import { takenBy } from './quantities';
-import { merged, takenBack } from './correction';
-import { membersPrices } from './invoice';
+import { listTakenQuantities } from './quantities';
+import { mergeBilledLines, reverseBilledLine } from './correction';
+import { createMemberPriceLookup } from './invoice';
 import { depositAmounts } from './order';
 import { reliefLines } from './relief';
 
@@ -20,11 +20,11 @@ export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, co
 export type GoodsLine = BilledLine & { readonly code: string; readonly quantity: string };
 
 /** Returns a function that prices the goods that a member takes. It finds the invoiced prices once for all members. */
-export function basketPricer(round: Round, articles: Articles): (basket: Basket) => GoodsLine[] {
-  const findPrice = membersPrices(round);
+export function createBasketPricer(round: Round, articles: Articles): (basket: Basket) => GoodsLine[] {
+  const findPrice = createMemberPriceLookup(round);
   return (basket) => {
     const lines: GoodsLine[] = [];
-    for (const [code, quantity] of takenBy(round, basket)) {
+    for (const [code, quantity] of listTakenQuantities(round, basket)) {
       if (quantity === '0') continue;
       const article = getOrThrow(articles, code);
       const { name, unit } = article;
@@ -37,7 +37,7 @@ export function basketPricer(round: Round, articles: Articles): (basket: Basket)
 }
 
 /** Keeps the goods that came with this round's delivery. Only they bear freight and the supplier's other charges. */
-export const deliveredAmong = (round: Round, goods: readonly GoodsLine[]): GoodsLine[] =>
+export const keepDeliveredGoods = (round: Round, goods: readonly GoodsLine[]): GoodsLine[] =>
   goods.filter(({ code }) => sharesCharges(round, code));
 
 /** Builds the line for the deposit on a quantity. An article without a deposit gets none. */
@@ -53,7 +53,7 @@ function buildEmptiesLines({ empties }: Round, articles: Articles, { enterpriseI
   const returned = empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [];
   return [...returned]
     .flatMap(([code, { quantity }]) => buildDepositLines(getOrThrow(articles, code), quantity, 'EMPTIES'))
-    .map(takenBack);
+    .map(reverseBilledLine);
 }
 
 interface MemberCharges {
@@ -80,7 +80,7 @@ function listChargedLines(round: Round, articles: Articles, charges: MemberCharg
 }
 
 /** Calculates the member's whole bill. Without goods, it has only the empties that the member returned. */
-export function billOf(
+export function calculateMemberBill(
   round: Round,
   articles: Articles,
   basket: Basket,
@@ -89,7 +89,7 @@ export function billOf(
   const { goodsLines, sharedLines } = charges;
   const goods = sumMinor(goodsLines);
   const shared = sumMinor(sharedLines);
-  const deliveredLines = deliveredAmong(round, goodsLines);
+  const deliveredLines = keepDeliveredGoods(round, goodsLines);
   const freight = deliveredLines.length > 0 ? charges.freight : 0;
   const fee = calculateFee(round, goods + freight + shared);
   const chargedLines = listChargedLines(round, articles, { goodsLines, freight, sharedLines }, fee);
@@ -98,7 +98,7 @@ export function billOf(
   const relief = reliefLines(round, articles, basket, chargedLines);
   // An article without a price, such as a crate, shows only its deposit.
   const shownLines = chargedLines.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
-  const lines = merged([...shownLines, ...relief, ...buildEmptiesLines(round, articles, basket)]);
+  const lines = mergeBilledLines([...shownLines, ...relief, ...buildEmptiesLines(round, articles, basket)]);
   const net = sumMinor(lines);
   const tax = taxOnLines(lines);
   const otherCharges = net - goods - freight - fee;
@@ -121,7 +121,7 @@ export function billOf(
 /** An association that is not registered for tax must not state any, so it passes the supplier's tax on as a cost. */
 function withTaxAsCost(lines: readonly BilledLine[], tax: number): BilledLine[] {
   const untaxedLines = lines.map(({ taxRate: _taxRate, ...line }) => line);
-  return merged([...untaxedLines, { kind: 'SUPPLIER_TAX', minor: tax }]);
+  return mergeBilledLines([...untaxedLines, { kind: 'SUPPLIER_TAX', minor: tax }]);
 }
 
 /**

@@ -8,9 +8,9 @@ import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
 import type { MemberBill, Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
-import { invoicedIn } from './invoice';
-import { basketPricer, billOf, deliveredAmong } from './member-bill';
-import { lineSharer } from './shared-lines';
+import { combineRecordedInvoices } from './invoice';
+import { createBasketPricer, calculateMemberBill, keepDeliveredGoods } from './member-bill';
+import { createLineSharer } from './shared-lines';
 import { unsignedAmount } from './slips';
 
 type MemberBilled = RoundData<'RoundMemberBilled'>;
@@ -20,7 +20,7 @@ function listNextBatch(round: BilledRound, articles: Articles) {
   const { members, done } = round.billing;
   // A deposit has a line of its own.
   const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
-  const freeLineCount = invoicedIn(round).freeLines.length;
+  const freeLineCount = combineRecordedInvoices(round).freeLines.length;
   return firstThatFit(members.slice(done), ({ enterpriseId: member }) => {
     const articleCount = requireBasket(round, member).lines.length + (round.handOuts.get(member)?.size ?? 0);
     const emptiesCount = round.empties?.get(member)?.size ?? 0;
@@ -78,16 +78,16 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
  */
 export function memberBillEvents(round: BilledRound, articles: Articles): RoundEvent[] {
   const { members, done, invoiceWeights } = round.billing;
-  const priceBasket = basketPricer(round, articles);
-  const shareLines = lineSharer(round, articles, invoiceWeights);
+  const priceBasket = createBasketPricer(round, articles);
+  const shareLines = createLineSharer(round, articles, invoiceWeights);
   const batch = listNextBatch(round, articles);
   const isLastBatch = done + batch.length === members.length;
 
   const events = batch.map(({ enterpriseId, freight }, index): RoundEvent => {
     const basket = requireBasket(round, enterpriseId);
     const goodsLines = priceBasket(basket);
-    const sharedLines = shareLines(basket.number, deliveredAmong(round, goodsLines));
-    const bill = billOf(round, articles, basket, { goodsLines, freight, sharedLines });
+    const sharedLines = shareLines(basket.number, keepDeliveredGoods(round, goodsLines));
+    const bill = calculateMemberBill(round, articles, basket, { goodsLines, freight, sharedLines });
     const endsBatch = index === batch.length - 1;
     const document = buildDocument(round, articles, { enterpriseId, bill, isLastOfBilling: endsBatch && isLastBatch });
     return { type: 'RoundMemberBilled', data: endsBatch && !isLastBatch ? { ...document, goesOn: true } : document };

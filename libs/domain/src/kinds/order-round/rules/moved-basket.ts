@@ -6,7 +6,7 @@ import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { MovedBetween } from '../../../joint-action/moving';
 import { isInOrder, type Basket, type Round } from '../state';
-import { takenBy } from './quantities';
+import { listTakenQuantities } from './quantities';
 
 /** Whether the member has a basket in the order, or takes leftovers. */
 export const takesPart = ({ baskets, handOuts }: Round, member: EnterpriseId): boolean =>
@@ -65,7 +65,7 @@ export function describeMovedBasket({ fromEnterpriseId: wrong }: MovedBetween, r
   const basket = round.baskets.get(wrong);
   const bill = round.bills.get(wrong);
   if (!basket) return {};
-  const taken = [...takenBy(round, basket)].map(([article, quantity]) => ({ article, quantity }));
+  const taken = [...listTakenQuantities(round, basket)].map(([article, quantity]) => ({ article, quantity }));
   return {
     lines: round.order ? taken : basket.lines,
     ...(bill ? { total: money(bill.sums.total, round.currency) } : { limit: money(basket.limit, round.currency) }),

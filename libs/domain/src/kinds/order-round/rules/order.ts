@@ -8,7 +8,7 @@ import type { SupplyTerms } from '../agreement/events';
 import type { BasketLine, OrderLine } from '../events/ordering';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { basketsIn, type Round } from '../state';
+import { listCountingBaskets, type Round } from '../state';
 import type { RoundData } from '../events';
 
 /** What all baskets want of an article, and the most that they accept. */
@@ -17,10 +17,10 @@ export interface ArticleDemand {
   readonly accepted: Decimal;
 }
 
-export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDemand> {
+export function sumArticleDemands(round: Pick<Round, 'baskets'>): Map<string, ArticleDemand> {
   const demands = new Map<string, ArticleDemand>();
   const none = { wanted: new Decimal(0), accepted: new Decimal(0) };
-  for (const { lines } of basketsIn(round))
+  for (const { lines } of listCountingBaskets(round))
     for (const { article, quantity, most = quantity } of lines) {
       const { wanted, accepted } = demands.get(article) ?? none;
       demands.set(article, { wanted: wanted.plus(quantity), accepted: accepted.plus(most) });
@@ -59,19 +59,19 @@ export type OrderFigures = Readonly<Omit<RoundData<'RoundOrderPlaced'>, 'roundId
  * The order that the baskets lead to, in the order of the price list.
  * @param roundUp the articles of which a case is ordered however little of it members accept
  */
-export function orderOf(
+export function calculateRoundOrder(
   round: Round,
   articles: Articles,
   demands: ReadonlyMap<string, ArticleDemand>,
   roundUp: readonly string[] = [],
 ): OrderFigures {
-  return orderWith(round, articles, demands, (article) =>
+  return priceOrderQuantities(round, articles, demands, (article) =>
     orderedQuantity(article, demands.get(article.code), roundUp.includes(article.code) ? '0' : round.terms.fillFrom),
   );
 }
 
 /** The order that has these quantities, at the prices that they reach. */
-export function orderWith(
+export function priceOrderQuantities(
   { terms, currency }: Round,
   articles: Articles,
   demands: ReadonlyMap<string, ArticleDemand>,

@@ -6,7 +6,7 @@ import type { Round, RoundState } from '../state';
 export type EnteredPlace = Omit<CollectionPlace, 'placeId'> & { readonly placeId?: string };
 
 /** What a new round takes over from the one before it. */
-export const placesOf = (previous: RoundState) =>
+export const inheritPlaces = (previous: RoundState) =>
   previous.status === 'ABSENT' ? {} : ifSet({ places: previous.places });
 
 export const findPlace = (places: readonly CollectionPlace[] | undefined, placeId: string | undefined) =>

@@ -1,16 +1,17 @@
 // How much of an article was ordered and has arrived, and how much of it each member gets.
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
-import { stockCodeOf } from '../extras/articles';
+import { findStockCode } from '../extras/articles';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { takersIn, type Basket, type Round } from '../state';
+import { listTakerBaskets, type Basket, type Round } from '../state';
 
 type WithGoods = Pick<Round, 'order' | 'receipt'>;
 
-export const orderedOf = ({ order }: WithGoods, article: string): string => order?.lines.get(article)?.quantity ?? '0';
+export const getOrderedQuantity = ({ order }: WithGoods, article: string): string =>
+  order?.lines.get(article)?.quantity ?? '0';
 
-export const receivedOf = (round: WithGoods, article: string): string =>
-  round.receipt?.differences.get(article) ?? orderedOf(round, article);
+export const getReceivedQuantity = (round: WithGoods, article: string): string =>
+  round.receipt?.differences.get(article) ?? getOrderedQuantity(round, article);
 
 /** The articles that were ordered or received, in the order of the price list. */
 export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Articles): Article[] =>
@@ -25,11 +26,11 @@ export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId,
   (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
 
 /** What the member takes. A hand-out is recorded only where that differs from the plan. */
-export const takenOf = (round: Round, member: EnterpriseId, article: string): string =>
+export const getTakenQuantity = (round: Round, member: EnterpriseId, article: string): string =>
   round.handOuts.get(member)?.get(article)?.quantity ?? plannedFor(round, member, article);
 
 /** What a member takes of each article: its plan, except where a hand-out states another quantity. */
-export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
+export function listTakenQuantities(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
   const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
   const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
   for (const [article, { quantity }] of handedOut) taken.set(article, quantity);
@@ -37,11 +38,11 @@ export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<stri
 }
 
 /** What all members take of each article. Leftovers at a lower price also count for their listed article. */
-export function takenInAll(round: Round): Map<string, Decimal> {
+export function sumTakenQuantities(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
-  for (const basket of takersIn(round))
-    for (const [article, quantity] of takenBy(round, basket))
-      for (const code of new Set([article, stockCodeOf(round, article)]))
+  for (const basket of listTakerBaskets(round))
+    for (const [article, quantity] of listTakenQuantities(round, basket))
+      for (const code of new Set([article, findStockCode(round, article)]))
         sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
   return sums;
 }

@@ -7,7 +7,7 @@ import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
 import { basketLimit, limitWithTax } from './order';
-import { acceptedIn } from './slips';
+import { listAcceptedQuantities } from './slips';
 
 /**
  * Earlier releases billed a higher rate of tax without a relief, and such a total stays valid. They had no unlisted
@@ -21,7 +21,7 @@ function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket):
 /** Returns a function that says by how much lines exceed the basket's limit, without tax or with it. */
 function createExcessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
   // The limit grows by the goods that the member takes beyond it.
-  const accepted = acceptedIn(basket);
+  const accepted = listAcceptedQuantities(basket);
   for (const { kind, code = '', quantity = '0' } of charged)
     if (kind === 'GOODS') accepted.set(code, Decimal.max(quantity, accepted.get(code) ?? 0).toFixed());
   const mostQuantities = [...accepted].map(([article, quantity]) => ({ article, quantity }));

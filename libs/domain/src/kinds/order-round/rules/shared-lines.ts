@@ -8,7 +8,7 @@ import type { RoundData } from '../events';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
-import { sharedLinesOf, standingPapers, type Invoiced } from './invoice';
+import { listSharedLines, standingPapers, type Invoiced } from './invoice';
 import type { GoodsLine } from './member-bill';
 
 /** For each invoice, the value of each basket's goods on it. The basket with the number 1 has the index 0. */
@@ -37,14 +37,14 @@ function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: 
 }
 
 /** Calculates the weights of each invoice that has shared lines. Later billings keep the weights of the first. */
-export function invoiceWeightsIn(
+export function calculateInvoiceWeights(
   round: Round,
   articles: Articles,
   goodsByBasketNumber: ReadonlyMap<number, readonly GoodsLine[]>,
 ): InvoiceWeights {
   const invoiceWeights: InvoiceWeights = [];
   for (const [invoiceId, paper] of standingPapers(round)) {
-    if (sharedLinesOf(paper).length === 0) continue;
+    if (listSharedLines(paper).length === 0) continue;
     const pickGoods = createGoodsPicker(paper);
     const basketGoods = range(1, round.numbered + 1).map((number) => pickGoods(goodsByBasketNumber.get(number) ?? []));
     const sharing = findEarlierWeights(round, invoiceId, paper) ?? {
@@ -79,7 +79,7 @@ function divideLines(
   const valueGoods = (goods: readonly GoodsLine[]): number =>
     listValues ? sumAtListPrices(pickGoods(goods), articles) : sumMinor(pickGoods(goods));
   const shares = weights.map((weight, index) => ({ id: String(index + 1), weight: new Decimal(weight) }));
-  return sharedLinesOf(paper).map(({ name, amount, taxRate }) => {
+  return listSharedLines(paper).map(({ name, amount, taxRate }) => {
     const partsByBasketNumber = allocate(amount, shares, { action: String(round.number), line: name });
     return { name, taxRate, partsByBasketNumber, firstValues: listValues ?? weights, valueGoods };
   });
@@ -89,7 +89,7 @@ function divideLines(
  * Returns a function that gives a basket's parts of the shared lines. A part falls in proportion if the member takes
  * less than it was first billed for. It stays if only a price falls.
  */
-export function lineSharer(round: Round, articles: Articles, invoiceWeights: InvoiceWeights = []) {
+export function createLineSharer(round: Round, articles: Articles, invoiceWeights: InvoiceWeights = []) {
   const papers = standingPapers(round);
   const dividedLines = invoiceWeights.flatMap((sharing) =>
     divideLines(round, articles, getOrThrow(papers, sharing.invoiceId), sharing),

@@ -7,18 +7,21 @@ import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
-import { plannedFor, takenOf } from './quantities';
+import { plannedFor, getTakenQuantity } from './quantities';
 import { heaviestFor } from './weighing';
 
 /** The most that a basket accepts of each article. One that is not in the order accepts nothing. */
-export function acceptedIn(basket: Basket | undefined): Map<string, string> {
+export function listAcceptedQuantities(basket: Basket | undefined): Map<string, string> {
   const lines = isInOrder(basket) ? basket.lines : [];
   return new Map(lines.map(({ article, quantity, most = quantity }) => [article, most]));
 }
 
 /** Makes the function that gives the part of a quantity that a member has not agreed to, in its basket or on a slip. */
-export function unsignedBy(round: Round, member: EnterpriseId): (article: string, quantity: string) => Decimal {
-  const accepted = acceptedIn(round.baskets.get(member));
+export function createUnsignedMeter(
+  round: Round,
+  member: EnterpriseId,
+): (article: string, quantity: string) => Decimal {
+  const accepted = listAcceptedQuantities(round.baskets.get(member));
   return (article, quantity) => {
     if (quantity === accepted.get(article)) return new Decimal(0);
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
@@ -29,7 +32,7 @@ export function unsignedBy(round: Round, member: EnterpriseId): (article: string
 
 /** The parts of these new quantities that the member has not agreed to. */
 export function unsignedParts(round: Round, member: EnterpriseId, lines: readonly ArticleQuantity[]) {
-  const measureUnsigned = unsignedBy(round, member);
+  const measureUnsigned = createUnsignedMeter(round, member);
   return lines
     .map(({ article, quantity }) => ({ article, quantity: measureUnsigned(article, quantity).toFixed() }))
     .filter(({ quantity }) => quantity !== '0');
@@ -46,8 +49,8 @@ export function findLineToSign(
   member: EnterpriseId,
   lines: readonly ArticleQuantity[],
 ): ArticleQuantity | undefined {
-  const accepted = acceptedIn(round.baskets.get(member));
-  const measureUnsigned = unsignedBy(round, member);
+  const accepted = listAcceptedQuantities(round.baskets.get(member));
+  const measureUnsigned = createUnsignedMeter(round, member);
   const measureExcess = ({ article: code, quantity }: ArticleQuantity): Decimal => {
     const heaviest = heaviestFor(getOrThrow(articles, code), accepted.get(code) ?? '0');
     const allowed = Decimal.max(heaviest, plannedFor(round, member, code));
@@ -62,7 +65,7 @@ export function findLineToSign(
   });
   if (excessValue < (round.terms.slipFrom?.minor ?? 0)) return undefined;
   return lines.find(
-    (line) => measureExcess(line).gt(0) && new Decimal(line.quantity).gt(takenOf(round, member, line.article)),
+    (line) => measureExcess(line).gt(0) && new Decimal(line.quantity).gt(getTakenQuantity(round, member, line.article)),
   );
 }
 
@@ -76,7 +79,7 @@ export function unsignedAmount(
   member: EnterpriseId,
   { lines, sums }: Pick<MemberBill, 'lines' | 'sums'>,
 ): number {
-  const measureUnsigned = unsignedBy(round, member);
+  const measureUnsigned = createUnsignedMeter(round, member);
   const grossValues = lines.flatMap((line) => {
     const { code, minor } = line;
     if (code === undefined || minor <= 0) return [];

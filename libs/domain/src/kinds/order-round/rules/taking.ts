@@ -5,7 +5,7 @@ import type { RoundData, RoundEvent } from '../events';
 import type { ArticleQuantity } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import type { Round } from '../state';
-import { takenOf } from './quantities';
+import { getTakenQuantity } from './quantities';
 import { findLineToSign, unsignedParts } from './slips';
 
 interface Taking {
@@ -38,7 +38,7 @@ function linesToAsk(round: Round, { enterpriseId, isAdded }: Taking, lines: read
   const waitingLines = isAdded ? round.asked?.get(enterpriseId) : undefined;
   return lines.map(({ article, quantity }) => {
     const waiting = waitingLines?.get(article)?.quantity ?? 0;
-    const toConfirm = Decimal.sum(quantity, waiting).minus(takenOf(round, enterpriseId, article));
+    const toConfirm = Decimal.sum(quantity, waiting).minus(getTakenQuantity(round, enterpriseId, article));
     return { article, quantity: toConfirm.toFixed() };
   });
 }
@@ -48,7 +48,10 @@ function findReplaced(round: Round, { enterpriseId, isAdded }: Taking, lines: re
   const waitingLines = round.asked?.get(enterpriseId);
   if (isAdded || !waitingLines) return [];
   return lines
-    .filter(({ article, quantity }) => waitingLines.has(article) && quantity !== takenOf(round, enterpriseId, article))
+    .filter(
+      ({ article, quantity }) =>
+        waitingLines.has(article) && quantity !== getTakenQuantity(round, enterpriseId, article),
+    )
     .map(({ article }) => article);
 }
 

@@ -20,7 +20,7 @@ export const mostToTake = (article: Weighable, received: string): Decimal =>
   new Decimal(received).times(isWeighed(article) ? '1.05' : 1);
 
 /** The number of steps that a delivery is divided into. It is never more than were ordered. */
-export function stepsIn(article: Article, ordered: string, received: string): Decimal {
+export function countDeliveredSteps(article: Article, ordered: string, received: string): Decimal {
   const { step } = article;
   if (lightestFor(article, ordered).lte(received)) return new Decimal(ordered).divToInt(step);
   if (!isWeighed(article) || received === '0') return new Decimal(received).divToInt(step);

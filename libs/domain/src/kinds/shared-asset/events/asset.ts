@@ -119,7 +119,7 @@ const acquired = objectSchema({
 });
 
 /** The id of the account item for an asset's price. Each correction posts a new item. */
-export const priceItemOf = ({ assetId, replaces }: Static<typeof acquired>): string =>
+export const buildPriceItemId = ({ assetId, replaces }: Static<typeof acquired>): string =>
   replaces ? partId('price', assetId, replaces.itemId) : `${assetId}_price`;
 
 export const AcquisitionRecorded = defineEvent(

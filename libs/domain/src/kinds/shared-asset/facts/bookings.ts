@@ -37,10 +37,10 @@ export function confirmed(
   asset: Asset,
   event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver'>,
 ): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   return [
     // The earlier event is `undefined`, since this commitment replaces no earlier one.
-    ...commitmentFacts(asset, commitmentOf(booking), event.eventId, undefined, booking.bookingId),
+    ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, undefined, booking.bookingId),
     ...obligationDueFacts(asset, booking, 'BOOKING', event.association),
   ];
 }
@@ -48,11 +48,11 @@ export function confirmed(
 /** The commitment grows, and the asset is due back later. A booking that the use went on into counts neither way. */
 export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingExtended'>): NewFact[] {
   const { end, expectedCharge, joins } = event.data;
-  const booking = { ...bookingIn(asset, event), end, expectedCharge };
+  const booking = { ...requireBookingOfEvent(asset, event), end, expectedCharge };
   const joined = asset.bookings.get(joins ?? '');
   return [
     ...(joined ? unusedBookingFacts(asset, joined, event, { outcome: neutral }) : []),
-    ...commitmentFacts(asset, commitmentOf(booking), event.eventId, booking.confirmedBy, booking.bookingId),
+    ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, booking.confirmedBy, booking.bookingId),
     ...obligationDueFacts(asset, booking, booking.usage ? 'RETURN' : 'BOOKING', event.association),
   ];
 }
@@ -60,7 +60,7 @@ export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingE
 /** The duty counts neither way, whatever was observed before. Stating it again removes the earlier results. */
 export const voidedDutyFacts = (asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] => [
   ...obligationDueFacts(asset, booking, duty, association),
-  ...discharged(asset, booking, duty, { outcome: neutral, at: booking.start }),
+  ...dutyResultFacts(asset, booking, duty, { outcome: neutral, at: booking.start }),
 ];
 
 /**
@@ -69,7 +69,7 @@ export const voidedDutyFacts = (asset: Asset, booking: Booking, duty: Duty, asso
  * the missed part is stated, so that an excuse removes nothing else.
  */
 export function released(asset: Asset, event: RecordedSharedAssetEvent<'BookingReleased'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   const unforgiven = new Decimal(1).minus(booking.lateReleaseOutcome);
   const missedShare = unforgiven.times(partReleased(booking, event.data.kept));
   if (!event.data.late || missedShare.isZero()) return unusedBookingFacts(asset, booking, event, { outcome: neutral });
@@ -80,16 +80,16 @@ export function released(asset: Asset, event: RecordedSharedAssetEvent<'BookingR
 export const displaced = (
   asset: Asset,
   event: RecordedSharedAssetEvent<'BookingDisplaced' | 'BookingLapsed'>,
-): NewFact[] => unusedBookingFacts(asset, bookingIn(asset, event), event, { outcome: neutral });
+): NewFact[] => unusedBookingFacts(asset, requireBookingOfEvent(asset, event), event, { outcome: neutral });
 
 export function missed(asset: Asset, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   return bookingResult(asset, booking, event, { outcome: '0', at: booking.noShowAt });
 }
 
 /** The no-show or late release no longer counts. */
 export function excused(asset: Asset, event: RecordedSharedAssetEvent<'BookingExcused'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   const { status, noShowAt, closedAt } = booking;
   const at = status === 'RELEASED' ? orThrow(closedAt, 'the time of a release') : noShowAt;
   // A time that was billed as booked had counted as kept.
@@ -104,7 +104,7 @@ export const bookingResult = (
   { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
   observation: Observation,
 ): NewFact[] =>
-  discharged(asset, booking, 'BOOKING', { ...observation, ...factIds('booking', eventId, booking.blamedBy) });
+  dutyResultFacts(asset, booking, 'BOOKING', { ...observation, ...factIds('booking', eventId, booking.blamedBy) });
 
 /** Ends the commitment and states its result. There are no facts for a booking that was never confirmed. */
 const unusedBookingFacts = (
@@ -115,15 +115,23 @@ const unusedBookingFacts = (
 ): NewFact[] =>
   booking.status === 'CONFIRMED' && booking.confirmedBy
     ? [
-        ...commitmentEndedFacts(asset, commitmentOf(booking), event.eventId, booking.confirmedBy, booking.bookingId),
+        ...commitmentEndedFacts(
+          asset,
+          toBookingCommitment(booking),
+          event.eventId,
+          booking.confirmedBy,
+          booking.bookingId,
+        ),
         ...bookingResult(asset, booking, event, { ...observation, at: event.occurredAt }),
       ]
     : [];
 
-export const bookingIn = ({ bookings }: Asset, { data }: { readonly data: { readonly bookingId: string } }): Booking =>
-  getOrThrow(bookings, data.bookingId);
+export const requireBookingOfEvent = (
+  { bookings }: Asset,
+  { data }: { readonly data: { readonly bookingId: string } },
+): Booking => getOrThrow(bookings, data.bookingId);
 
-export const commitmentOf = (booking: Booking): Commitment => ({
+export const toBookingCommitment = (booking: Booking): Commitment => ({
   enterprise: booking.enterpriseId,
   quantity: hours(minutesOf(booking)),
   value: booking.expectedCharge,
@@ -151,7 +159,7 @@ export function obligationDueFacts(asset: Asset, booking: Booking, duty: Duty, a
   const counterparty = findCounterparty(asset, enterprise, association);
   if (!counterparty) return [];
   const { obligation, dueAt } = obligationTerms(booking, duty);
-  // The grace period is not in whole days. `discharged` takes it into account.
+  // The grace period is not in whole days. `dutyResultFacts` takes it into account.
   const due = { obligation, of: duty, enterprise, ...counterparty, dueAt, graceDays: 0, value };
   return [assetFact(asset, { fact: 'obligationDue', ...due }, bookingId)];
 }
@@ -168,7 +176,7 @@ interface Observation {
 }
 
 /** States how well the enterprise kept this duty. The owner of the asset has no duties to itself. */
-export function discharged(asset: Asset, booking: Booking, duty: Duty, { at, ...result }: Observation): NewFact[] {
+export function dutyResultFacts(asset: Asset, booking: Booking, duty: Duty, { at, ...result }: Observation): NewFact[] {
   const { enterpriseId: enterprise, bookingId } = booking;
   if (asset.owner.enterpriseId === enterprise) return [];
   const { obligation, dueAt, grace } = obligationTerms(booking, duty);

@@ -3,19 +3,19 @@
 import { lateOutcome, neutral, type Instant, type NewFact } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 import { graceEnd } from '../state/bookings';
-import { minutesDown } from '../state/downtimes';
+import { countDowntimeMinutes } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking } from '../state/asset';
 import { usesOfNextInvoice } from '../state/uninvoiced';
 import { requireUsage } from '../state/usage';
 import { assetFact, commitmentEndedFacts, joinedFacts } from './about';
 import {
-  bookingIn,
-  discharged,
+  requireBookingOfEvent,
+  dutyResultFacts,
   bookingResult,
   obligationDueFacts,
   confirmed,
-  commitmentOf,
+  toBookingCommitment,
   voidedDutyFacts,
 } from './bookings';
 import type { HireBasis } from '../events/enums';
@@ -29,7 +29,7 @@ export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
 
 /** The booking was kept. From now on the enterprise has to return the asset. */
 export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   const { isAsBooked, countsAsKept, at } = event.data;
   return [
     // The commitment of a displaced booking had ended.
@@ -41,10 +41,13 @@ export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetH
 
 /** The return counts as missed once its grace period has ended, unless the asset broke down during the use. */
 export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   const at = graceEnd(booking);
   const use = { start: requireUsage(booking).handedOverAt, end: at };
-  return returnResult(asset, booking, event, { outcome: minutesDown(asset, booking, use) > 0 ? neutral : '0', at });
+  return returnResult(asset, booking, event, {
+    outcome: countDowntimeMinutes(asset, booking, use) > 0 ? neutral : '0',
+    at,
+  });
 }
 
 /**
@@ -55,7 +58,7 @@ export function returned(
   asset: Asset,
   event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected' | 'UseCorrectedFromLogbook'>,
 ): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   if (booking.isFromLogbook) return [];
   // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: requireUsage(booking).handedOverAt, end: event.data.at } : event.data;
@@ -70,12 +73,12 @@ const returnResult = (
   { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
   observation: { readonly outcome: string; readonly at: Instant },
 ): NewFact[] =>
-  discharged(asset, booking, 'RETURN', { ...observation, ...factIds('return', eventId, booking.returnJudgedBy) });
+  dutyResultFacts(asset, booking, 'RETURN', { ...observation, ...factIds('return', eventId, booking.returnJudgedBy) });
 
 /** The return is not late if the asset broke down during the use, before it was due back. */
 function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
   const { end, returnGraceHours } = booking;
-  const isExcused = use.end > end && minutesDown(asset, booking, use) > 0;
+  const isExcused = use.end > end && countDowntimeMinutes(asset, booking, use) > 0;
   return isExcused ? neutral : lateOutcome(end, use.end, returnGraceHours * 3_600_000);
 }
 
@@ -85,10 +88,10 @@ export const entered = (asset: Asset, { data }: RecordedSharedAssetEvent<'UseEnt
 
 /** A withdrawn use counts neither for nor against the enterprise. */
 export function withdrawn(asset: Asset, event: RecordedSharedAssetEvent<'UseWithdrawn'>): NewFact[] {
-  const booking = bookingIn(asset, event);
+  const booking = requireBookingOfEvent(asset, event);
   if (!booking.confirmedBy) return [];
   return [
-    ...commitmentEndedFacts(asset, commitmentOf(booking), event.eventId, booking.confirmedBy, booking.bookingId),
+    ...commitmentEndedFacts(asset, toBookingCommitment(booking), event.eventId, booking.confirmedBy, booking.bookingId),
     ...voidedDutyFacts(asset, booking, 'BOOKING', event.association),
     ...voidedDutyFacts(asset, booking, 'RETURN', event.association),
   ];

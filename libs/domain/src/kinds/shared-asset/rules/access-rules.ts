@@ -1,6 +1,6 @@
 // Checks that the access rules of an asset don’t contradict each other.
 import type { Refusal } from '@jointly/kernel';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { refusal } from '../refusals';
 import type { AccessRules, Opening } from '../events/schemas';
 
@@ -17,7 +17,7 @@ export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {
       'The quota is smaller than the shortest booking, so nobody could book. Raise the quota.',
       'quota.minutes',
     );
-  return firstRefusalIn(openingHours, (opening, index) => openingRefusal(rules, opening, index));
+  return findFirstRefusal(openingHours, (opening, index) => openingRefusal(rules, opening, index));
 }
 
 /** Times of day are written so that they sort as text. */

@@ -1,7 +1,7 @@
 // Rules that several commands on shared assets have in common.
 import type { AssociationId, Command, EnterpriseId, PersonId, Refusal, StreamState } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
-import { hasRoleOrOffice, placeOf, type AssociationLookups, type OnBehalf } from '../../../authority';
+import { hasRoleOrOffice, determinePlace, type AssociationLookups, type OnBehalf } from '../../../authority';
 import type { ActionRule } from '../../../joint-action/commands-on';
 import { notInOwnMatter } from '../../../joint-action/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -26,7 +26,8 @@ export const isCommissioned: AssetRule = ({ commissionedAt }) =>
 
 /** The actor must be one of the asset's custodians, or a coordinator whose role is not limited to something else. */
 export const isCustodianOrCoordinator: AssetRule<unknown, AssociationLookups> = (asset, command, known) =>
-  asset.custodians.has(command.actor) || hasRoleOrOffice(known, command, ['COORDINATOR'], placeOf(asset, command.data))
+  asset.custodians.has(command.actor) ||
+  hasRoleOrOffice(known, command, ['COORDINATOR'], determinePlace(asset, command.data))
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'a custodian of the asset or a coordinator' });
 

@@ -6,7 +6,7 @@ import type { TariffTerms } from '../events/schemas';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { isCorrectable } from '../state/old-bookings';
 import { tariffAt } from '../state/tariffs';
-import { differenceOf } from '../state/uninvoiced';
+import { calculateBillDifference } from '../state/uninvoiced';
 import { billEvents } from './billing';
 
 /** One append has room for this many bills. The same correction then bills the next ones. */
@@ -31,7 +31,7 @@ export function billedAgainEvents(asset: Asset, wrong: Tariff, right: Tariff, no
   const corrected = withTariffReplaced(asset, wrong, right);
   return sortBy(listUsesUnder(asset, wrong, now), ['start'])
     .flatMap((use) => (use.bill ? billEvents(corrected, use, now) : []))
-    .filter(({ data }) => differenceOf(data as Rebilled) !== 0)
+    .filter(({ data }) => calculateBillDifference(data as Rebilled) !== 0)
     .slice(0, mostBilledAgain);
 }
 
@@ -58,6 +58,6 @@ export function listBillDifferences(
   return [...groupBy(bills, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, enterpriseBills]) => ({
     enterpriseId,
     uses: enterpriseBills.length,
-    difference: money(sumBy(enterpriseBills, differenceOf), asset.currency),
+    difference: money(sumBy(enterpriseBills, calculateBillDifference), asset.currency),
   }));
 }

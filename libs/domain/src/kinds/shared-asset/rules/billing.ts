@@ -9,7 +9,7 @@ import {
   money,
   orThrow,
   partId,
-  quantityOf,
+  quantityFromDecimal,
   type Instant,
   type Money,
   type Quantity,
@@ -25,11 +25,11 @@ import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
 import type { HireBasis } from '../events/enums';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { bookingIds } from '../state/bookings';
-import { minutesDown } from '../state/downtimes';
+import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
 import { sumCharged } from '../state/uninvoiced';
 import { periodEnd } from './local-time';
-import { otherUse } from './excuses';
+import { findOtherUse } from './excuses';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
 type Bill = Pick<
@@ -103,7 +103,7 @@ const feeParts: Readonly<Record<FeeCause, string>> = { NO_SHOW: 'no-show', LATE_
  * The fee by the tariff at the booking's start, if there is one. It is at most the fee that was known when the booking
  * was confirmed. For a part of the booked time, it is that part of the fee.
  */
-export function feeFor(
+export function bookingFeeEvents(
   asset: Asset,
   booking: Booking,
   cause: FeeCause,
@@ -163,14 +163,14 @@ function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booki
  */
 function billedMinutes(asset: Asset, booking: Booking): number {
   const { handedOverAt } = requireUsage(booking);
-  const previousUse = otherUse(asset, booking, { start: booking.start, end: handedOverAt });
+  const previousUse = findOtherUse(asset, booking, { start: booking.start, end: handedOverAt });
   return minutesInService(asset, booking, previousUse ? handedOverAt : earliest(booking.start, handedOverAt));
 }
 
 /** The minutes from `start` until the return in which the asset was in service. An excused use has none. */
 function minutesInService(asset: Asset, booking: Booking, start: Instant): number {
   const end = booking.excused ? start : requireReturnTime(booking);
-  return Math.max(0, minutesBetween(start, end) - minutesDown(asset, booking, { start, end }));
+  return Math.max(0, minutesBetween(start, end) - countDowntimeMinutes(asset, booking, { start, end }));
 }
 
 /** The meter readings at the hand-over and the return, with later corrections. An excused use has no units. */
@@ -183,7 +183,7 @@ function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from
 
 function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
   const interval = meterInterval(asset, booking);
-  return interval && quantityOf(new Decimal(interval.to).minus(interval.from), requireMeterUnit(asset));
+  return interval && quantityFromDecimal(new Decimal(interval.to).minus(interval.from), requireMeterUnit(asset));
 }
 
 /** Only an asset with a meter has readings. */

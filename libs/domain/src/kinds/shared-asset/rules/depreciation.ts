@@ -17,7 +17,7 @@ import type { SharedAssetEvent } from '../events';
 import type { Acquisition, Asset } from '../state/asset';
 
 /** The total that the seller gets, including grants. */
-export const priceOf = ({ price, granted }: { readonly price: Money; readonly granted?: Money }): Money =>
+export const sumPriceAndGrants = ({ price, granted }: { readonly price: Money; readonly granted?: Money }): Money =>
   granted ? addMoney(price, granted) : price;
 
 const daysPerYear = 365;

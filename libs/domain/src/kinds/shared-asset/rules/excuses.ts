@@ -18,7 +18,7 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
       field: 'occurredAt',
     });
   const time = { start: at, end: booking.end };
-  return blocksWithin(asset.calendar, time).length > 0 || otherUse(asset, booking, time)
+  return blocksWithin(asset.calendar, time).length > 0 || findOtherUse(asset, booking, time)
     ? refusal('NOT_CONFIRMED', {
         why: 'this booking was missed, and somebody else has its slot now. Excuse the booking instead',
         field: 'bookingId',
@@ -27,7 +27,7 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
 }
 
 /** Another use of the asset in this time, also after the end of its booking. */
-export const otherUse = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): Booking | undefined =>
+export const findOtherUse = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): Booking | undefined =>
   bookings.find(
     ({ bookingId: otherBookingId, usage }) =>
       otherBookingId !== bookingId &&

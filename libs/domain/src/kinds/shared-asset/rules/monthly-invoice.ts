@@ -3,7 +3,7 @@ import { ifSet, money, orThrow, partId, sumMinor, type Deadline, type Instant } 
 import type { BilledLine } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
 import type { Asset, UninvoicedUse } from '../state/asset';
-import { differenceOf, usesOfNextInvoice } from '../state/uninvoiced';
+import { calculateBillDifference, usesOfNextInvoice } from '../state/uninvoiced';
 import { ownersPart } from './billing';
 import { slotText } from './local-time';
 
@@ -42,6 +42,6 @@ function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
     name: slotText(use, timeZone),
     ...priced,
     ...(replaces && { isCorrection: true }),
-    minor: differenceOf(use),
+    minor: calculateBillDifference(use),
   };
 }

@@ -1,5 +1,13 @@
 // Whether a use that is entered later fits what is on record, and how a wrong one is withdrawn.
-import { Decimal, earliest, ifSet, quantityOf, type Quantity, type Instant, type Refusal } from '@jointly/kernel';
+import {
+  Decimal,
+  earliest,
+  ifSet,
+  quantityFromDecimal,
+  type Quantity,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { amountRefusal } from '../../../joint-action/amounts';
 import type { SharedAssetEvent } from '../events';
@@ -68,7 +76,7 @@ export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, la
   const last = new Decimal(lastReading);
   if (last.lt(first)) return refusal('READING_FALLS', { value: firstReading, at: time.start, field: 'lastReading' });
   const tariff = tariffAt(asset, time.start);
-  const tooDear = tariff && unitsRefusal(tariff, quantityOf(last.minus(first), unit));
+  const tooDear = tariff && unitsRefusal(tariff, quantityFromDecimal(last.minus(first), unit));
   return tooDear ?? outOfOrderRefusal(readings, time, first, last);
 }
 

@@ -1,6 +1,13 @@
 // What an approver is shown of changes to past uses and their bills.
 import { isEqual } from 'es-toolkit';
-import { Decimal, quantityOf, type Instant, type JsonObject, type JsonValue, type Money } from '@jointly/kernel';
+import {
+  Decimal,
+  quantityFromDecimal,
+  type Instant,
+  type JsonObject,
+  type JsonValue,
+  type Money,
+} from '@jointly/kernel';
 import { absoluteAmount } from '../../../framework/proposals';
 import type { TariffTerms } from '../events/schemas';
 import type { Asset } from '../state/asset';
@@ -23,7 +30,7 @@ export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): 
   if (!start || !end) return undefined;
   const tariff = tariffAt(asset, start);
   if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, isMember) ?? undefined;
-  const units = quantityOf(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
+  const units = quantityFromDecimal(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
   return priceQuantity(tariff, isMember, units).amount;
 }
 

@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { instant, type Instant } from '@jointly/kernel';
 import { localTime } from '../../../parts/time-zone';
-import { occurrences } from './recurrence';
+import { listOccurrences } from './recurrence';
 import type { Recurrence, Slot } from '../events/schemas';
 
 const most = 300;
@@ -14,7 +14,7 @@ function startsOf(
 ): Instant[] | string {
   const start = instant(first);
   const end = instant(Date.parse(start) + 3_600_000);
-  const slots = occurrences({ start, end, lastAt: instant(lastAt), ...recurrence }, 'Europe/Berlin', most);
+  const slots = listOccurrences({ start, end, lastAt: instant(lastAt), ...recurrence }, 'Europe/Berlin', most);
   return 'code' in slots ? slots.code : slots.map((slot) => slot.start);
 }
 
@@ -35,11 +35,11 @@ describe('a series of bookings', () => {
   ])('ends at 06:00 every night when the clocks go %s, and never collides with itself', (_way, day) => {
     const [start, end] = [22, 30].map((hour) => berlin(day, hour)) as [Instant, Instant];
     const lastAt = berlin(day, 70);
-    const nights = occurrences({ start, end, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
+    const nights = listOccurrences({ start, end, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
     expect(nights.map((night) => localTime(night.end, 'Europe/Berlin').hour)).toEqual([6, 6, 6]);
     const from = berlin(day, 0);
     const until = berlin(day, 24);
-    const days = occurrences({ start: from, end: until, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
+    const days = listOccurrences({ start: from, end: until, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
     expect(days.slice(1).map(({ start: next }) => next)).toEqual(days.slice(0, -1).map((day) => day.end));
   });
 

@@ -17,7 +17,7 @@ const units = { DAY: 'days', WEEK: 'weeks', MONTH: 'months' } as const;
  * The times of a series, the first included and the earliest first. Start and end keep their time of day in the time
  * zone when the clocks change. If a month is too short, the booking is on its last day.
  */
-export function occurrences(series: Series, timeZone: string, maxSlots: number): readonly Slot[] | Refusal {
+export function listOccurrences(series: Series, timeZone: string, maxSlots: number): readonly Slot[] | Refusal {
   const { start, end, every, interval = 1, lastAt } = series;
   const firstStart = localTime(start, timeZone);
   const firstEnd = localTime(end, timeZone);

@@ -6,7 +6,7 @@ import {
   Decimal,
   orThrow,
   partId,
-  quantityOf,
+  quantityFromDecimal,
   quantityToDecimal,
   withUnit,
   type Command,
@@ -77,12 +77,12 @@ export function joiningRefusal(run: Run, enterpriseId: EnterpriseId, quantity: Q
 }
 
 /** The event at the end of the time to join: the run takes place, or is cancelled because the quantity is too small. */
-export function joiningEnded({ assetId }: Asset, run: Run): SharedAssetEvent {
+export function joiningEndedEvent({ assetId }: Asset, run: Run): SharedAssetEvent {
   const { runId, minimum, capacity } = run;
   const { members, quantity, leftOut } = fillCapacity(run);
   if (members === 0 || quantity.lt(minimum?.value ?? 0))
     return { type: 'RunCancelled', data: { assetId, runId, cause: 'BELOW_MINIMUM' } };
-  const participation = { members, quantity: quantityOf(quantity, capacity.unit), leftOut };
+  const participation = { members, quantity: quantityFromDecimal(quantity, capacity.unit), leftOut };
   return { type: 'RunJoiningClosed', data: { assetId, runId, ...participation } };
 }
 
@@ -114,7 +114,7 @@ interface StatedCost {
 }
 
 /** Records the cost of a run and, if nobody has to approve it, each participant's part. */
-export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
+export function runCostStatedEvents(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
   const data = runCostData(asset, run, bill);
   const { invoiceTolerance: tolerance } = getRules(known.association);
   // A cost that another person has approved is corrected only with another approval.

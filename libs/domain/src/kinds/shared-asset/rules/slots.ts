@@ -67,7 +67,7 @@ function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefine
  * the time zone can't change the answer.
  */
 const isTooFar = (asset: Asset, { start }: Slot, now: Instant): boolean =>
-  start > daysAfter(now, asset.rules.horizonDays - 2) && start > horizonOf(asset, now);
+  start > daysAfter(now, asset.rules.horizonDays - 2) && start > calculateBookingHorizon(asset, now);
 
 function timeRefusal({ start, end }: Slot, now: Instant): Refusal | undefined {
   if (!isOnTheMinute(start)) return refusal('NOT_ON_THE_MINUTE', { field: 'start' });
@@ -87,8 +87,10 @@ export function partRefusal({ rules, timeZone }: Asset, booked: Slot, part: Slot
 }
 
 /** The latest time at which a booking can begin. */
-export const horizonOf = ({ rules, timeZone }: Pick<Schedule, 'rules' | 'timeZone'>, now: Instant): Instant =>
-  calendarLater(now, { days: rules.horizonDays }, timeZone);
+export const calculateBookingHorizon = (
+  { rules, timeZone }: Pick<Schedule, 'rules' | 'timeZone'>,
+  now: Instant,
+): Instant => calendarLater(now, { days: rules.horizonDays }, timeZone);
 
 export const isOnTheMinute = (at: Instant): boolean => at.endsWith(':00.000Z');
 
@@ -172,7 +174,7 @@ const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(st
 function searchablePeriod(schedule: Schedule, { from, until, now }: Within): Slot | undefined {
   if (now !== undefined && (schedule.plan?.due || isOutOfService(schedule, now))) return undefined;
   const start = roundUpToQuarterHour(now === undefined ? from : latest(from, now));
-  const end = now === undefined ? until : earliest(until, horizonOf(schedule, now));
+  const end = now === undefined ? until : earliest(until, calculateBookingHorizon(schedule, now));
   return start < end ? { start, end } : undefined;
 }
 

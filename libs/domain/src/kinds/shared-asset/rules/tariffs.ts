@@ -5,7 +5,7 @@ import {
   millisecondsBetween,
   money,
   moneyToDecimal,
-  quantityOf,
+  quantityFromDecimal,
   roundMoney,
   type Instant,
   type Money,
@@ -92,4 +92,4 @@ export const minutesBetween = (from: Instant, until: Instant): number =>
 
 /** With 6 decimals: 50 minutes are 0.833333 h. */
 export const hours = (minutes: number): Quantity =>
-  quantityOf(new Decimal(minutes).div(60).toDecimalPlaces(6), hourUnit);
+  quantityFromDecimal(new Decimal(minutes).div(60).toDecimalPlaces(6), hourUnit);

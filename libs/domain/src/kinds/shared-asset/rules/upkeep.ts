@@ -32,7 +32,7 @@ export const maintenanceDueEvents = ({ assetId }: Asset, cause: 'DATE' | 'METER'
 ];
 
 /** Records that maintenance is due by the meter or by date, unless this is recorded already. */
-export function dueMaintenance(asset: Asset, now: Instant): SharedAssetEvent[] {
+export function eventsIfMaintenanceIsDue(asset: Asset, now: Instant): SharedAssetEvent[] {
   const date = dueByDate(asset);
   if (date !== undefined && date <= now) return maintenanceDueEvents(asset, 'DATE');
   // Planned maintenance postpones this until its planned end.
@@ -45,7 +45,7 @@ export const withDueMaintenance = (
   asset: Asset,
   events: readonly SharedAssetEvent[],
   now: Instant,
-): SharedAssetEvent[] => [...events, ...dueMaintenance(stateAfter(asset, events, now), now)];
+): SharedAssetEvent[] => [...events, ...eventsIfMaintenanceIsDue(stateAfter(asset, events, now), now)];
 
 const isDueByMeter = (asset: Asset): boolean =>
   asset.status === 'SHARED' && asset.plan !== undefined && !asset.plan.due && isIntervalUsedUp(asset.plan, asset);

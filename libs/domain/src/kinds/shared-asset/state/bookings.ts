@@ -62,8 +62,8 @@ export function withoutBooking(asset: Asset, bookingId: string): Asset {
 
 /** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */
 function withBookingReplaced(asset: Asset, before: Booking | undefined, after: Booking | undefined): Asset {
-  const removed = before && blockOf(before);
-  const added = after && blockOf(after);
+  const removed = before && findBookingBlock(before);
+  const added = after && findBookingBlock(after);
   const cleared = removed ? withoutBlock(asset.calendar, removed) : asset.calendar;
   const quotaUseWithout = addToQuotaUse(asset.quotaUse, before, -1);
   const agendaWithout = removeFromAgenda(asset.agenda, before);
@@ -76,7 +76,7 @@ function withBookingReplaced(asset: Asset, before: Booking | undefined, after: B
 }
 
 /** The occupied time: from the start, or from an earlier hand-over, until the end, or until an earlier return. */
-export function blockOf(booking: Booking): Block | undefined {
+export function findBookingBlock(booking: Booking): Block | undefined {
   if (!occupyingStatuses.includes(booking.status)) return undefined;
   const { handedOverAt = booking.start, returnedAt = booking.end } = booking.usage ?? {};
   const start = earliest(booking.start, handedOverAt);

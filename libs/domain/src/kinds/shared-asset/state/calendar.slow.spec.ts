@@ -3,7 +3,7 @@ import { is, List as ListOf, Map as MapOf } from 'immutable';
 import { later, type DomainEvent, type EnterpriseId, type RecordedEvent, type Instant } from '@jointly/kernel';
 import { AssetStory, custodian, delegateOf, memberId, monday, filterPressId, type Answer } from '../../../testing';
 import { sharedAsset } from '../aggregate';
-import { blockOf, countsToQuota, firstDay, isUpcoming, quotaKey } from './bookings';
+import { findBookingBlock, countsToQuota, firstDay, isUpcoming, quotaKey } from './bookings';
 import { blocksWithin, overlap, type Block } from './calendar';
 import { ConfirmBooking, ReleaseBooking, RequestBooking } from '../commands';
 import { CancelRun, RequestRecurringBooking, ScheduleRun } from '../commands';
@@ -161,7 +161,7 @@ const blocksOf = ({ calendar }: Asset): readonly Block[] =>
 /** Pairs that take the same time, though bookings share it with nothing; only what is in use may be down too. */
 function overlapping(asset: Asset): [Slot, Slot][] {
   const bookings = [...asset.bookings.values()];
-  const own = bookings.map(blockOf).filter((block) => block !== undefined);
+  const own = bookings.map(findBookingBlock).filter((block) => block !== undefined);
   const others = blocksOf(asset).filter(({ of }) => of !== 'BOOKING');
   const together = own.flatMap((first, index) => own.slice(index + 1).map((second): [Slot, Slot] => [first, second]));
   const apart = bookings.filter(isUpcoming).flatMap((booking) => others.map((block): [Slot, Slot] => [booking, block]));
@@ -171,7 +171,7 @@ function overlapping(asset: Asset): [Slot, Slot][] {
 /** Calendar, quota and agenda tell what the bookings tell. */
 function expectIndexesToAgree(asset: Asset): void {
   const bookings = [...asset.bookings.values()];
-  const own = bookings.map(blockOf).filter((block) => block !== undefined);
+  const own = bookings.map(findBookingBlock).filter((block) => block !== undefined);
   const ids = (blocks: readonly Block[]) => blocks.map(({ id, start, end }) => `${id} ${start} ${end}`).sort();
   expect(ids(blocksOf(asset).filter(({ of }) => of === 'BOOKING'))).toEqual(ids(own));
   const used: Record<string, number> = {};

@@ -19,7 +19,7 @@ export const allActForEnterprise = (
  * counted, since the asset should have been back by then. Nor is one that only people of the booking's own enterprise
  * reported, since nobody lowers their own bill.
  */
-export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot): number {
+export function countDowntimeMinutes(asset: Asset, booking: Booking, { start, end }: Slot): number {
   let countedUntil = start;
   let minutes = 0;
   // Reports may overlap if they were recorded later.

@@ -19,12 +19,12 @@ export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
 }
 
 /** What a bill adds to the one that it replaces, in minor units. */
-export const differenceOf = ({ amount, replaces }: Pick<UninvoicedUse, 'amount' | 'replaces'>): number =>
+export const calculateBillDifference = ({ amount, replaces }: Pick<UninvoicedUse, 'amount' | 'replaces'>): number =>
   amount.minor - (replaces?.amount.minor ?? 0);
 
 /** The sum of the use's bills that are on no invoice yet, in minor units. */
 export const sumUninvoiced = ({ uninvoiced = [] }: Asset, bookingId: string): number =>
-  sumBy(uninvoiced, (use) => (use.bookingId === bookingId ? differenceOf(use) : 0));
+  sumBy(uninvoiced, (use) => (use.bookingId === bookingId ? calculateBillDifference(use) : 0));
 
 /** The part of the use's bill that is on the enterprise's account already, in minor units. */
 export const sumCharged = (asset: Asset, { bookingId, bill }: Booking): number =>

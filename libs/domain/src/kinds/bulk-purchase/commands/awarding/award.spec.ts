@@ -13,7 +13,7 @@ import {
   verifier,
 } from '../../../../testing';
 import * as commands from '..';
-import { phaseOf } from '../../state/phase';
+import { derivePurchasePhase } from '../../state/phase';
 
 const usual = { basis: 'STANDALONE', source: 'Price list', quotedAt: morning, evidence: paper } as const;
 
@@ -164,17 +164,17 @@ describe('a direct award', () => {
 
   it('binds once another person approved it', () => {
     const { story } = proposed();
-    expect(phaseOf(story.state)).toBe('AWARDED');
+    expect(derivePurchasePhase(story.state)).toBe('AWARDED');
     expect(story.tries(commands.ApproveAward, {}).refusal?.code).toBe('SAME_PERSON');
     story.does(commands.ApproveAward, {}, committee);
-    expect(phaseOf(story.state)).toBe('COMMITTING');
+    expect(derivePurchasePhase(story.state)).toBe('COMMITTING');
     expect(story.tries(commands.ApproveAward, {}, committee).refusal?.code).toBe('ALREADY_APPROVED');
   });
 
   it('needs as many approvals as the association’s rules require, each by a different person', () => {
     const { story } = proposed(new PurchaseStory({ rules: { awardApprovals: 2 } }));
     story.does(commands.ApproveAward, {}, committee);
-    expect(phaseOf(story.state)).toBe('AWARDED');
+    expect(derivePurchasePhase(story.state)).toBe('AWARDED');
     expect(story.tries(commands.ApproveAward, {}, committee).refusal?.code).toBe('ALREADY_APPROVED');
   });
 
@@ -231,7 +231,7 @@ describe('a direct award', () => {
       story.tries(commands.RejectAward, { reason: 'Too dear.' }, actor).refusal?.code;
     expect(rejects(treasurer)).toBe('NOT_PERMITTED');
     expect(rejects(committee)).toBeUndefined();
-    expect(phaseOf(story.state)).toBe('TENDERING');
+    expect(derivePurchasePhase(story.state)).toBe('TENDERING');
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal).toBeUndefined();
     rejects(committee);
     const terms = { ...story.terms, minimumMembers: 3 };

@@ -1,6 +1,6 @@
 // The award is the choice of one supplier's offer. A coordinator proposes it, and other people approve or reject it.
 // This file also has the rules that make an offer valid.
-import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
+import { accept, defineIdKind, optional, described, type Money, type Refusal } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -9,7 +9,7 @@ import {
   type AssociationLookups,
 } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
@@ -32,7 +32,7 @@ import { purchaseCommand, purchaseApproval } from '../purchase-command';
 type OfferInput = Omit<FieldValues<typeof offerFields>, 'supplierId'>;
 
 /** The id of the offer that this command records. */
-export const newOfferId = newIdOf('offer');
+export const newOfferId = defineIdKind('offer');
 
 export const demandIsClosed: PurchaseRule = ({ demandClosed }) =>
   demandClosed ? undefined : refusal('DEMAND_STILL_OPEN');
@@ -57,7 +57,7 @@ export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => 
     scheduleRefusal(inSupplierCurrency, data.tiers, 'tiers') ??
     quantityRefusal(purchase, data.minimumOrder, 'minimumOrder') ??
     quantityRefusal(purchase, data.pack, 'pack') ??
-    firstRefusalIn(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`)) ??
+    findFirstRefusal(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`)) ??
     (data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined) ??
     amountRefusal(highestTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity), 'tiers')
   );
@@ -88,14 +88,14 @@ function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): 
 }
 
 /** What the demanded quantity costs under this offer, with all charges. */
-export function awardValue(purchase: Purchase, offerId: string): Money {
+export function calculateAwardValue(purchase: Purchase, offerId: string): Money {
   const offer = getOrThrow(purchase.offers, offerId);
   return toMoney(landedTotal(offer, purchase, demandPool(purchase).quantity), purchase);
 }
 
 /** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
 const isApprovedByOwner: PurchaseRule<{ readonly offerId: string }, AssociationLookups> = (purchase, { data }, known) =>
-  spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(purchase, data.offerId) });
+  spendingRefusal(known, { on: purchase.purchaseId, total: calculateAwardValue(purchase, data.offerId) });
 
 /** A reason is required if another offer costs less. */
 const dearerOfferHasReason: PurchaseRule<{ readonly offerId: string; readonly reason?: string }> = (
@@ -137,7 +137,7 @@ export function awardProposedEvent(
   const { directAwardLimit, awardApprovals } = getRules(association);
   const { purchaseId } = purchase;
   const { supplierId } = getOrThrow(purchase.offers, offerId);
-  const estimatedValue = awardValue(purchase, offerId);
+  const estimatedValue = calculateAwardValue(purchase, offerId);
   const isBelowDirectAwardLimit = !owner && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
   // If a consortium buys, it is the `owner`. Its members decided on the purchase already, so two people are enough for
   // the award: one proposes it, and another approves it.

@@ -16,7 +16,7 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, nonEmptyListSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
 import { isMemberBasis } from '../../state/baseline';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { replacedReason } from '../../../../framework/approval';
 import { baselineFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -92,7 +92,7 @@ function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices
   if (!memberPrices || schedule)
     return refusal('WRONG_BASELINE', { basis, figures: 'the price that each member paid', field: 'memberPrices' });
   const namedEnterprises = new Set<EnterpriseId>();
-  return firstRefusalIn(memberPrices, ({ enterpriseId, unitPrice }, index) => {
+  return findFirstRefusal(memberPrices, ({ enterpriseId, unitPrice }, index) => {
     if (namedEnterprises.has(enterpriseId)) return refusal('NAMED_TWICE', { field: `memberPrices.${index}` });
     namedEnterprises.add(enterpriseId);
     return currencyRefusal(purchase, unitPrice, `memberPrices.${index}.unitPrice`);

@@ -1,8 +1,8 @@
 import { days, later, type PersonId } from '@jointly/kernel';
 import { cda, committee, coordinator, idIn, memberId, paper, PurchaseStory, supplierId } from '../../../../testing';
 import * as commands from '..';
-import { outlookOf } from '../../rules/outlook';
-import { phaseOf } from '../../state/phase';
+import { calculatePurchaseOutlook } from '../../rules/outlook';
+import { derivePurchasePhase } from '../../state/phase';
 
 /** The members want 600 kg, which cost 700 each alone. */
 const priced = (): PurchaseStory => {
@@ -66,17 +66,17 @@ describe('Withdrawing an award', () => {
       { type: 'AwardWithdrawn', data: { offerId: best, ...why } },
       { type: 'AwardProposed', data: { offerId: next } },
     ]);
-    expect(phaseOf(story.state)).toBe('AWARDED');
+    expect(derivePurchasePhase(story.state)).toBe('AWARDED');
     expect(story.tries(commands.ApproveAward, {}).refusal?.code).toBe('SAME_PERSON');
     story.does(commands.ApproveAward, {}, committee);
-    expect(phaseOf(story.state)).toBe('COMMITTING');
+    expect(derivePurchasePhase(story.state)).toBe('COMMITTING');
   });
 
   it('releases only members whose maximum the new price exceeds', () => {
     const { story } = awarded();
     story.does(commands.WithdrawAward, why);
     story.does(commands.ApproveAward, {}, committee);
-    const { bound, released } = outlookOf(story.purchase);
+    const { bound, released } = calculatePurchaseOutlook(story.purchase);
     expect([[...bound.keys()], [...released.keys()]]).toEqual([[memberId(2), memberId(3)], [memberId(1)]]);
   });
 

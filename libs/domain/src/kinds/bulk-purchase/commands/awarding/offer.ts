@@ -25,7 +25,7 @@ import { purchaseCommand } from '../purchase-command';
 import { withRecordedOffer } from '../../state/evolve/award';
 import {
   awardProposedEvent,
-  awardValue,
+  calculateAwardValue,
   baselineIsVerified,
   correctionRefusal,
   demandIsClosed,
@@ -63,7 +63,7 @@ const mayEndAward: PurchaseRule<Correcting, AssociationLookups> = (purchase, com
 
 /** A corrected offer is proposed again if its award would need no new reason. */
 function proposedAgainEvents(purchase: Purchase, offerId: string, proposedBy: PersonId, known: AssociationLookups) {
-  const total = awardValue(purchase, offerId);
+  const total = calculateAwardValue(purchase, offerId);
   const refused = spendingRefusal(known, { on: purchase.purchaseId, total });
   if (refused || !isBestOffer(purchase, offerId)) return [];
   const proposed = awardProposedEvent(purchase, offerId, known);

@@ -11,7 +11,7 @@ import { awardedOffer, requireAwardedOffer } from '../../rules/pool';
 import { hasNoConflict } from '../../../../joint-action/conflict';
 import { type PurchaseRule } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
-import { awardProposedEvent, awardValue } from './award';
+import { awardProposedEvent, calculateAwardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, undoneByTwo } from '../../../../authority';
 
@@ -23,7 +23,7 @@ const isNotOrdered: PurchaseRule = (purchase) => {
 /** The cheapest offer that can be ordered, has not expired, and is within what the buyer may spend. */
 function findNextBestOffer(purchase: Purchase, now: Instant, known: AssociationLookups) {
   const isWithinLimit = (offerId: string): boolean =>
-    !spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(purchase, offerId) });
+    !spendingRefusal(known, { on: purchase.purchaseId, total: calculateAwardValue(purchase, offerId) });
   // Once an award is approved, the log does not record that offers expire. So their dates are checked here.
   const isUnexpired = (offerId: string): boolean => getOrThrow(purchase.offers, offerId).expiresAt > now;
   return compareOffers(purchase)?.offers.find(

@@ -2,7 +2,7 @@ import { type JsonObject, type Money } from '@jointly/kernel';
 import { bulkPurchaseStream } from '../../../../framework/streams';
 import { delegateOf, memberId, PurchaseStory, testAssociation } from '../../../../testing';
 import * as commands from '..';
-import { phaseOf } from '../../state/phase';
+import { derivePurchasePhase } from '../../state/phase';
 
 const first = memberId(1);
 const second = memberId(2);
@@ -91,7 +91,7 @@ describe('the threshold of a purchase (its minimum quantity and number of member
   it('leaves the purchase open for confirmation if it is met at the deadline', () => {
     const story = new PurchaseStory().commit().wait(60);
     story.does(commands.ConfirmPurchase, {});
-    expect(phaseOf(story.state)).toBe('ORDERED');
+    expect(derivePurchasePhase(story.state)).toBe('ORDERED');
   });
 
   it('fails a purchase without an award at the commitment deadline', () => {
@@ -107,7 +107,7 @@ describe('a purchase that can go ahead and is not confirmed', () => {
     const tick = () => story.world.tick(bulkPurchaseStream(testAssociation, story.id));
     story.wait(73);
     tick();
-    expect(phaseOf(story.state)).toBe('COMMITTING');
+    expect(derivePurchasePhase(story.state)).toBe('COMMITTING');
     story.wait(1);
     tick();
     expect(story.events.at(-1)).toMatchObject({

@@ -10,11 +10,11 @@ import { quantityRefusal } from '../../../../parts/item';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bounds';
-import { followingOrder, withFollowingOrder, type CorrectedQuantity } from '../../rules/corrected-order';
+import { recalculatePurchaseOrder, withFollowingOrder, type CorrectedQuantity } from '../../rules/corrected-order';
 import { estimatedCost } from '../../rules/estimate';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { awardedOffer, committedPool } from '../../rules/pool';
-import { prepaymentFor, prepaymentRequestEvents } from '../../rules/prepayment';
+import { calculatePurchasePrepayment, prepaymentRequestEvents } from '../../rules/prepayment';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../../rules/purchase';
 import { frozenBaselines } from '../../state/baseline';
 import { findOrder, isTakenOut, withQuantity } from '../../state/evolve/commitment';
@@ -59,7 +59,7 @@ const isValidNewQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qu
 
 /** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
 export function awardLimitRefusal(changed: Purchase, known: MemberLookups) {
-  const total = followingOrder(changed)?.landedCost;
+  const total = recalculatePurchaseOrder(changed)?.landedCost;
   const orderedTotal = changed.confirmation?.landedCost.minor ?? 0;
   if (!total || total.minor <= orderedTotal) return undefined;
   const limit = changed.award?.limit;
@@ -78,7 +78,7 @@ function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
 
 /** The events that adjust the order and the members' parts to changed commitments. There are none before the order. */
 export function followingEvents(changed: Purchase): BulkPurchaseEvent[] {
-  const order = followingOrder(changed);
+  const order = recalculatePurchaseOrder(changed);
   return order ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changed))] : [];
 }
 
@@ -96,7 +96,7 @@ export function correctedQuantityEvents(
         estimatedCost: estimatedCost(purchase, member, quantity),
         baselines: frozenBaselines(purchase, member, quantity),
       };
-  const paysLessAhead = prepaymentFor(purchase, figures) < purchase.prepayments.get(member, 0);
+  const paysLessAhead = calculatePurchasePrepayment(purchase, figures) < purchase.prepayments.get(member, 0);
   return [
     { type: 'CommitmentCorrected', data: { ...data, was, ...figures } },
     ...(paysLessAhead ? prepaymentRequestEvents(purchase, commandId, member, figures) : []),

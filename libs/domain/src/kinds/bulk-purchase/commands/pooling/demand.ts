@@ -3,7 +3,7 @@
 //
 // A command checks who may send it (`allowed`), then its `rules` in their order, and then `decide` returns its events.
 // A rule returns a refusal, or undefined if it has no objection.
-import { accept, quantityOf, quantityToDecimal, type Refusal } from '@jointly/kernel';
+import { accept, quantityFromDecimal, quantityToDecimal, type Refusal } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../../../authority';
 import type { ByEnterprise } from '../../../../framework/lookups';
 import type { FieldValues } from '../../../../framework/schemas';
@@ -82,7 +82,7 @@ export function demandClosedEvent(purchase: Purchase, closedBy: 'COORDINATOR' | 
     data: {
       purchaseId: purchase.purchaseId,
       by: closedBy,
-      quantity: quantityOf(pool.quantity, purchase.item.unit),
+      quantity: quantityFromDecimal(pool.quantity, purchase.item.unit),
       members: pool.members,
     },
   };

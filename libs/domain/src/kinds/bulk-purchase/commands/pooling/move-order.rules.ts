@@ -1,6 +1,6 @@
 // The rules for moving an order or a demand that was entered for the wrong member (`fromEnterpriseId`) to the right
 // member (`enterpriseId`).
-import { Decimal, inputRefusal, quantityOf } from '@jointly/kernel';
+import { Decimal, inputRefusal, quantityFromDecimal } from '@jointly/kernel';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { noSuch } from '../../../../framework/refusals';
 import { mostToHandOut } from '../../hand-out/rules';
@@ -12,7 +12,7 @@ import { memberQuantityRefusal } from '../../rules/packs';
 import { awardedOffer } from '../../rules/pool';
 import { sumQuantities } from '../../rules/pricing';
 import { currencyRefusal, type PurchaseRule } from '../../rules/purchase';
-import { memberQuantities, totalAccepted } from '../../rules/sharing';
+import { calculateMemberQuantities, totalAccepted } from '../../rules/sharing';
 import { findOrder } from '../../state/evolve/commitment';
 
 type MoveRule = PurchaseRule<Move>;
@@ -69,9 +69,11 @@ const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLand
 const fitsHandOut: MoveRule = (purchase, { data }) => {
   if (!purchase.accepted || !purchase.handOut) return undefined;
   const after = withFollowingOrder(withMovedOrder(purchase, data));
-  const taken = sumQuantities(memberQuantities(after, totalAccepted(after)).map(([, quantity]) => quantity));
+  const taken = sumQuantities(calculateMemberQuantities(after, totalAccepted(after)).map(([, quantity]) => quantity));
   const most = mostToHandOut(purchase);
-  return taken.lte(most) ? undefined : refusal('HANDED_OUT_TO_OTHERS', { most: quantityOf(most, purchase.item.unit) });
+  return taken.lte(most)
+    ? undefined
+    : refusal('HANDED_OUT_TO_OTHERS', { most: quantityFromDecimal(most, purchase.item.unit) });
 };
 
 export const canBeMoved = [hasPartToMove, rightMemberHasNone, noHandOutWaits, isWithinOrder, coversPrice, fitsHandOut];

@@ -12,7 +12,7 @@ import {
   type PurchaseSetting,
 } from '../../../../testing';
 import { AbsorbExcessCost, DeclareDeliveryComplete, RecordInvoice, RecordSettlement, VoidInvoice } from '..';
-import { phaseOf } from '../../state/phase';
+import { derivePurchasePhase } from '../../state/phase';
 import type { CostsAllocated, MemberCostAllocated } from '../../events';
 
 type Header = EventOf<typeof CostsAllocated>['data'];
@@ -151,7 +151,7 @@ describe('a delivery of which nothing was accepted', () => {
     expect(members).toEqual([]);
     expect(header).toMatchObject({ members: 0, borneByAssociation: { minor: 700_00 } });
     story.pay(supplierId, 700_00);
-    expect(phaseOf(story.state)).toBe('CLOSED');
+    expect(derivePurchasePhase(story.state)).toBe('CLOSED');
   });
 });
 
@@ -178,13 +178,13 @@ describe('closing a purchase', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     for (const [index, member] of story.members.entries()) story.pay(member, (index + 1) * 9_000_00);
-    expect(phaseOf(story.state)).toBe('SETTLING');
+    expect(derivePurchasePhase(story.state)).toBe('SETTLING');
     const itemId = idIn(story.pay(supplierId, 54_000_00), 'itemId');
-    expect(phaseOf(story.state)).toBe('CLOSED');
+    expect(derivePurchasePhase(story.state)).toBe('CLOSED');
     story.reverse(supplierId, itemId);
-    expect(phaseOf(story.state)).toBe('SETTLING');
+    expect(derivePurchasePhase(story.state)).toBe('SETTLING');
     story.pay(supplierId, 54_000_00);
-    expect(phaseOf(story.state)).toBe('CLOSED');
+    expect(derivePurchasePhase(story.state)).toBe('CLOSED');
   });
 
   it('counts a charge as paid only if the system reports it, and ignores unknown charges', () => {

@@ -1,22 +1,22 @@
 // The association bears costs that members' maximum prices don't cover.
 import { Type } from '@sinclair/typebox';
-import { accept, money, newIdOf, optional } from '@jointly/kernel';
+import { accept, money, defineIdKind, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../../accounts/state/balances';
 import { getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
 import type { AccountLookups } from '../../../../accounts/lookups';
 import { secondPersonRefusal } from '../../../../framework/approval';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
 import { ownAccountStream } from '../../../../framework/streams';
 import { refusal } from '../../refusals';
 import { allocateInvoices } from '../../rules/allocation';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { costAllocationEvents, approvedInvoices, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
+import { costAllocationEvents, listInvoicesToShare, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
-export const newAllocationId = newIdOf('allocation');
+export const newAllocationId = defineIdKind('allocation');
 
 /** `accepted` is present once the delivery is complete. After a cancellation, no more goods are awaited. */
 const isDelivered: PurchaseRule = ({ accepted, status }) =>
@@ -26,7 +26,7 @@ const waitsForNoHandOut: PurchaseRule = (purchase) =>
   waitsForHandOut(purchase) ? refusal('HAND_OUT_WAITS') : undefined;
 
 const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, { association }) => {
-  const toAllocate = approvedInvoices(purchase);
+  const toAllocate = listInvoicesToShare(purchase);
   if (toAllocate.length === 0) return refusal('NOTHING_TO_ALLOCATE');
   return isAsAgreed(purchase, toAllocate, getRules(association).invoiceTolerance)
     ? undefined
@@ -34,7 +34,7 @@ const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase
 };
 
 const invoicesAreRecordedByOthers: PurchaseRule = (purchase, { actor }) =>
-  firstRefusalIn(approvedInvoices(purchase), (id) =>
+  findFirstRefusal(listInvoicesToShare(purchase), (id) =>
     secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }),
   );
 
@@ -43,7 +43,7 @@ const reserveFor = ({ purchaseId: id }: Purchase, { account }: AccountLookups): 
   Math.max(0, freeReserve(account.state, { kind: 'bulkPurchase', id }));
 
 const reserveSuffices: PurchaseRule<{ readonly asLoss?: boolean }, AccountLookups> = (purchase, { data }, known) => {
-  const { excess } = allocateInvoices(purchase, approvedInvoices(purchase));
+  const { excess } = allocateInvoices(purchase, listInvoicesToShare(purchase));
   const reserve = reserveFor(purchase, known);
   if (data.asLoss || excess.minor <= reserve) return undefined;
   return refusal('RESERVE_SHORT', { reserve: money(reserve, excess.currency), excess });
@@ -79,6 +79,6 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
   decide: ({ id, now }, purchase, known) => {
     const rules = getRules(known.association);
     const allocating = { allocationId: newAllocationId(id), now, ...rules, reserve: reserveFor(purchase, known) };
-    return accept(...costAllocationEvents(purchase, approvedInvoices(purchase), allocating));
+    return accept(...costAllocationEvents(purchase, listInvoicesToShare(purchase), allocating));
   },
 });

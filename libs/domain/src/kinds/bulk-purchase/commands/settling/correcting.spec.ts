@@ -14,7 +14,7 @@ import {
 } from '../../../../testing';
 import { ApproveInvoice, AbsorbExcessCost, CancelBulkPurchase, RecordInvoice, VoidInvoice } from '..';
 import { quote } from '../../rules/quote';
-import { phaseOf } from '../../state/phase';
+import { derivePurchasePhase } from '../../state/phase';
 
 const price = (amount: string) => ({ amount, currency: 'ETB' });
 
@@ -93,9 +93,9 @@ function settled(): PurchaseStory {
 describe('a bulk purchase', () => {
   it('is not closed while its supplier is owed anything', () => {
     const story = settled();
-    expect(phaseOf(story.state)).toBe('SETTLING');
+    expect(derivePurchasePhase(story.state)).toBe('SETTLING');
     story.pay(supplierId, 51_000_00);
-    expect(phaseOf(story.state)).toBe('CLOSED');
+    expect(derivePurchasePhase(story.state)).toBe('CLOSED');
   });
 
   it('sets an advance against the supplier’s invoice, and makes the rest due when it closes', () => {
@@ -124,7 +124,7 @@ describe('a bulk purchase', () => {
     const story = settled();
     story.pay(supplierId, 51_000_00);
     story.invoice([{ kind: 'DUTY', minor: 3_000_00 }], 'D-1');
-    expect([owed(story), phaseOf(story.state)]).toEqual([[1_000, 1_000, 0, 0], 'SETTLING']);
+    expect([owed(story), derivePurchasePhase(story.state)]).toEqual([[1_000, 1_000, 0, 0], 'SETTLING']);
     expect(story.balance('loss')).toBe(1_000_00);
   });
 });

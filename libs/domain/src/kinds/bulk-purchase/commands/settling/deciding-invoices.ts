@@ -10,7 +10,7 @@ import { idSchema, objectionSchema, reasonSchema, type FieldValues } from '../..
 import { refusal } from '../../refusals';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { netOfAll } from '../../rules/tax';
+import { sumNetOfLines } from '../../rules/tax';
 import {
   findStandingOriginal,
   findWaitingCorrection,
@@ -59,7 +59,7 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
   const fromOthers = approved.filter(({ supplierId }) => supplierId !== order.supplierId);
   const sumNet = (summed: typeof approved): number => {
     const lines = summed.flatMap((invoice) => invoice.lines);
-    return netOfAll(lines, currency).minor;
+    return sumNetOfLines(lines, currency).minor;
   };
   const total = money(Math.max(sumNet(fromAwarded), order.landedCost.minor) + sumNet(fromOthers), currency);
   return spendingRefusal(known, { on: purchaseId, total });

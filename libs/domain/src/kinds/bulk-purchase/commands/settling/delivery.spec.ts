@@ -1,7 +1,7 @@
 import { later, type Instant } from '@jointly/kernel';
 import { coordinator, delegateOf, inspector, memberId, PurchaseStory, supplierId } from '../../../../testing';
 import * as commands from '..';
-import { phaseOf } from '../../state/phase';
+import { derivePurchasePhase } from '../../state/phase';
 
 function recorded(story: PurchaseStory, value: string): string {
   const { events } = story.does(commands.RecordDelivery, { quantity: story.kg(value) });
@@ -65,18 +65,18 @@ describe('a delivery for a bulk purchase', () => {
 
   it('is complete when everything ordered is inspected, and each member gets its committed quantity', () => {
     const story = new PurchaseStory().order().deliver('400').deliver('200');
-    expect(phaseOf(story.state)).toBe('SETTLING');
+    expect(derivePurchasePhase(story.state)).toBe('SETTLING');
     expect(shares(story)).toEqual(['100', '200', '300']);
     expect(story.tries(commands.DeclareDeliveryComplete, {}).refusal?.code).toBe('DELIVERY_COMPLETE');
   });
 
   it('reopens the delivery phase if it replaces rejected goods', () => {
     const story = new PurchaseStory().order().deliver('600', '540');
-    expect([phaseOf(story.state), ...shares(story)]).toEqual(['SETTLING', '90', '180', '270']);
+    expect([derivePurchasePhase(story.state), ...shares(story)]).toEqual(['SETTLING', '90', '180', '270']);
     const deliveryId = recorded(story, '60');
-    expect(phaseOf(story.state)).toBe('DELIVERING');
+    expect(derivePurchasePhase(story.state)).toBe('DELIVERING');
     inspects(story, deliveryId, '60');
-    expect([phaseOf(story.state), ...shares(story)]).toEqual(['SETTLING', '100', '200', '300']);
+    expect([derivePurchasePhase(story.state), ...shares(story)]).toEqual(['SETTLING', '100', '200', '300']);
   });
 
   it('can be inspected again after a wrong inspection is withdrawn', () => {
@@ -122,9 +122,9 @@ describe('a delivery for a bulk purchase', () => {
     const small = recorded(story, '10');
     const large = recorded(story, '600');
     inspects(story, large, '600');
-    expect(phaseOf(story.state)).toBe('DELIVERING');
+    expect(derivePurchasePhase(story.state)).toBe('DELIVERING');
     inspects(story, small, '10');
-    expect(phaseOf(story.state)).toBe('SETTLING');
+    expect(derivePurchasePhase(story.state)).toBe('SETTLING');
   });
 });
 
@@ -156,7 +156,7 @@ describe('a short delivery', () => {
     const story = new PurchaseStory().order();
     story.does(commands.DeclareDeliveryComplete, {});
     story.does(commands.CancelBulkPurchase, { reason: 'The supplier has no seed left.' });
-    expect(phaseOf(story.state)).toBe('CANCELLED');
+    expect(derivePurchasePhase(story.state)).toBe('CANCELLED');
   });
 
   it('can’t be declared by a member', () => {

@@ -2,9 +2,9 @@
 import {
   accept,
   Decimal,
-  newIdOf,
+  defineIdKind,
   optional,
-  quantityOf,
+  quantityFromDecimal,
   quantitySchema,
   quantityToDecimal,
   described,
@@ -31,13 +31,13 @@ import {
   correctedId,
   type Correcting,
 } from '../../rules/purchase';
-import { totalAccepted, deliveryEvents, surplusGoods } from '../../rules/sharing';
+import { totalAccepted, deliveryEvents, calculateSurplusGoods } from '../../rules/sharing';
 import { hasAcceptedGoods, withDelivery } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 
-export const newDeliveryId = newIdOf('delivery');
+export const newDeliveryId = defineIdKind('delivery');
 
 type DeliveryInput = Correcting & { readonly quantity: Quantity };
 
@@ -158,7 +158,10 @@ export function deliveryCompletedEvents(
   const { purchaseId, item, acceptedBefore } = purchase;
   const accepted = totalAccepted(purchase);
   const memberEvents = deliveryEvents(purchase, accepted);
-  const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
+  const quantities = {
+    accepted: quantityFromDecimal(accepted, item.unit),
+    surplus: calculateSurplusGoods(purchase, accepted),
+  };
   const isRecounted = acceptedBefore !== undefined && !accepted.eq(acceptedBefore.value);
   const sharesAgain = correctsQuantity || isRecounted || changesWhoPays(purchase, accepted);
   const data = {

@@ -5,7 +5,7 @@ import {
   daysAfter,
   Decimal,
   money,
-  newIdOf,
+  defineIdKind,
   optional,
   described,
   subtractMoney,
@@ -22,7 +22,7 @@ import {
   type PolicyOn,
 } from '../../../../authority';
 import type { AccountLookups } from '../../../../accounts/lookups';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
 import {
@@ -43,7 +43,7 @@ import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { dueByOffer } from '../../rules/due-date';
-import { convertedInvoice, invoiceCurrency } from '../../rules/foreign-invoice';
+import { convertToPurchaseCurrency, invoiceCurrency } from '../../rules/foreign-invoice';
 import {
   isOrdered,
   positiveAmountRefusal,
@@ -52,7 +52,7 @@ import {
   type Correcting,
 } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { withTotal, grossOfAll, netOfAll, allowedRounding } from '../../rules/tax';
+import { withTotal, sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
 import { outputTax } from '../../../../parts/tax';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
@@ -92,7 +92,7 @@ const invoiceFields = {
 };
 type InvoiceInput = FieldValues<typeof invoiceFields>;
 
-export const newInvoiceId = newIdOf('invoice');
+export const newInvoiceId = defineIdKind('invoice');
 
 /** An inactive supplier is accepted too, since earlier purchases still have to be paid. */
 const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase, { data }, { supplier }) =>
@@ -131,7 +131,7 @@ const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { dat
 /** A credit note must name a valid invoice of its supplier. All credit notes together must not exceed that invoice. */
 const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const { invoices } = withoutCorrected(purchase, command.data);
-  const data = convertedInvoice(purchase, command.data);
+  const data = convertToPurchaseCurrency(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
@@ -141,7 +141,7 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   if (isWaiting(original) && findReplacedInvoices(purchase, data.corrects).counted) return refusal('INVOICE_WAITS');
   // The totals of credit notes are negative.
   const uncredited = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
-  const total = data.total ?? grossOfAll(data.lines, original.total.currency);
+  const total = data.total ?? sumGrossOfLines(data.lines, original.total.currency);
   return total.minor <= uncredited ? undefined : refusal('ABOVE_INVOICE');
 };
 
@@ -150,7 +150,7 @@ const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoiced
 
 const hasPositiveAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const inInvoiceCurrency = { ...purchase, currency: invoiceCurrency(purchase, data) };
-  return firstRefusalIn(data.lines, ({ amount }, index) =>
+  return findFirstRefusal(data.lines, ({ amount }, index) =>
     positiveAmountRefusal(inInvoiceCurrency, amount, `lines.${index}.amount`),
   );
 };
@@ -159,7 +159,7 @@ const hasPositiveAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
 const totalMatchesLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const { total, lines } = data;
   if (!total) return undefined;
-  const sum = grossOfAll(lines, invoiceCurrency(purchase, data));
+  const sum = sumGrossOfLines(lines, invoiceCurrency(purchase, data));
   const isWithinRounding = Math.abs(total.minor - sum.minor) <= allowedRounding(lines);
   return moneyRefusal(sum, total, 'total') ?? (isWithinRounding ? undefined : refusal('WRONG_TOTAL', { sum }));
 };
@@ -173,7 +173,7 @@ const hasNotTooManyLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
 /** The total of all valid invoices of the purchase must stay a valid amount. */
 const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const otherInvoices = [...withoutCorrected(purchase, data).invoices.values()].filter(({ voided }) => !voided);
-  const { lines } = convertedInvoice(purchase, data);
+  const { lines } = convertToPurchaseCurrency(purchase, data);
   const amounts = [...lines.map(({ amount }) => amount), ...otherInvoices.map(({ total }) => total)];
   return amountRefusal(
     sumDecimalsBy(amounts, ({ minor }) => minor),
@@ -231,7 +231,7 @@ export const RecordInvoice = purchaseCommand({
       corrected?.dueAt ??
       dueByOffer(purchase, data.supplierId, now) ??
       daysAfter(now, rules.paymentDueDays);
-    const net = netOfAll(amounts.lines, purchase.currency);
+    const net = sumNetOfLines(amounts.lines, purchase.currency);
     // A correction voids a waiting invoice at once. An invoice that counts stands until its correction counts.
     const { counted, waiting } = findReplacedInvoices(present, data.corrects);
     // A credit note or a correction also needs a second person if the invoice that it changes needed one.
@@ -257,7 +257,7 @@ export const RecordInvoice = purchaseCommand({
 
 /** The lines and totals in the purchase's currency. Those of a credit note are negative. */
 function calculateRecordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: AssociationRules) {
-  const data = convertedInvoice(purchase, stated);
+  const data = convertToPurchaseCurrency(purchase, stated);
   const sign = data.credits === undefined ? 1 : -1;
   const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
   const unrounded = data.lines.map((line, index) => ({
@@ -266,8 +266,8 @@ function calculateRecordedAmounts(purchase: Purchase, stated: InvoiceInput, rule
     amount: signed(line.amount),
   }));
   const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
-  const total = grossOfAll(lines, purchase.currency);
-  const tax = subtractMoney(total, netOfAll(lines, purchase.currency));
+  const total = sumGrossOfLines(lines, purchase.currency);
+  const tax = subtractMoney(total, sumNetOfLines(lines, purchase.currency));
   // An association that adds tax to its members' charges gets the tax on its invoices back.
   const getsTaxBack = outputTax(purchase, rules) !== undefined;
   const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };

@@ -1,5 +1,5 @@
 // Gives goods that are left over to a member without an order. It gets a commitment, and the parts and bills follow.
-import { accept, described, quantityOf, quantitySchema } from '@jointly/kernel';
+import { accept, described, quantityFromDecimal, quantitySchema } from '@jointly/kernel';
 import { requiresMembership, type MemberLookups } from '../../../../authority';
 import { amountRoundedDown, exactAmount, unitPriceSchema } from '../../../../framework/price';
 import { notInOwnMatter } from '../../../../joint-action/another-person';
@@ -7,7 +7,7 @@ import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { amountRefusal, mostMembers } from '../../rules/bounds';
 import { withFollowingOrder } from '../../rules/corrected-order';
-import { commitmentFor, countUnordered, withLeftoverGiven, type Leftover } from '../../rules/leftover';
+import { buildLeftoverCommitment, countUnordered, withLeftoverGiven, type Leftover } from '../../rules/leftover';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { awardedOffer } from '../../rules/pool';
 import {
@@ -38,7 +38,7 @@ const isMemberWithoutOrder: LeftoverRule = (purchase, command, known) => {
 };
 
 const isLeftOver: LeftoverRule = (purchase, { data: { quantity } }) => {
-  const most = quantityOf(countUnordered(purchase), purchase.item.unit);
+  const most = quantityFromDecimal(countUnordered(purchase), purchase.item.unit);
   return (
     memberQuantityRefusal(purchase, quantity, 'quantity') ??
     (countUnordered(purchase).lt(quantity.value) ? refusal('MORE_THAN_LEFT_OVER', { most }) : undefined)
@@ -91,7 +91,7 @@ export const GiveLeftoverGoods = memberPurchaseCommand({
     return accept<BulkPurchaseEvent>(
       ...(purchase.invitations.has(enterpriseId) ? [] : [invitation]),
       { type: 'LeftoverGoodsGiven', data: { purchaseId, enterpriseId, quantity, consent } },
-      { type: 'CommitmentMade', data: { ...data, ...commitmentFor(purchase, data) } },
+      { type: 'CommitmentMade', data: { ...data, ...buildLeftoverCommitment(purchase, data) } },
       ...followingEvents(withLeftoverGiven(purchase, data)),
     );
   },

@@ -1,7 +1,14 @@
 // How commitments change the state of a purchase.
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
-import { money, quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
+import {
+  money,
+  quantityFromDecimal,
+  quantityToDecimal,
+  type EnterpriseId,
+  type EventOf,
+  type Quantity,
+} from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { withWaiver } from '../../../../accounts/rules/waiver';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -164,6 +171,6 @@ function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purcha
   };
 }
 
-const plus = (a: Quantity, b: Quantity): Quantity => quantityOf(quantityToDecimal(a).plus(b.value), a.unit);
+const plus = (a: Quantity, b: Quantity): Quantity => quantityFromDecimal(quantityToDecimal(a).plus(b.value), a.unit);
 
-const minus = (a: Quantity, b: Quantity): Quantity => quantityOf(quantityToDecimal(a).minus(b.value), a.unit);
+const minus = (a: Quantity, b: Quantity): Quantity => quantityFromDecimal(quantityToDecimal(a).minus(b.value), a.unit);

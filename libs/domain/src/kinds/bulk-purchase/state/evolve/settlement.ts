@@ -6,7 +6,7 @@ import {
   Decimal,
   ifSet,
   money,
-  quantityOf,
+  quantityFromDecimal,
   type EventOf,
   type EnterpriseId,
   type Instant,
@@ -155,7 +155,7 @@ function withRecount(purchase: Purchase): Purchase {
   if (acceptedBefore || !invoices.some(({ voided, sharedBy }) => !voided && sharedBy !== undefined))
     return withoutAcceptedGoods(purchase);
   const accepted = Decimal.sum(0, ...[...deliveries.values()].map(({ inspection }) => inspection?.accepted.value ?? 0));
-  return { ...withoutAcceptedGoods(purchase), acceptedBefore: quantityOf(accepted, item.unit) };
+  return { ...withoutAcceptedGoods(purchase), acceptedBefore: quantityFromDecimal(accepted, item.unit) };
 }
 
 export const withInvoice = (purchase: Purchase, id: string, change: Partial<Invoice>): Purchase => ({

@@ -52,7 +52,7 @@ interface NewBooking {
  * The first events of a booking: it is confirmed at once, or held until somebody decides, if the rules require an
  * approval.
  */
-export function newBooking(
+export function newBookingEvents(
   command: Command<BookingRequest & { readonly insteadOf?: string }>,
   asset: Asset,
   { bookingId, slot, seriesId, grace }: NewBooking,
@@ -126,7 +126,7 @@ export const RequestBooking = memberAssetCommand({
     const slot = slotOf(data);
     if (joinsTheWaitlist(asset, command))
       return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
-    const [requested, ...confirmed] = newBooking(command, asset, { bookingId, slot }, known);
+    const [requested, ...confirmed] = newBookingEvents(command, asset, { bookingId, slot }, known);
     // A hold leaves out the confirmation. The enterprise sends `ConfirmBooking` later.
     if (!data.hold) return accept(requested, ...confirmed);
     const held = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };

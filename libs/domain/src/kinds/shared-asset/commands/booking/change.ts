@@ -13,9 +13,9 @@ import { partRefusal, slotRefusal } from '../../rules/slots';
 import type { Asset, Booking } from '../../state/asset';
 import { isUpcoming, bookingIds, withBooking } from '../../state/bookings';
 import { overlap } from '../../state/calendar';
-import { newBooking, newBookingId, slotOf, requestFields } from './booking';
+import { newBookingEvents, newBookingId, slotOf, requestFields } from './booking';
 import { memberAssetCommand } from '../asset-command';
-import { quoteRelease, released } from './release';
+import { quoteRelease, bookingReleaseEvents } from './release';
 
 const isBooked = onBooking((booking) => {
   if (booking.status === 'WAITLISTED') return refusal('ALREADY_WAITING');
@@ -61,7 +61,7 @@ export const ChangeBooking = memberAssetCommand({
     // A new time binds the member, as a new booking does.
     if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
       return accept(paperRecordedEvent(command, omit(data, ['consent', 'purpose']), consent.evidence));
-    const givenBack = released(asset, formerBooking, { consent }, now, findKeptTime(formerBooking, data));
+    const givenBack = bookingReleaseEvents(asset, formerBooking, { consent }, now, findKeptTime(formerBooking, data));
     const replacement = isMoved
       ? movedEvents(command, stateAfter(asset, givenBack, now), formerBooking, known)
       : shortenedEvents(command, asset, formerBooking, known);
@@ -82,9 +82,9 @@ function movedEvents(
   const { id, data } = command;
   const { seriesId, graceEndsAt, bookingId: insteadOf } = formerBooking;
   const booking = { bookingId: newBookingId(id), slot: slotOf(data), ...ifSet({ seriesId }) };
-  if (!overlap(formerBooking, data)) return newBooking(command, asset, booking, known);
+  if (!overlap(formerBooking, data)) return newBookingEvents(command, asset, booking, known);
   const replacing = { ...command, data: { ...data, insteadOf } };
-  return newBooking(replacing, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
+  return newBookingEvents(replacing, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
 }
 
 /** Replaces a booking with a shorter one. The status stays, so what was approved is not approved again. */

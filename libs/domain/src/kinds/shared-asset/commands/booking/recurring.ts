@@ -1,23 +1,23 @@
 // An enterprise books the same time every day, week or month.
-import { accept, ifSet, newIdOf, type Command, refuse } from '@jointly/kernel';
+import { accept, ifSet, defineIdKind, type Command, refuse } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
 import type { SharedAssetEvent } from '../../events';
 import { stateAfter } from '../../rules/freeing';
 import { slotText } from '../../rules/local-time';
-import { occurrences } from '../../rules/recurrence';
+import { listOccurrences } from '../../rules/recurrence';
 import { refusal } from '../../refusals';
 import { isCommissioned, type AssetRule } from '../../rules/asset';
 import { occurrenceLimit, recurrenceFields, type Recurrence, type Slot } from '../../events/schemas';
-import { basicSlotRefusal, horizonOf } from '../../rules/slots';
+import { basicSlotRefusal, calculateBookingHorizon } from '../../rules/slots';
 import type { Asset } from '../../state/asset';
 import { onConflictSchema } from '../../events/enums';
 import { memberAssetCommand } from '../asset-command';
-import { newBooking, newBookingId, slotOf, requestFields } from './booking';
+import { newBookingEvents, newBookingId, slotOf, requestFields } from './booking';
 import type { FieldValues } from '../../../../framework/schemas';
 
 /** The id of the series that this command asks for. */
-export const newSeriesId = newIdOf('series');
+export const newSeriesId = defineIdKind('series');
 
 /** `start` and `end` are those of the first booking. The others have the same length. */
 const seriesFields = {
@@ -30,7 +30,7 @@ type SeriesCommand = Command<BookingRequest & FieldValues<typeof seriesFields>>;
 /** The series must begin and end within the time that can be booked ahead. */
 const endsInTime: AssetRule<Slot & Recurrence> = (asset, command) => {
   const { horizonDays } = asset.rules;
-  const horizon = horizonOf(asset, command.now);
+  const horizon = calculateBookingHorizon(asset, command.now);
   const { start, lastAt = horizon } = command.data;
   if (start > horizon) return refusal('TOO_FAR_AHEAD', { days: horizonDays });
   if (lastAt > horizon) return refusal('TOO_FAR_AHEAD', { days: horizonDays, field: 'lastAt' });
@@ -48,9 +48,9 @@ export const RequestRecurringBooking = memberAssetCommand({
   binds: true,
   rules: [isCommissioned, mayBook, endsInTime],
   decide: (command, asset, known) => {
-    const { lastAt = horizonOf(asset, command.now), onConflict } = command.data;
-    const slots = occurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
-    // `occurrences` returns a refusal, which has a `code`, if the series has too many bookings.
+    const { lastAt = calculateBookingHorizon(asset, command.now), onConflict } = command.data;
+    const slots = listOccurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
+    // `listOccurrences` returns a refusal, which has a `code`, if the series has too many bookings.
     if ('code' in slots) return refuse(slots);
     const planned = planSeries(command, asset, slots, known);
     const { skipped, booked } = planned;
@@ -97,7 +97,7 @@ function planSeries(command: SeriesCommand, asset: Asset, slots: readonly Slot[]
     if (refused) skipped.push({ ...slot, code: refused.code });
     else {
       const terms = { bookingId: newBookingId(id, String(index)), slot, seriesId: newSeriesId(id) };
-      const events = newBooking(command, asset, terms, known);
+      const events = newBookingEvents(command, asset, terms, known);
       booked.push(events);
       assetAfter = stateAfter(assetAfter, events, now);
     }

@@ -4,7 +4,7 @@ import { accept, ifSet, optional, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { Consent } from '../../../../parts/evidence';
 import { reasonSchema } from '../../../../framework/schemas';
-import { feeFor } from '../../rules/billing';
+import { bookingFeeEvents } from '../../rules/billing';
 import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
 import { allActForEnterprise } from '../../state/downtimes';
 import type { SharedAssetEvent } from '../../events';
@@ -17,7 +17,7 @@ import { memberAssetCommand } from '../asset-command';
 import { isInGrace } from '../../rules/booking-terms';
 import { expectedCharge } from '../../rules/tariffs';
 import { tariffAt } from '../../state/tariffs';
-import { otherUse } from '../../rules/excuses';
+import { findOtherUse } from '../../rules/excuses';
 
 const isReleasable = onBooking((booking) =>
   isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
@@ -44,14 +44,14 @@ export const ReleaseBooking = memberAssetCommand({
     if (booking.status === 'WAITLISTED') return accept({ type: 'WaitlistLeft', data: { ...data, cause: 'LEFT' } });
     const { seriesId } = booking;
     if (!andFollowing || seriesId === undefined)
-      return accept(...withPromotions(asset, released(asset, booking, data, now), now));
+      return accept(...withPromotions(asset, bookingReleaseEvents(asset, booking, data, now), now));
     const { bookingId: _, ...terms } = data;
     const following = thisAndLaterBookings(asset, booking);
     const series: SharedAssetEvent = {
       type: 'SeriesReleased',
       data: { ...terms, seriesId, released: following.length },
     };
-    const releases = following.flatMap((laterBooking) => released(asset, laterBooking, { seriesId }, now));
+    const releases = following.flatMap((laterBooking) => bookingReleaseEvents(asset, laterBooking, { seriesId }, now));
     return accept(...withPromotions(asset, [series, ...releases], now));
   },
 });
@@ -68,7 +68,7 @@ const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking)
 type ReleaseTerms = { readonly reason?: string; readonly consent: Consent } | { readonly seriesId: string };
 
 /** The release of one booking, or of the time that is not `kept`, with the fee if it is late. */
-export function released(
+export function bookingReleaseEvents(
   asset: Asset,
   booking: Booking,
   terms: ReleaseTerms,
@@ -77,7 +77,7 @@ export function released(
 ): SharedAssetEvent[] {
   const isLate = booking.cutOffPassed && !isFreeToRelease(asset, booking, now, kept);
   const data = { ...bookingIds(asset, booking), late: isLate, ...ifSet({ kept }), ...terms };
-  const fee = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
+  const fee = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return [{ type: 'BookingReleased', data }, ...fee];
 }
 
@@ -85,7 +85,7 @@ export function released(
 export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
   const isLate =
     booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now, kept);
-  const [charged] = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
+  const [charged] = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return { isLate, fee: charged?.type === 'BookingFeeCharged' ? charged.data.amount : null };
 }
 
@@ -117,5 +117,5 @@ function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   const isOverdue = inUse !== undefined && inUse.end <= now;
   if (isDown || isOverdue) return true;
   const sinceStart = { start: booking.start, end: now };
-  return otherUse(asset, booking, sinceStart) !== undefined;
+  return findOtherUse(asset, booking, sinceStart) !== undefined;
 }

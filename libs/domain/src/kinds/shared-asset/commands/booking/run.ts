@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import {
   accept,
   described,
-  newIdOf,
+  defineIdKind,
   optional,
   orThrow,
   quantitySchema,
@@ -27,7 +27,7 @@ import { withPromotions } from '../../rules/freeing';
 import {
   capacityRefusal,
   costSharedEvents,
-  costStated,
+  runCostStatedEvents,
   joiningIsOpen,
   joiningRefusal,
   mostParticipants,
@@ -45,7 +45,7 @@ import { newCostId } from '../upkeep/cost';
 export const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
 
 /** The id of the run that this command schedules. */
-export const newRunId = newIdOf('run');
+export const newRunId = defineIdKind('run');
 
 const termsMakeSense: AssetRule<FieldValues<typeof runTerms>> = (_asset, { data, now }) =>
   capacityRefusal(data) ?? joiningEndRefusal(data, now);
@@ -160,7 +160,7 @@ export const CompleteRun = assetCommand({
     const completedRun = { ...run, completed: { at, absent } };
     return accept(
       ...withPromotions(asset, [{ type: 'RunCompleted', data: runData }], now),
-      ...costStated(asset, completedRun, { bill, known, now }),
+      ...runCostStatedEvents(asset, completedRun, { bill, known, now }),
     );
   },
 });
@@ -179,7 +179,7 @@ export const CorrectRunCost = assetCommand({
     const run = getOrThrow(asset.runs, runId);
     // The supplier and the due date stay those of the cost that was shared or that still waits for approval.
     const bill = { ...(run.bill ?? billAwaitingApproval(run)), costId: newCostId(id), cost };
-    return accept(...costStated(asset, run, { bill, known, now }));
+    return accept(...runCostStatedEvents(asset, run, { bill, known, now }));
   },
 });
 

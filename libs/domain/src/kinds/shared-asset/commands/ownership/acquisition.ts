@@ -33,7 +33,7 @@ import { AssetAcquired, AssetCommissioned, type SharedAssetEvent, type RecordedS
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
-import { depreciationCorrectionEvents, priceOf, writeDownEvents } from '../../rules/depreciation';
+import { depreciationCorrectionEvents, sumPriceAndGrants, writeDownEvents } from '../../rules/depreciation';
 import { displaceBookings } from '../../rules/freeing';
 import { fitsTheMeter } from '../../rules/meter';
 import { displacementRefusal } from '../../rules/upkeep';
@@ -45,11 +45,11 @@ const isPlausiblePrice: AssetRule<{ readonly price: Money; readonly salvage: Mon
   data.salvage.minor <= data.price.minor ? undefined : refusal('SALVAGE_ABOVE_PRICE');
 
 /** The price, and what grants paid in addition to it. */
-type Bill = Parameters<typeof priceOf>[0];
+type Bill = Parameters<typeof sumPriceAndGrants>[0];
 
 /** The refusal if the owner may not spend this price. It replaces an earlier price, which is left out of the total. */
 const priceRefusal = ({ acquisition: _, ...asset }: Asset, bill: Bill, known: AssociationLookups) =>
-  costRefusal(asset, priceOf(bill), known);
+  costRefusal(asset, sumPriceAndGrants(bill), known);
 
 const isApprovedByOwner: AssetRule<Bill, AssociationLookups> = (asset, { data }, known) =>
   priceRefusal(asset, data, known);
@@ -87,7 +87,7 @@ export const RecordAcquisition = assetCommand({
     const data = { ...acquired, ...debt, ...ownedByOthers, acquiredAt };
     const { costLimit } = getRules(known.association);
     // A price above the limit was approved by another person, so nobody can lower it alone either.
-    const highestPrice = Math.max(priceOf(acquired).minor, priceOf(acquisition ?? acquired).minor);
+    const highestPrice = Math.max(sumPriceAndGrants(acquired).minor, sumPriceAndGrants(acquisition ?? acquired).minor);
     const needsApproval = !isOwnedByOthers && highestPrice > costLimit.minor;
     if (needsApproval) return accept<SharedAssetEvent>({ type: 'AcquisitionRecorded', data });
     return accept(...acquisitionEvents(asset, data, command.now));
@@ -105,7 +105,11 @@ function acquisitionEvents(
 ): readonly SharedAssetEvent[] {
   const earlier = asset.acquisition;
   const replaces = earlier?.itemId !== undefined && {
-    replaces: { itemId: earlier.itemId, amount: priceOf(earlier), ...ifSet({ supplierId: earlier.supplierId }) },
+    replaces: {
+      itemId: earlier.itemId,
+      amount: sumPriceAndGrants(earlier),
+      ...ifSet({ supplierId: earlier.supplierId }),
+    },
   };
   return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
 }
@@ -175,7 +179,9 @@ const displacesNotTooMany: AssetRule = (asset, { now }) =>
 
 /** Retiring an asset writes off what is left of its price. */
 const hasApprovedPrice = (asset: SharedAssetState, limit: Money): boolean =>
-  asset.status !== 'ABSENT' && asset.acquisition !== undefined && priceOf(asset.acquisition).minor > limit.minor;
+  asset.status !== 'ABSENT' &&
+  asset.acquisition !== undefined &&
+  sumPriceAndGrants(asset.acquisition).minor > limit.minor;
 
 const reason = described(reasonSchema, 'Why it is no longer shared.');
 

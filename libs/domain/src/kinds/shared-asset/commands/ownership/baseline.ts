@@ -3,7 +3,7 @@ import { accept, described, ifSet, optional, orThrow, type Refusal } from '@join
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema, type Evidence } from '../../../../parts/evidence';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { unitPriceSchema, type UnitPrice } from '../../../../framework/price';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { ownershipRate, findWrongRate } from '../../rules/baseline';
@@ -57,7 +57,7 @@ const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }
   const figures = { price, salvage, fixedPerYear, variablePerUnit };
   return (
     moneyRefusal(asset, rate, 'rate') ??
-    firstRefusalIn(Object.entries(figures), ([name, figure]) => moneyRefusal(asset, figure, `ownership.${name}`)) ??
+    findFirstRefusal(Object.entries(figures), ([name, figure]) => moneyRefusal(asset, figure, `ownership.${name}`)) ??
     (ownership && moneyRefusal(asset, costPerUnit({ ownership }), 'ownership.annualUnits'))
   );
 };

@@ -1,11 +1,11 @@
 // A tariff sets the price of using an asset. A higher price needs notice, and a correction bills earlier uses again.
-import { accept, clockTolerance, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
+import { accept, clockTolerance, later, defineIdKind, optional, type Instant, latest } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import type { SharedAssetEvent } from '../../events';
 import { useRefusal } from '../../rules/billing';
 import { billedAgainEvents, findTariff, listUsesUnder, withTariffReplaced } from '../../rules/billing-again';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { idSchema, instantSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
@@ -30,7 +30,7 @@ const tariff = {
 };
 type Proposed = FieldValues<typeof tariff>;
 
-export const newTariffId = newIdOf('tariff');
+export const newTariffId = defineIdKind('tariff');
 
 /** A use is billed by the tariff that was known at its time, so prices can't change in the past. A start just before now means now. */
 const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { data, now }) =>
@@ -71,7 +71,7 @@ const canBeCorrected: AssetRule<Proposed> = (asset, { data: { corrects, ...terms
     startsAt: wrongTariff.startsAt,
     tariffId: wrongTariff.tariffId,
   });
-  return firstRefusalIn(listUsesUnder(asset, wrongTariff, now), (use) => useRefusal(corrected, use));
+  return findFirstRefusal(listUsesUnder(asset, wrongTariff, now), (use) => useRefusal(corrected, use));
 };
 
 /** A tariff that begins at the same time as another replaces it. */

@@ -1,6 +1,6 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { omit, compact } from 'es-toolkit';
-import { accept, newIdOf, optional, type Money, ifSet } from '@jointly/kernel';
+import { accept, defineIdKind, optional, type Money, ifSet } from '@jointly/kernel';
 import { mayKeepBooks, getRules, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
@@ -26,7 +26,7 @@ import type { Asset } from '../../state/asset';
 
 const { category, variable, amount } = AssetCostRecorded.schema.properties;
 
-export const newCostId = newIdOf('cost');
+export const newCostId = defineIdKind('cost');
 
 const isValidAmount: AssetRule<{ readonly amount: Money }> = (asset, { data: { amount } }) =>
   amount.minor <= 0 ? refusal('AMOUNT_NOT_POSITIVE') : moneyRefusal(asset, amount, 'amount');

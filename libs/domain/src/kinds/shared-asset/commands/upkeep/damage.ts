@@ -1,5 +1,5 @@
 // Reports of damage to an asset.
-import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { accept, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, nameSchema } from '../../../../framework/schemas';
 import { isCustodianOrCoordinator, noSuchBooking, type AssetRule } from '../../rules/asset';
@@ -7,7 +7,7 @@ import { assetCommand } from '../asset-command';
 import { noSuch } from '../../../../framework/refusals';
 import { refusal } from '../../refusals';
 
-export const newDamageId = newIdOf('damage');
+export const newDamageId = defineIdKind('damage');
 
 /** If the report names a booking, the asset must have been handed over for it. */
 const namedBookingWasUsed: AssetRule<{ readonly bookingId?: string }> = ({ bookings }, { data: { bookingId } }) =>

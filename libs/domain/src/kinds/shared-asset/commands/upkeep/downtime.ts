@@ -28,7 +28,7 @@ import { type Slot, bookingIdField } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds } from '../../state/bookings';
 import { feeWaivedEvents } from '../../rules/excuses';
-import { allActForEnterprise, minutesDown } from '../../state/downtimes';
+import { allActForEnterprise, countDowntimeMinutes } from '../../state/downtimes';
 import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
 import { requireReturnTime, requireUsage } from '../../state/usage';
@@ -119,7 +119,7 @@ function correctionEvents(before: Asset, after: Asset, booking: Booking, now: In
   const { bill, blamedBy, excused, start, end, closedAt } = booking;
   if (excused || !isRecentBooking(booking, now)) return [];
   const time = bill ? { start: requireUsage(booking).handedOverAt, end: requireReturnTime(booking) } : { start, end };
-  const isAffected = minutesDown(after, booking, time) !== minutesDown(before, booking, time);
+  const isAffected = countDowntimeMinutes(after, booking, time) !== countDowntimeMinutes(before, booking, time);
   if (!isAffected) return [];
   if (bill) return billEvents(after, booking, now);
 

@@ -1,6 +1,6 @@
 // Plans and records maintenance. Nothing can be booked while it is due.
-import { accept, ifSet, newIdOf, optional, described, type Instant } from '@jointly/kernel';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { accept, ifSet, defineIdKind, optional, described, type Instant } from '@jointly/kernel';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { noSuch } from '../../../../framework/refusals';
 import { requiresRole } from '../../../../authority';
 import { idSchema, instantSchema, nameSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
@@ -24,7 +24,7 @@ import { spanRefusal } from './downtime';
 import { currentUse, isUpcoming } from '../../state/bookings';
 import { meterReadEvent } from '../use/meter';
 
-export const newMaintenanceId = newIdOf('maintenance');
+export const newMaintenanceId = defineIdKind('maintenance');
 
 const { everyUnits, everyDays, lastReading } = MaintenancePlanSet.schema.properties;
 const plan = {
@@ -99,14 +99,15 @@ const displacesNotTooMany: AssetRule<Slot> = (asset, { data }) =>
  * a late release or a no-show.
  */
 const displacesNoOwnLateBooking: AssetRule<Slot, object> = (asset, { actor, data }, known) =>
-  firstRefusalIn(blocksWithin(asset.calendar, data), ({ id }) => {
+  findFirstRefusal(blocksWithin(asset.calendar, data), ({ id }) => {
     const booking = asset.bookings.get(id);
     return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor, known) : undefined;
   });
 
 export const isTimeForMaintenance: AssetRule<Slot, object> = (asset, command, known) =>
-  firstRefusalIn([isInTheFuture, overlapsNoUseOrMaintenance, displacesNoOwnLateBooking, displacesNotTooMany], (rule) =>
-    rule(asset, command, known),
+  findFirstRefusal(
+    [isInTheFuture, overlapsNoUseOrMaintenance, displacesNoOwnLateBooking, displacesNotTooMany],
+    (rule) => rule(asset, command, known),
   );
 
 export const ScheduleMaintenance = assetCommand({

@@ -1,6 +1,6 @@
 // A custodian hands the asset over to the enterprise that booked it.
 import { uniq } from 'es-toolkit';
-import { accept, newIdOf, optional, type Instant, type PersonId } from '@jointly/kernel';
+import { accept, defineIdKind, optional, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
 import { isMandateInForce, type RegisteredEnterprise } from '../../../../party-states/enterprise/state';
@@ -21,7 +21,7 @@ import { conditionSchema } from '../../events/enums';
 import { currentUse, firstHandOver } from '../../state/bookings';
 
 /** The id of the meter reading that this command takes. */
-export const newReadingId = newIdOf('reading');
+export const newReadingId = defineIdKind('reading');
 
 /**
  * The booking must be confirmed. A no-show is accepted too if the asset was handed over in time, and this is only
@@ -78,7 +78,7 @@ export const handOverAndReturnFields = {
  * The enterprise's delegates that the asset does not know yet. The event names them, because later steps, such as the
  * bill, do not look up the enterprise.
  */
-export function otherDelegates(
+export function listNewDelegates(
   { delegates }: Asset,
   { enterpriseId, mandates }: RegisteredEnterprise,
   now: Instant,
@@ -101,7 +101,7 @@ export const RecordHandOver = assetCommand({
   lookups: withEnterprise,
   rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],
   decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
-    const newDelegates = otherDelegates(asset, requireExisting(enterprise.state), now);
+    const newDelegates = listNewDelegates(asset, requireExisting(enterprise.state), now);
     const booking = getOrThrow(asset.bookings, data.bookingId);
     const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
     const handedOver: SharedAssetEvent = {

@@ -17,11 +17,11 @@ import {
 } from '../../rules/asset';
 import { readingSchema } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
-import { dueMaintenance, withDueMaintenance } from '../../rules/upkeep';
+import { eventsIfMaintenanceIsDue, withDueMaintenance } from '../../rules/upkeep';
 import { withoutFalseAlarm } from '../../state/wear';
 import { assetCommand } from '../asset-command';
 import { newReadingId } from './hand-over';
-import { readingCorrected } from '../../state/readings';
+import { withCorrectedReading } from '../../state/readings';
 import { isCorrectable } from '../../state/old-bookings';
 
 export const meterReadEvent = (
@@ -66,7 +66,7 @@ const isNotOwnUse: AssetRule<Correction, object> = (asset, { data, actor }, know
 
 /** With the corrected reading, the use must not cost more than the largest possible amount. */
 const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
-  const corrected = readingCorrected(asset, data.readingId, data.reading);
+  const corrected = withCorrectedReading(asset, data.readingId, data.reading);
   const use = bookingWithReading(corrected, data.readingId);
   return use && useRefusal(corrected, use);
 };
@@ -94,13 +94,13 @@ export const CorrectMeterReading = needsSecondPerson(
     decide: ({ now, actor, data }, asset) => {
       const wrongReading = asset.readings.find(({ readingId }) => readingId === data.readingId);
       const was = orThrow(wrongReading, 'the meter reading to correct').value;
-      const corrected = readingCorrected(asset, data.readingId, data.reading);
+      const corrected = withCorrectedReading(asset, data.readingId, data.reading);
       const use = bookingWithReading(corrected, data.readingId);
       return accept<SharedAssetEvent>(
         { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
         ...(use?.bill ? billEvents(corrected, use, now) : []),
         // By the corrected reading, maintenance may be due now, or not due any more.
-        ...dueMaintenance(withoutFalseAlarm(corrected), now),
+        ...eventsIfMaintenanceIsDue(withoutFalseAlarm(corrected), now),
       );
     },
   }),

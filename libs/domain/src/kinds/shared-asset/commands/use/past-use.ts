@@ -20,13 +20,13 @@ import { billEvents } from '../../rules/billing';
 import { mayBook } from '../../rules/booking-terms';
 import { stateAfter } from '../../rules/freeing';
 import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } from '../../rules/past-uses';
-import { dueMaintenance, withDueMaintenance } from '../../rules/upkeep';
+import { eventsIfMaintenanceIsDue, withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { isCorrectable } from '../../state/old-bookings';
 import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
-import { otherDelegates } from './hand-over';
+import { listNewDelegates } from './hand-over';
 import { findKeptBooking, keptBookingEvents, repeatsRecord } from './kept-booking';
 
 const entryFields = {
@@ -82,7 +82,7 @@ function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLooku
   const toReading = (value: string, part: string) => ({ readingId: newId('reading', id, part), value });
   const hasReadings = firstReading && lastReading;
   const readings = hasReadings && { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') };
-  const otherDelegateIds = otherDelegates(asset, requireExisting(known.enterprise.state), now);
+  const otherDelegateIds = listNewDelegates(asset, requireExisting(known.enterprise.state), now);
   const use = { assetId: asset.assetId, bookingId: newBookingId(id), enterpriseId, start, end };
   const terms = {
     member: isMember(known.enterprise.state),
@@ -138,7 +138,7 @@ export const RecordPastUse = needsSecondPerson(
       const wrongUse = findUse(asset, command.data.corrects);
       const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
       const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now, { replacesCharge });
-      return accept(...events, ...bill, ...dueMaintenance(after, now));
+      return accept(...events, ...bill, ...eventsIfMaintenanceIsDue(after, now));
     },
   }),
   // This says when a second person is needed.

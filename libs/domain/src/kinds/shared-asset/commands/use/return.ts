@@ -12,7 +12,7 @@ import { decidesForOthers, onBooking, type AssetRule } from '../../rules/asset';
 import type { Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { minutesBetween } from '../../rules/tariffs';
-import { dueMaintenance } from '../../rules/upkeep';
+import { eventsIfMaintenanceIsDue } from '../../rules/upkeep';
 import { requireUsage } from '../../state/usage';
 import { assetCommand } from '../asset-command';
 import { handOverAndReturnFields, newReadingId } from './hand-over';
@@ -79,6 +79,6 @@ export const RecordReturn = assetCommand({
     const after = stateAfter(asset, [event], now);
     const bill =
       asset.rules.reviewDays === 0 ? billEvents(after, getOrThrow(after.bookings, event.data.bookingId), now) : [];
-    return accept(...withPromotions(asset, [event, ...bill, ...dueMaintenance(after, now)], now));
+    return accept(...withPromotions(asset, [event, ...bill, ...eventsIfMaintenanceIsDue(after, now)], now));
   },
 });

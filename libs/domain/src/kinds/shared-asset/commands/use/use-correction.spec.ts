@@ -15,7 +15,7 @@ import {
   treasurer,
   type AssetSetting,
 } from '../../../../testing';
-import { CorrectUse, EndDowntime, ReportDowntime, RetireAsset, SetTariff, useToCorrect } from '..';
+import { CorrectUse, EndDowntime, ReportDowntime, RetireAsset, SetTariff, findUseToCorrect } from '..';
 
 /** Member 1 had the press from ten to twelve, for 200 an hour. By mistake, its return was recorded for two o'clock. */
 function backAtTwo(setting: AssetSetting = {}) {
@@ -56,7 +56,7 @@ describe('A correction of the times of a use', () => {
   it('shows the second person the recorded times and the bill, before and after', () => {
     const { story, bookingId } = backAtTwo();
     const firstId = idIn(corrects(story, bookingId, '10:00', '12:00'), 'wordId');
-    const seen = (wordId: string) => useToCorrect(story.asset, wordId, story.world.now);
+    const seen = (wordId: string) => findUseToCorrect(story.asset, wordId, story.world.now);
     const recorded = { start: monday('10:00'), end: monday('14:00') };
     expect(seen(firstId)).toEqual({ ...recorded, amount: etb(800), correctedAmount: etb(400) });
     // A second correction replaces the one that waits.

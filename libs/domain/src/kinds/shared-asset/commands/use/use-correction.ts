@@ -8,7 +8,7 @@ import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isOwnBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
-import { otherUse } from '../../rules/excuses';
+import { findOtherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
 import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
@@ -44,7 +44,7 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const isTaken = blocksWithin(asset.calendar, taken).some(
     ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
-  return isTaken || otherUse(asset, booking, use)
+  return isTaken || findOtherUse(asset, booking, use)
     ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' })
     : undefined;
 };
@@ -90,7 +90,7 @@ export interface CorrectedUse extends Slot {
 }
 
 /** The use that a correction changes. `wordId` names the correction; undefined if none with this id waits. */
-export function useToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
+export function findUseToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
   const paper = asset.words.get(wordId);
   if (paper?.command !== CorrectUse.type) return undefined;
   const correction = paper.said as unknown as Correction;

@@ -5,7 +5,7 @@ import { ifSet, orThrow, type EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type * as assetEvents from '../../events/asset';
-import { priceItemOf } from '../../events/asset';
+import { buildPriceItemId } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
@@ -30,7 +30,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
     const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
-    const inBooks = !data.isOthers && { itemId: priceItemOf(data), depreciatedUntil: data.acquiredAt };
+    const inBooks = !data.isOthers && { itemId: buildPriceItemId(data), depreciatedUntil: data.acquiredAt };
     return { ...asset, acquisition: { ...acquisition, ...inBooks } };
   },
   AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({

@@ -8,7 +8,7 @@ import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, Booking, SharedAssetState } from '../asset';
 import { requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
-import { readingCorrected } from '../readings';
+import { withCorrectedReading } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type * as usageEvents from '../../events/usage';
 import { addUninvoiced, withNextInvoiceIssued } from '../uninvoiced';
@@ -40,7 +40,8 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   UseCorrectedFromLogbook: withCorrectedTimes,
   MeterRead: (asset, { data }) => withReading(asset, data),
   // Maintenance that was due only because of the wrong reading is no longer due.
-  MeterReadingCorrected: (asset, { data }) => withoutFalseAlarm(readingCorrected(asset, data.readingId, data.reading)),
+  MeterReadingCorrected: (asset, { data }) =>
+    withoutFalseAlarm(withCorrectedReading(asset, data.readingId, data.reading)),
   UsageBilled: (asset, { data, eventId, recordedAt }) => {
     const { chargeId, amount, owner, quantity, replaces } = data;
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
