@@ -1,5 +1,5 @@
 // What is too large for a page stays in the server's memory, and the page has only its key, in a field such as
-// `cache.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
+// `kept.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
 import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { sumBy } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
