@@ -212,8 +212,9 @@ function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   // The shorter part has to begin and to end within the booking.
   const choice = buildChoice(booking, booking, rules, timeZone);
   const starts = choice?.starts.filter((start) => start >= format.now) ?? [];
+  if (!choice || starts.length === 0) return null;
   // With only one start and one end, there is nothing to choose.
-  if (!choice || starts.length + choice.ends.length < 3) return null;
+  if (starts.length + choice.ends.length < 3) return null;
   // A new booking replaces this one, and has only the purpose that is sent.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'shorten' };
   return (
