@@ -13,6 +13,6 @@ module.exports = class extends Sequencer {
 
   sort(tests) {
     const place = ({ path }) => createHash('sha256').update(`${this.seed} ${path}`).digest('hex');
-    return [...tests].sort((one, other) => (place(one) < place(other) ? -1 : 1));
+    return [...tests].sort((left, right) => (place(left) < place(right) ? -1 : 1));
   }
 };

@@ -222,7 +222,12 @@ it('The home page asks a member to collect goods only for purchases in which it 
 
 it('The home page shows equal tasks once, with their number', async () => {
   const subject = { __typename: 'Proposal', kind: 'WORD', terms: [], purchase: { id: 'purchase_1', title: 'Seed' } };
-  const toDo = [subject, subject].map((one) => ({ command: 'decide', dueAt: null, enterprise: null, subject: one }));
+  const toDo = [subject, subject].map((proposal) => ({
+    command: 'decide',
+    dueAt: null,
+    enterprise: null,
+    subject: proposal,
+  }));
   const home = await shown(
     visitBy(['TREASURER'], () => ({ me: { toDo } })),
     'home',

@@ -117,11 +117,11 @@ export type ByEvent<E extends DomainEvent, Answer> = {
 
 /** The value for an event; undefined if the table does not list its type. */
 export function lookUp<E extends DomainEvent, Answer>(
-  mergePart: ByEvent<E, Answer>,
+  table: ByEvent<E, Answer>,
   event: RecordedEvent<E>,
 ): Answer | undefined {
   // TypeScript can't relate the entry to the event for all types at once.
-  const entry = mergePart[event.type as E['type']] as string | ((data: unknown, event: unknown) => Answer) | undefined;
+  const entry = table[event.type as E['type']] as string | ((data: unknown, event: unknown) => Answer) | undefined;
   return typeof entry === 'string' ? (event.data as Record<string, Answer>)[entry] : entry?.(event.data, event);
 }
 

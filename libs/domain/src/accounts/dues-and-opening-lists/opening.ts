@@ -86,15 +86,15 @@ const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): bool
  * What a party is owed can be paid out without further limit, and an overdraft lowers the money in the books. So both
  * are spending, for which the officers of a consortium have a limit.
  */
-export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], earlierKeys: AssociationLookups) {
+export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], known: AssociationLookups) {
   const byParty = groupBy(lines.filter(isDebtToPay), ({ party }) => party?.id ?? 'bank');
   return [...byParty.values()]
-    .map((owed) => spendingRefusal(earlierKeys, { total: absoluteAmount(totalOfLines(owed)) }))
+    .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))
     .find(Boolean);
 }
 
-const mayOwe: BatchRule<List> = ({ data: { lines } }, state, earlierKeys) =>
-  debtsRefusal([...listLines(state, isOpeningList), ...lines], earlierKeys);
+const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) =>
+  debtsRefusal([...listLines(state, isOpeningList), ...lines], known);
 
 export const ProposeOpeningList = batchCommand({
   type: 'ProposeOpeningList',
