@@ -224,7 +224,8 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
   const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
     if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
     const label = kind === 'GOODS' ? code : `${kind} ${code}`;
-    const billed = withUnit(orThrow(quantity, 'the quantity of an article'), orThrow(unit, 'the unit of an article'));
+    // The schema lets a line have a code without a quantity or a unit. Such a log is still explained.
+    const billed = withUnit(String(quantity), String(unit));
     return `${label}: ${billed} at ${unitPrice}, so ${amount(minor)}`;
   });
   return covered > 0 ? [...invoiceLines, saved] : invoiceLines;

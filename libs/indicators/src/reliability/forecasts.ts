@@ -128,7 +128,7 @@ function summariseBand(from: number, byMember: readonly (readonly Forecast[])[],
 
 /**
  * Measures how close the forecasts came to the outcomes, in all and for each band of reliability.
- * @param byMember what `replayForecasts` gives for each member
+ * @param byMember what `forecastsOf` gives for each member
  */
 export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: Instant): ForecastCheck {
   const forecasts = byMember.flat();

@@ -1,5 +1,5 @@
 // The formula of reliability. It has three steps: `observe` adds up an enterprise's obligations by the month in which
-// they came due, `weighEvidence` weighs these months, and `calculateExpectation` turns the weights into a figure from 0
+// they came due, `evidenceOf` weighs these months, and `expectationOf` turns the weights into a figure from 0
 // to 1. Months are the observations because an enterprise could split one bill into many, but can't make more months.
 import { sortBy, sum } from 'es-toolkit';
 import { days, type Instant } from '@jointly/kernel';
