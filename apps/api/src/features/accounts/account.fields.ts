@@ -51,7 +51,11 @@ class StatementArgs extends BookPageArgs {
   latestFirst?: boolean | null;
 }
 
-/** An account line by line, for the member itself and for people who keep the accounts. @throws Fault NOT_FOUND */
+/**
+ * One party's account, for the party's delegates and for people who keep the accounts. `withinPermit` checks the
+ * viewer's rights, and narrows the period to an auditor's permit.
+ * @throws Fault NOT_FOUND
+ */
 export const memberStatement = defineField('Query', 'memberStatement', {
   description: 'An account line by line, each with the balance after it, which includes the lines before a period.',
   type: connectionType(statementLineShape),

@@ -21,14 +21,14 @@ import type { Part } from '../../core/commands/parts';
 import { enterPayments } from './enter-payments.mutations';
 import { changedItems } from './item.queries';
 
-const items: PayloadField = {
+const itemsField: PayloadField = {
   field: 'items',
   type: itemShape,
   listDescription: 'The new item, and all items of the account whose open amounts changed.',
   read: ({ command: changedBy }, ask) => ask(changedItems, { changedBy }),
 };
 
-const returns = [items];
+const returns = [itemsField];
 /** The payload returns the id of the new item as `itemId`. */
 const creates = ['itemId', newItemId] as const;
 
@@ -38,17 +38,20 @@ const itemPart: Part = {
   follows: ['party', 'book'],
   entity: itemShape,
   fieldsFromEvent: true,
-  // People can work out the ids of other members' charges, and must not learn which of them exist. So a hidden and an
-  // unknown charge are both looked for on the association's own account, where the command refuses them alike.
+  // People can work out the ids of other members' charges, and must not learn which of them exist. So a command about a
+  // hidden or an unknown charge is sent to the association's own account, which refuses both in the same way.
   ifUnknown: { party: { kind: 'BOOK', id: associationBook } },
 };
 
 const noticeOptions = {
-  returns: [{ ...items, listDescription: 'The bill, with its `paymentNotice`.' }],
+  returns: [{ ...itemsField, listDescription: 'The bill, with its `paymentNotice`.' }],
   part: itemPart,
 };
 
-/** Entries need two people: one enters them, and another decides. Notices of payment book nothing. */
+/**
+ * The mutations on accounts. One person enters an entry, and another decides on it. A member's notice that it has paid
+ * is no entry, and books nothing.
+ */
 export const accountMutations = [
   enterPayments,
   mutation(EnterTransfer, { returns, creates }),
@@ -63,9 +66,10 @@ export const accountMutations = [
   mutation(WriteOff, { returns, creates, part: itemPart }),
   mutation(ReverseItem, { returns, creates, part: itemPart }),
   mutation(AddPaymentEvidence, {
-    returns: [{ ...items, listDescription: 'The payment, as `accountItems` lists it.' }],
+    returns: [{ ...itemsField, listDescription: 'The payment, as `accountItems` lists it.' }],
     part: itemPart,
-    // It may be a bank statement that shows what others paid, so only people who keep the books can open it.
+    // The evidence may be a bank statement that shows what others paid. `asSignedList` marks it, so that members can't
+    // open it.
     handle: ({ send }, data) =>
       send(AddPaymentEvidence, { ...data, evidence: asSignedList(data['evidence'] as Evidence) }),
   }),

@@ -75,7 +75,10 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
   ),
 });
 
-/** The reader's remarks that the API has a reason for. All other remarks are reported as NO_AMOUNT. */
+/**
+ * The parser of lists notes its problems as remarks. These remarks have a reason of the same name in the API. All other
+ * remarks are reported as NO_AMOUNT.
+ */
 const distinctReasons = ['NO_DAY', 'NOT_COMPLETED', 'UNKNOWN_STATUS'];
 
 /** These notes are about the layout of a list, and cast no doubt on its payments. */
@@ -114,6 +117,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
   cost: 1_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
+    // `rows` are the statement's payments, and `lines` are the book's entries. `recorded` maps a row to the line that
+    // already records it. `known` has the open items and the parties against which the rows are matched.
     const { list, payments, rows, lines, entries, known, items, recorded } = await compareList(viewer, args, models);
     const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => !harmlessNotes.includes(code)).slice(0, maxNotes);

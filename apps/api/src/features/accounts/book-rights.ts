@@ -1,4 +1,5 @@
-// Decides who may read a book or one account in it, and for which period.
+// Decides who may read a book or one account in it, and for which period. A "book" is all accounts of the association
+// or of one consortium. An auditor's permit can be limited to a period.
 import type { VisibleScope } from '@jointly/audit';
 import { associationBook } from '@jointly/domain';
 import { earliest, latest, orThrow, type Instant } from '@jointly/kernel';
@@ -12,6 +13,7 @@ const onlyBookkeepers = 'Only people who keep the books can see this.';
 const withRightsInBook = (viewer: Viewer, book?: string | null): Promise<Viewer> =>
   viewer.withRightsIn(book ?? associationBook);
 
+/** Whether the viewer may read the whole book: as its coordinator or treasurer, or with a permit for all times. */
 export const keepsBook = async (viewer: Viewer, book?: string | null): Promise<boolean> =>
   (await withRightsInBook(viewer, book)).seesMembers;
 
@@ -35,8 +37,9 @@ export async function findPeriod(viewer: Viewer, { book, partyId }: BookRequest)
 }
 
 /**
- * The arguments, with their times moved into the period that the viewer may read. So an auditor of one year gets its
- * entries, and the balances at any moment from its start to its end. @throws Fault FORBIDDEN, NOT_FOUND
+ * Checks that the viewer may read the book or the account, and returns the arguments with their times moved into the
+ * permitted period. An auditor of one year then gets that year's entries, and the balances at any moment of that year.
+ * @throws Fault FORBIDDEN, NOT_FOUND
  */
 export async function withinPermit<Args extends BookRequest>(viewer: Viewer, args: Args, message = onlyBookkeepers) {
   const period = await findPeriod(viewer, args);

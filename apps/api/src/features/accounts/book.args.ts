@@ -25,7 +25,10 @@ export interface BookPeriod extends BookStateArgs, Pick<BookPageArgs, 'periodSta
   readonly end?: Instant | null;
 }
 
-/** The arguments as the read model takes them. */
+/**
+ * Converts the arguments to the read model's filter. `from` and `until` are times of recording, while `datedFrom` and
+ * `datedUntil` are accounting dates.
+ */
 export const inBook = ({ book, start, end, asOf = end, periodStartsAt, periodEndsAt }: BookPeriod): InBook =>
   ifSet({ book: toStoredBook(book), from: start, until: asOf, datedFrom: periodStartsAt, datedUntil: periodEndsAt });
 

@@ -1,4 +1,5 @@
-// Reads a bank statement and compares it with the book. `bankRows` and `bankComparison` both answer from this.
+// Reads a bank statement and compares it with the book. The queries `bankRows` and `bankComparison` both answer from
+// this comparison. The statement is called the "list" and has "rows". The book's entries become "lines".
 import { Temporal } from 'temporal-polyfill';
 import { compare, partyFinderAmong, referenceOf } from '@jointly/bank-statements';
 import { associationBook } from '@jointly/domain';
@@ -17,8 +18,12 @@ import { parseAmount, toEntry, type MovingItem } from './doubts';
  */
 const rememberedDays = 400;
 
-/** Leaves out the entries that were reversed with their own date, and those reversals. No bank ever saw them. */
+/**
+ * Leaves out each entry that was reversed with the entry's own date, and its reversal too. Such an entry was a mistake,
+ * which no bank statement has.
+ */
 function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
+  // `belongsAt` is the real date of an entry that was booked later, because its year was already closed.
   const ownDate = ({ belongsAt, datedAt }: MovingItem) => belongsAt ?? datedAt;
   // The reversal of a reversal restores an entry, so only original entries can be mistakes.
   const originals = items.filter(({ undoesId }) => !undoesId);
@@ -56,7 +61,7 @@ function findCoverage(list: BankList, payments: readonly Payment[], args: BankRo
 
 /** The amount of a row in minor units, below zero if money went out. */
 function parseSignedAmount(row: Payment, bookCurrency: string): number {
-  // Only a row in another currency names one. No entry has an amount of zero, so such a row is paired with none.
+  // A row has a `currency` only if that differs from the book's. Such a row counts as zero, so it matches no entry.
   if (row.currency) return 0;
   const { minor } = parseMoney(row.amount, bookCurrency);
   return row.direction === 'IN' ? minor : -minor;
@@ -79,7 +84,9 @@ function toBookLine(item: MovingItem, { account, datedUntil }: ComparedAccount, 
     day,
     minor: moved[account] ?? orThrow(Object.values(moved)[0], 'the money that an entry moved'),
     reference: models.name(reference ?? reason) ?? '',
+    // An entry in another account of money matches only a row with the same day and the same words.
     isExact: !isInAccount,
+    // The entry is counted if the book's balance on the list's last day contains it.
     isCounted: isInAccount && status === 'POSTED' && item.datedAt < datedUntil,
     isFromList: kind !== 'TRANSFER' && toEntry(item, models).isFromList,
     isOpening: isInAccount && kind === 'OPENING' && item.amount.minor > 0,
@@ -103,6 +110,7 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
   const entries = withoutMistakes(await models.accounts.movements(rememberedSince, book));
   const { known, items } = await readKnownForRows(models, payments, entries, book);
   const findParties = partyFinderAmong(known);
+  // The book's own account is no payer or payee.
   const withoutBook = (partyIds: string[]) => partyIds.filter((id) => id !== (book ?? associationBook));
   const rows = payments.map((row) => ({
     ...row,

@@ -86,6 +86,7 @@ export const proposalDoubts = defineField(proposalShape, 'doubts', {
   cost: 5,
   waitsFor: [accounts],
   async answer(viewer, { id }, models) {
+    // The id of a proposal is "proposal_" and the id of the item that is proposed.
     const [item] = (await models.accounts.itemsById([id.replace('proposal_', '')])) as MovingItem[];
     const isShown = item?.moved && item.status === 'ENTERED' && (await keepsBook(viewer, item.bookId));
     return isShown ? findDoubts(toEntry(item, models), models) : null;

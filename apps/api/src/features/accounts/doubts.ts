@@ -6,6 +6,7 @@ import { wordsOf } from '@jointly/tables';
 import { isEmptyObject } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 
+/** An account item with `moved`: the minor units that it moved, by account of money. It is empty for an unpaid bill. */
 export type MovingItem = Awaited<ReturnType<ReadModels['accounts']['movements']>>[number];
 
 /** An entry that waits for a second person or, without `since`, one that somebody is about to make. */
@@ -14,9 +15,9 @@ export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> 
   /** Above zero if the money comes in, now or when it is paid. */
   readonly minor: number;
   readonly categoryAccount?: string | null;
-  /** The number of the event that entered it. */
+  /** The number of the event that recorded the entry. */
   readonly since?: number;
-  /** Only payments, income and expenses have one. */
+  /** The day of the entry. Only payments, income and expenses have one. */
   readonly day?: string | null;
   readonly reference?: string | null;
   /** The hash of its paper. */
@@ -37,13 +38,14 @@ export function parseAmount(text: string, { currency }: { readonly currency: str
 
 const isUnpaid = ({ moved }: Pick<Entry, 'moved'>): boolean => isEmptyObject(moved);
 
-/** Money comes in if a party has paid, or if a party still owes something. */
+/** Returns the item's amount, above zero if money comes in: a party has paid, or a party still has to pay. */
 function toSignedMinor(item: Pick<MovingItem, 'moved' | 'inFavourOf' | 'amount'>): number {
   const isInFavourOfParty = item.inFavourOf === 'PARTY';
   const comesIn = isUnpaid(item) ? !isInFavourOfParty : isInFavourOfParty;
   return comesIn ? item.amount.minor : -item.amount.minor;
 }
 
+/** Converts a stored item to an `Entry`. `models.name` decrypts its sealed texts. */
 export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) => ({
   ...item,
   currency: item.amount.currency,
@@ -55,8 +57,9 @@ export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) =
 });
 
 /**
- * Whether two entries with the same party and amount look like the same payment. A bank's list is the paper of many
- * payments, and a standing order has the same text each month. So two rows of lists need the same day and text.
+ * Whether two entries with the same party and amount look like the same payment. The same day, reference or paper is
+ * usually enough. Two entries from bank statements need both the same day and the same reference, since one statement
+ * is the paper of many payments, and a standing order has the same text each month.
  */
 export function isRepeat(entry: Partial<Entry>, earlier: Partial<Entry>): boolean {
   const words = wordsOf(entry.reference ?? '');
@@ -74,33 +77,34 @@ function mayRepeat(entry: Entry, item: MovingItem, models: ReadModels): boolean 
   return isRepeat(entry, toEntry(item, models));
 }
 
-/** If the replaced entry looked like `item` too, the person was warned about that when they entered it. */
-function wasDoubtedBefore(item: MovingItem, replaced: MovingItem | undefined, models: ReadModels): boolean {
-  if (replaced?.partyId !== item.partyId || replaced.amount.minor !== item.amount.minor) return false;
-  return isRepeat(toEntry(replaced, models), toEntry(item, models));
+/** Whether the entry that is corrected also looked like `item`. If so, the person was warned about that before. */
+function wasDoubtedBefore(item: MovingItem, replacedItem: MovingItem | undefined, models: ReadModels): boolean {
+  if (replacedItem?.partyId !== item.partyId || replacedItem.amount.minor !== item.amount.minor) return false;
+  return isRepeat(toEntry(replacedItem, models), toEntry(item, models));
 }
 
 /** These accounts can't be overdrawn, unlike the one at the bank. */
 const tills = ['cash', 'mobile'];
 
 /**
- * Compares an entry with those that are approved, and with those that were entered earlier and still wait. So of two
- * equal entries, only the later one is doubted.
+ * Returns the item that the entry may repeat, and the amount by which the entry would overdraw a till. The entry is
+ * compared with approved items, and with earlier items that still wait. So of two equal entries, only the later one is
+ * doubted.
  */
 export async function findDoubts(entry: Entry, models: ReadModels) {
   const { moved, day, categoryAccount, replacesId, undoesId = null } = entry;
   const { accounts } = models;
   const payments = day ? await accounts.paymentsLike(entry) : [];
   const bills = day && categoryAccount ? await accounts.billsLike(entry, categoryAccount) : [];
-  const [replaced] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
-  const repeated = [...payments, ...bills].find(
-    (item) => item.id !== replacesId && mayRepeat(entry, item, models) && !wasDoubtedBefore(item, replaced, models),
+  const [replacedItem] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
+  const repeatedItem = [...payments, ...bills].find(
+    (item) => item.id !== replacesId && mayRepeat(entry, item, models) && !wasDoubtedBefore(item, replacedItem, models),
   );
 
   // A correction gives back the money of the entry that it replaces.
-  const calculateChange = (account: string) => (moved[account] ?? 0) - (replaced?.moved?.[account] ?? 0);
+  const calculateChange = (account: string) => (moved[account] ?? 0) - (replacedItem?.moved?.[account] ?? 0);
   const payingTill = tills.find((account) => calculateChange(account) < 0);
   const balanceAfter = payingTill ? (await accounts.heldBefore(entry, payingTill)) + calculateChange(payingTill) : 0;
-  const missing = balanceAfter < 0 ? money(-balanceAfter, entry.currency) : null;
-  return { repeatsId: repeated?.id ?? null, missing, replacesId: replacesId ?? undoesId };
+  const missingAmount = balanceAfter < 0 ? money(-balanceAfter, entry.currency) : null;
+  return { repeatsId: repeatedItem?.id ?? null, missing: missingAmount, replacesId: replacesId ?? undoesId };
 }

@@ -47,7 +47,7 @@ import { areListed, type ListedPayment } from './listed-payments.queries';
 import { otherBook, type Paid } from './other-book.queries';
 import { partyOfBill } from './party-of-bill.queries';
 
-/** The server finds the counterpart of a payment, and the party of the one that it corrects. */
+/** The input leaves out `counterpart` and `formerParty`, since the server looks them up. */
 const paymentFields = omit(EnterPayment.input.properties, ['counterpart', 'formerParty']);
 
 const paymentSchema = named(
@@ -75,28 +75,35 @@ const paymentSchema = named(
 );
 
 /**
- * Enters the payment of a party. A payment between two books gets a counterpart in the other book. If the other book
- * entered it first, its counterpart already waits in this one, and is rejected so that the money counts once.
+ * Enters the payment of a party. A payment between two books, such as the association's and a consortium's, gets a
+ * counterpart in the other book. If the other book has entered the payment first, an item for it already waits in this
+ * book. That item is rejected, so that the money counts only once.
  */
-const enterPayment: MutationHandler = async (work, data) => {
-  const paid = data as JsonObject & Paid;
-  // The command refuses what is no id of a book, and names the field.
-  const party = Value.Check(idSchema, paid.book) ? await work.ask(partyOfBill, paid) : paid.party;
-  const { counterpart, waitingId: itemId } = (await work.ask(otherBook, { ...paid, party })) ?? {};
-  const entry = await withFormerParty(work, { ...data, party, ...ifSet({ counterpart }) }, party.id);
-  if (!itemId) return work.send(EnterPayment, entry);
+const enterPayment: MutationHandler = async (context, data) => {
+  const payment = data as JsonObject & Paid;
+  // In a consortium's book, the bill decides whose account gets the payment. Without a valid id of a book, nothing is
+  // looked up. The command itself refuses an invalid id, and names the field.
+  const party = Value.Check(idSchema, payment.book) ? await context.ask(partyOfBill, payment) : payment.party;
+  const { counterpart, waitingId: waitingItemId } = (await context.ask(otherBook, { ...payment, party })) ?? {};
+  const entry = await withFormerParty(context, { ...data, party, ...ifSet({ counterpart }) }, party.id);
+  if (!waitingItemId) return context.send(EnterPayment, entry);
   return allOrNothing(async ({ send }) => {
-    await send(RejectItem, { party, ...ifSet({ book: paid.book }), itemId, reason: 'It was entered by hand.' });
+    await send(RejectItem, {
+      party,
+      ...ifSet({ book: payment.book }),
+      itemId: waitingItemId,
+      reason: 'It was entered by hand.',
+    });
     return send(EnterPayment, entry);
-  })(work, data);
+  })(context, data);
 };
 
 /** Enters a row as a party's payment, as a transfer or, if it has a category, as the book's own income or expense. */
-const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, transferWith, ...data }) => {
+const enterRow: MutationHandler = (context, { incomeCategory, expenseCategory, transferWith, ...data }) => {
   const { party, direction, ...entry } = data;
   const { account, reference, paidAt: datedAt, through = 'BANK', ...transferFields } = entry;
   const isPaymentOfParty = !(incomeCategory ?? expenseCategory ?? account ?? transferWith);
-  if (isPaymentOfParty) return enterPayment(work, data);
+  if (isPaymentOfParty) return enterPayment(context, data);
 
   const isIn = direction === 'IN';
   const contradictingCategory = isIn ? expenseCategory : incomeCategory;
@@ -107,7 +114,7 @@ const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, tran
 
   // The bank's text says what the money was for, so it serves as the reason.
   const send = (command: AnyCommandDefinition, fields: object) =>
-    work.send(command, { ...fields, reason: orThrow(reference, 'the reference of a payment') });
+    context.send(command, { ...fields, reason: orThrow(reference, 'the reference of a payment') });
   if (transferWith) {
     const route = isIn ? { from: transferWith, to: through } : { from: through, to: transferWith };
     return send(EnterTransfer, { ...transferFields, ...route, datedAt });
@@ -205,13 +212,13 @@ function toListQuery(sources: EvidenceSources, payments: readonly PaymentInput[]
   return { file, text: file ? null : bankList, book, choices: { ...choices, cells: [] }, payments };
 }
 
-/** A text is shown as UTF-8, whatever encoding it came in. */
+/** Returns a workbook unchanged, and decodes a text file, so that it is stored as UTF-8 whatever its encoding was. */
 const readableFile = (bytes: Buffer, choices: ListChoices) =>
   isWorkbook(bytes) ? bytes : decodeText(bytes, findChosenEncoding(choices));
 
 /**
- * Returns the evidence that all payments share, and stores the bank's list if that is the evidence. It shows what many
- * members paid, so it is marked as a list, which members can't open. Whoever may upload a paper may store one.
+ * Returns the evidence that all payments share. If that is the bank's list, the list is stored first, which needs the
+ * right to upload papers. The evidence shows what many members paid, so `asSignedList` hides it from members.
  */
 async function storeCommonEvidence(
   { evidence, bankList, bankFile, choices }: EvidenceSources,

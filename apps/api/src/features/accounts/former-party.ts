@@ -1,4 +1,5 @@
-// A client names only the payment that it corrects. The server finds out whether that is on another party's account.
+// Completes the correction of a payment. A correction can move a payment to another party's account. The client names
+// only the payment that is corrected (`replaces`), and the server looks up that payment's party (`formerParty`).
 import { EnterPayment, refusal, type Party } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { ifSet, type JsonObject } from '@jointly/kernel';
@@ -12,7 +13,10 @@ const toParty = (id: string): Party => {
   return { kind: id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK', id };
 };
 
-/** The party of an entry, and that of the correction that waits for it. Null unless the viewer keeps its book. */
+/**
+ * Finds the party of the entry that is corrected (`formerId`). If another correction of that entry waits for approval,
+ * `waitingForId` is the party of that correction. The answer is null unless the viewer keeps the entry's book.
+ */
 const partiesOfReplaced = defineQuery({
   waitsFor: [accounts],
   latest: true,
@@ -28,19 +32,23 @@ const partiesOfReplaced = defineQuery({
 });
 
 /**
- * Adds `formerParty` to a correction that moves a payment.
- * @throws MalformedCommand if a correction waits on another account, since approving both at once would count it twice
+ * Adds `formerParty` to a correction that moves a payment to another party.
+ * @throws MalformedCommand if another correction waits and more than one account is involved. Approving both
+ * corrections at once would count the payment twice.
  */
-export async function withFormerParty(work: MutationContext, payment: JsonObject, partyId: string) {
+export async function withFormerParty(context: MutationContext, payment: JsonObject, partyId: string) {
   const { replaces } = payment;
-  const parties = typeof replaces === 'string' && (await work.ask(partiesOfReplaced, { replaces }));
+  const parties = typeof replaces === 'string' && (await context.ask(partiesOfReplaced, { replaces }));
   if (!parties) return payment;
   const { formerId, waitingForId } = parties;
-  const completed = { ...payment, ...ifSet({ formerParty: formerId === partyId ? undefined : toParty(formerId) }) };
+  const completedPayment = {
+    ...payment,
+    ...ifSet({ formerParty: formerId === partyId ? undefined : toParty(formerId) }),
+  };
   const staysOnOneAccount = waitingForId === formerId && partyId === formerId;
-  const isContested = waitingForId !== undefined && !staysOnOneAccount;
+  const conflictsWithWaitingCorrection = waitingForId !== undefined && !staysOnOneAccount;
   // A retry finds its own correction waiting, and must not be refused for that.
-  if (isContested && !(await isRepeat(work, EnterPayment, completed)))
+  if (conflictsWithWaitingCorrection && !(await isRepeat(context, EnterPayment, completedPayment)))
     throw new MalformedCommand([refusal('CORRECTION_WAITS')]);
-  return completed;
+  return completedPayment;
 }

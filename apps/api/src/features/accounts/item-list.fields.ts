@@ -104,7 +104,8 @@ export const accountItems = defineField('Query', 'accountItems', {
     };
 
     if (!orderBy) return pageToConnection(await read(args));
-    // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
+    // The read model has the items in the order of recording. That order also serves for PARTY if all items belong to
+    // one party.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
       return pageToConnection(await read(descending ? reversed(args) : args));
     if (orderBy === 'DATE' && !pastItems) return pageByDate(args, models);
@@ -125,9 +126,13 @@ function loadPastItems(
   return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
 }
 
-/** A book has too many payments to read them all for one page. One item more shows whether another page follows. */
+/**
+ * Returns a page by accounting date. The database sorts it, since a book has too many payments to sort in memory. One
+ * more item than the page holds is read, to learn whether another page follows.
+ */
 async function pageByDate(args: ItemsArgs, { accounts: queries, clock }: ReadModels): Promise<Connection<Item>> {
   const page = { first: args.first + 1, backward: Boolean(args.descending) !== Boolean(args.backward) };
+  // A cursor is `[since, date]`, and the read model takes `[date, since]`.
   const after = args.after ? readCursor(args.after).toReversed() : undefined;
   const { items, total } = await queries.itemsByDate(page, toFilter(args, clock.now()), after);
   return { ...sortedPage(items.map(itemAt(clock.now())), { keyOf: sortKeys.DATE }, args), totalCount: total };

@@ -21,7 +21,7 @@ export interface Item extends ItemDocument {
   readonly isPrepayment: boolean;
 }
 
-/** An item as it is shown at a point in time. */
+/** Returns the function that adds to a stored item what the API computes, such as whether it is overdue at `now`. */
 export const itemAt =
   (now: Instant) =>
   (item: ItemDocument): Item => ({

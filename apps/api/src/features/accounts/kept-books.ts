@@ -17,7 +17,7 @@ export async function mayEnterOn(id: string, book: string | null, person: Viewer
   return !refusal;
 }
 
-/** Only a role or an office lets a person keep a book. Null stands for the association's own. */
+/** Lists the books in which the viewer may enter payments. Null stands for the association's own book. */
 async function listKeptBooks({ viewer, models }: TaskSearch): Promise<(string | null)[]> {
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
   const { entries } = await models.consortia.consortia(wholeList);

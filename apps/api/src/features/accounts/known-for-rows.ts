@@ -8,11 +8,14 @@ import { loadDelegateNames } from '../parties/delegates';
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
 const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED', 'OPENING'];
 
-/** Returns what the rows are compared with, and the open items by their ids. */
+/**
+ * Loads what the statement's rows are matched against (`known`), and the open items by their ids.
+ * @param earlierEntries the book's earlier entries, from which payers are remembered
+ */
 export async function readKnownForRows(
   models: ReadModels,
   rows: readonly BankRow[],
-  earlier: readonly ItemDocument[],
+  earlierEntries: readonly ItemDocument[],
   book?: string,
 ) {
   // `book: null` is the association's own book.
@@ -26,7 +29,7 @@ export async function readKnownForRows(
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
     })),
     parties: await loadKnownParties(models),
-    payments: earlier.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
+    payments: earlierEntries.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
     bills: await billsNamedBy(rows, models, book),
   };
   return { known, items: indexBy(owedItems, 'id') };
@@ -46,10 +49,10 @@ export async function loadKnownParties(models: ReadModels): Promise<Known['parti
 }
 
 /** Returns a function that finds the category that was used last for a row's text, for money in the same direction. */
-export function categoryFinder(earlier: readonly ItemDocument[], models: ReadModels) {
+export function categoryFinder(earlierEntries: readonly ItemDocument[], models: ReadModels) {
   const toKey = (direction: string, words: string) => `${direction} ${words}`;
   const lastCategories = new Map<string, string>();
-  for (const { categoryAccount, undoesId, amount, inFavourOf, reference } of earlier) {
+  for (const { categoryAccount, undoesId, amount, inFavourOf, reference } of earlierEntries) {
     if (!categoryAccount || undoesId || amount.minor <= 0) continue;
     const words = recurringWords(models.name(reference) ?? '');
     const direction = inFavourOf === 'PARTY' ? 'IN' : 'OUT';

@@ -16,13 +16,14 @@ export interface ListedPayment {
   readonly paidAt: string;
 }
 
-/** Within so many milliseconds of a day's noon in UTC, it is that day somewhere. Programs use different time zones. */
+/** A time within 26 hours of a day's noon in UTC falls on that day in some time zone. Clients use different zones. */
 const maxDistanceFromNoon = 26 * 3_600_000;
 
 /** Reads the rows of a list, each with the parties that its text names. */
 async function readRows(viewer: Viewer, list: BankRowsArgs, models: ReadModels) {
   const { rows, known } = await compareList(viewer, list, models);
-  // Payers that are remembered are left out, since they change with each entry. A retry must get the same answer.
+  // The payers that are remembered from earlier payments are left out. They change with each entered payment, and a
+  // retry must get the same answer.
   const findNamedParties = partyFinderAmong({ ...known, payments: [] });
   return rows.map((row) => ({ ...row, namedPartyIds: findNamedParties(row.text) }));
 }
@@ -44,7 +45,7 @@ export const areListed = defineQuery({
   async answer(viewer, { payments, ...list }: BankRowsArgs & { readonly payments: readonly ListedPayment[] }, models) {
     const read = (dayOrder: BankRowsArgs['dayOrder'] = null) => readRows(viewer, { ...list, dayOrder }, models);
     const unusedRows = await read()
-      // A program may have told `bankRows` the order of day and month, which this mutation was never sent.
+      // The mutation has no argument for the order of day and month. If the list does not show it, both orders count.
       .catch(async (error: unknown) => {
         if (!(error instanceof Fault) || error.extensions['question'] !== 'DAY_ORDER') throw error;
         return [...(await read('DAY_FIRST')), ...(await read('MONTH_FIRST'))];

@@ -40,9 +40,9 @@ export const openItems = defineField('Query', 'openItems', {
 
 /** What these enterprises owe in all books, the earliest due date first. */
 export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
-  const open = await flatMapAsync(parties, (party) => models.accounts.itemsOfParty(party, { isOpen: 1 }));
-  const owed = open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
+  const unsettledItems = await flatMapAsync(parties, (party) => models.accounts.itemsOfParty(party, { isOpen: 1 }));
+  const owedItems = unsettledItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
+  return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
 }
 
 export const myObligations = defineField('Query', 'myObligations', {

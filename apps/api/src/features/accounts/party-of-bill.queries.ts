@@ -1,6 +1,8 @@
-// In a consortium's book, two accounts show no party: its own, and that of the association. A client can't tell on
-// which of them an item is, so the bill that a payment names decides. Earlier releases showed the consortium's
-// enterprise as the party of its own account, so a client may still name that.
+// Finds the account on which a payment of a bill belongs.
+//
+// A consortium's book has two accounts for which the API shows no party: the consortium's own, and the association's. A
+// client can't tell on which of the two a bill is, so the server looks for the bill on both. A client may also name the
+// consortium's enterprise as the party, as clients of earlier releases do.
 import { accountStream, associationBook, type AccountState } from '@jointly/domain';
 import { defineQuery } from '../../core/queries/query';
 import { loadConsortium } from '../../core/queries/states';
@@ -11,7 +13,7 @@ export interface PaymentOfBill {
   readonly obligationId?: string;
 }
 
-/** The party whose account has the bill. It is the named one, unless the bill is on the other of those two accounts. */
+/** Returns the party whose account has the bill. This is the party that the client named, except in the case above. */
 export const partyOfBill = defineQuery({
   waitsFor: [],
   async answer({ association }, { party, book = associationBook, obligationId }: PaymentOfBill, models) {

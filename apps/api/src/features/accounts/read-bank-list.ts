@@ -40,7 +40,7 @@ const unclearColumns: Clarification = {
     'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.',
 };
 
-/** Nothing is read while one of these is unclear. The keys are the codes of the reader's questions and remarks. */
+/** The messages for ambiguities that stop the reading. The keys are the codes of the parser's questions and remarks. */
 const clarifications: Readonly<Record<string, Clarification>> = {
   DAY_ORDER: {
     question: 'DAY_ORDER',
@@ -55,7 +55,10 @@ const clarifications: Readonly<Record<string, Clarification>> = {
   NO_DIRECTION: unclearColumns,
 };
 
-/** A question that is not in the table keeps the name that it has in `choices`, unless it is about a column. */
+/**
+ * Returns what the client is told about an open question. A question that is not in `clarifications` is reported under
+ * its own code, or under COLUMNS if it is about a column.
+ */
 function describeQuestion({ code, options = [] }: Remark & { readonly options?: readonly string[] }): Clarification {
   const clarification = clarifications[code];
   if (clarification) return clarification;
@@ -68,7 +71,7 @@ function describeQuestion({ code, options = [] }: Remark & { readonly options?: 
 
 const hasClarification = ({ code }: Remark): boolean => code in clarifications;
 
-/** A row with a cell too many or an unknown status is listed as not read, and the other rows are read. */
+/** Whether a question concerns only single rows. Those rows are listed as not read, and the other rows are read. */
 const isAboutSingleRows = (code: string): boolean => code.startsWith('EXTRA_CELL') || code.startsWith('STATUS:');
 
 /** The payments of a list, each with its remarks. @throws Fault BAD_USER_INPUT if it can be read in several ways */

@@ -1,4 +1,5 @@
-// Finds the money that the association has to pay back to members.
+// Finds the money that the association has to pay back to members. A member's credit is not paid back while the member
+// can expect a bill that will use it: for a bulk purchase, an order round or a booking.
 import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
 import { orThrow, sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type ItemDocument, type ParticipantDocument } from '@jointly/read-models';
@@ -8,25 +9,25 @@ import { searchLimit } from '../joint-actions/tasks';
 
 const isOfAssociation = (actionId: string): boolean => bookOf(actionId) === associationBook;
 
-/** Until the order, a member that asked for goods may still buy them. */
-const untilOrder: readonly BulkPurchasePhase[] = ['OPEN', 'POOLED', 'TENDERING', 'AWARDED', 'COMMITTING'];
-const underway: readonly BulkPurchasePhase[] = [...untilOrder, 'ORDERED', 'DELIVERING', 'SETTLING'];
+/** The phases before a purchase is ordered. In these, a member that asked for goods may still buy them. */
+const phasesBeforeOrder: readonly BulkPurchasePhase[] = ['OPEN', 'POOLED', 'TENDERING', 'AWARDED', 'COMMITTING'];
+const phasesUnderway: readonly BulkPurchasePhase[] = [...phasesBeforeOrder, 'ORDERED', 'DELIVERING', 'SETTLING'];
 
 /** Bookings that may still lead to a bill. */
-const unbilled: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'IN_USE', 'RETURNED'];
+const unbilledStatuses: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'IN_USE', 'RETURNED'];
 
 /**
  * The open items in members' favour that no later bill is expected to use: payments above what was owed, and shares of
  * a surplus. Money that a member paid early for a purchase or a booking stays until the member is billed.
  */
-export async function refundable(open: readonly ItemDocument[], models: ReadModels): Promise<ItemDocument[]> {
+export async function refundable(openItems: readonly ItemDocument[], models: ReadModels): Promise<ItemDocument[]> {
   // Items in a party's favour that have a due date are paid then, and are no refunds.
-  const credits = open.filter(
+  const credits = openItems.filter(
     ({ inFavourOf, dueAt, partyId, isReserved }) =>
       inFavourOf === 'PARTY' && dueAt === null && !isReserved && partyId.startsWith('enterprise_'),
   );
   if (credits.length === 0) return [];
-  const { entries } = await models.bulkPurchases.actions(wholeList, { phases: underway });
+  const { entries } = await models.bulkPurchases.actions(wholeList, { phases: phasesUnderway });
   const purchases = entries.filter(({ id }) => isOfAssociation(id));
   const phases = new Map(purchases.map(({ id, phase }) => [id, phase]));
   return filterAsync(credits, async ({ partyId }) => {
@@ -47,17 +48,17 @@ async function paysAheadForRounds(enterprise: EnterpriseId, models: ReadModels) 
   if (rounds.some(({ billedAt, calledOffAt }) => billedAt === null && calledOffAt === null)) return true;
   const [member] = await directory.enterprisesById([enterprise]);
   const agreements = await orderRounds.agreementsById(rounds.map(({ agreementId }) => agreementId));
-  const asksAhead = agreements.some(({ versions }) =>
+  const requiresPrepayment = agreements.some(({ versions }) =>
     versions.some(
       ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.expiresAt > models.clock.now(),
     ),
   );
-  return asksAhead && member?.membership === 'MEMBER';
+  return requiresPrepayment && member?.membership === 'MEMBER';
 }
 
 /** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */
 async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) {
-  const filter = { enterprise, statuses: unbilled };
+  const filter = { enterprise, statuses: unbilledStatuses };
   const { entries } = await models.bookings.bookings(wholeList, filter);
   return entries.some(({ assetId, expectedCharge }) => isOfAssociation(assetId) && expectedCharge?.minor !== 0);
 }
@@ -65,7 +66,7 @@ async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) 
 /** Whether the member will get a bill for its part in a purchase underway. */
 function isStillBilled({ response, demand, commitment, allocations }: ParticipantDocument, phase: BulkPurchasePhase) {
   // After a wrong invoice was taken back, nothing is charged until the right one is recorded.
-  const charged = sumAmounts(allocations);
-  if (charged !== 0 || response === 'DECLINED') return false;
-  return commitment ? commitment.status === 'BINDING' : demand !== null && untilOrder.includes(phase);
+  const chargedAmount = sumAmounts(allocations);
+  if (chargedAmount !== 0 || response === 'DECLINED') return false;
+  return commitment ? commitment.status === 'BINDING' : demand !== null && phasesBeforeOrder.includes(phase);
 }

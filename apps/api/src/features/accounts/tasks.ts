@@ -1,3 +1,4 @@
+// Finds people's tasks about bills: delegates pay them, and bookkeepers check the payments that members report.
 import { isLapsedNotice } from '@jointly/domain';
 import { orThrow } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
@@ -5,7 +6,7 @@ import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
 import { loadBills } from './open-items.fields';
 
-/** What the viewer's enterprises owe and do not dispute. */
+/** Lists a task for each undisputed bill of the viewer's enterprises (`own`). Paying needs no command here. */
 export const findBillsToPay: FindTasks = async ({ own, models }) =>
   (await loadBills(own, models))
     .filter(({ disputeId }) => disputeId === null)

@@ -11,30 +11,36 @@ import { refundable } from './refundable';
 const leadTime = days(7);
 
 /**
- * For people who enter payments: each bill of a supplier, the money that has to be paid back to members, and the joint
- * actions for which another payment is due, in or out.
+ * Lists the tasks of a person who enters payments. There is one task for each supplier's bill, one for each refund to a
+ * member, and one for each joint action in which another payment is due, in or out.
  */
 export const findPaymentsToEnter = inKeptBooks(async (book, { own: ownEnterprises, models }) => {
-  const open = await loadUnentered({ book }, models);
+  const unsettledItems = await loadUnentered({ book }, models);
   // In a consortium's book, the accounts of the viewer's own enterprises are left to other people.
-  const itemsToEnter = book ? open.filter(({ partyId }) => !ownEnterprises.some((id) => id === partyId)) : open;
+  const itemsToEnter = book
+    ? unsettledItems.filter(({ partyId }) => !ownEnterprises.some((id) => id === partyId))
+    : unsettledItems;
   const [bills, otherItems] = partition(itemsToEnter, isSuppliersBill);
   const refunds = book ? [] : await refundable(otherItems, models);
   // What a consortium owes without a due date, such as a dividend, is due at once.
-  const dated = book ? otherItems.map((item) => ({ ...item, dueAt: item.dueAt ?? item.recordedAt })) : otherItems;
+  const itemsWithDueDates = book
+    ? otherItems.map((item) => ({ ...item, dueAt: item.dueAt ?? item.recordedAt }))
+    : otherItems;
   return [
     ...bills.filter(({ disputeId }) => disputeId === null).map(toTask),
-    ...listDueByAction(dated, later(models.clock.now(), leadTime)),
+    ...listDueByAction(itemsWithDueDates, later(models.clock.now(), leadTime)),
     ...refunds.map(toTask),
   ];
 });
 
 /** All open items that match, without those for which an entry waits for a second person. */
 export async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
-  const { entries: open } = await accounts.items(wholeList, { ...filter, open: true });
-  const { entries: entered } = await accounts.items(wholeList, { status: 'ENTERED' });
-  const byAccount = groupBy(entered, toAccountKey);
-  return open.filter((item) => !byAccount.get(toAccountKey(item))?.some((entry) => isEntryFor(entry, item)));
+  const { entries: unsettledItems } = await accounts.items(wholeList, { ...filter, open: true });
+  const { entries: waitingEntries } = await accounts.items(wholeList, { status: 'ENTERED' });
+  const waitingEntriesByAccount = groupBy(waitingEntries, toAccountKey);
+  return unsettledItems.filter(
+    (item) => !waitingEntriesByAccount.get(toAccountKey(item))?.some((entry) => isEntryFor(entry, item)),
+  );
 }
 
 const toAccountKey = ({ bookId, partyId }: ItemDocument): string => `${bookId} ${partyId}`;
@@ -48,7 +54,10 @@ export function isEntryFor(
   return settlesId === null && partyId === item.partyId && amount.minor === item.open.minor;
 }
 
-/** The book's own bill (ADVANCED, without a joint action) counts too, even if it names no supplier. */
+/**
+ * Whether the item is a bill that the book has to pay to a supplier. The book's own unpaid expense (ADVANCED, without a
+ * joint action) counts too, even if it names no supplier.
+ */
 const isSuppliersBill = ({ kind, partyId, inFavourOf, actionId }: ItemDocument): boolean =>
   kind === 'INVOICE' ||
   (kind === 'ADVANCED' && !actionId) ||
@@ -58,9 +67,11 @@ const toTask = ({ id: subjectId, dueAt }: ItemDocument): ToDo => ({ command: 'en
 
 /** One task for each joint action, for the payment that is due first. */
 function listDueByAction(items: readonly ItemDocument[], until: Instant): ToDo[] {
-  // A cost without a supplier is often paid already, so its payment is asked for at once.
-  const due = items.filter(({ actionId, dueAt, kind }) => actionId && dueAt && (dueAt <= until || kind === 'ADVANCED'));
-  const earliestFirst = sortBy(due, ['dueAt', 'inFavourOf']);
+  // A cost without a supplier (ADVANCED) is often paid already, so its task appears at once.
+  const dueItems = items.filter(
+    ({ actionId, dueAt, kind }) => actionId && dueAt && (dueAt <= until || kind === 'ADVANCED'),
+  );
+  const earliestFirst = sortBy(dueItems, ['dueAt', 'inFavourOf']);
   return uniqBy(earliestFirst, ({ actionId }) => actionId).map((item) => ({
     ...toTask(item),
     subjectId: orThrow(item.actionId, 'the joint action of a due payment'),

@@ -1,4 +1,5 @@
-// The amounts of a history that can be added up. Several events name the amount of one payment, and only one counts.
+// Finds the amounts in a history that an auditor can add up. Several events name the amount of one payment, so only one
+// of them gets a `countedAmount`. `moneyMoved` is the change in the association's bank, cash and mobile money.
 import { sumBy } from 'es-toolkit';
 import type { AccountEvent } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -16,7 +17,11 @@ const countedTypes = /^Item(Entered|Posted)$|(Invoice|Cost)(Recorded|Stated|Void
 
 const moneyAccounts = ['bank', 'cash', 'mobile'];
 
-/** @param steps the steps of the decision that the event is part of */
+/**
+ * Returns the event's `countedAmount` and `moneyMoved`. Both are null if the event still lacks approval, or only
+ * follows from another event ("bookkeeping").
+ * @param steps the steps of the event's decision. One step OPENS it with a proposal, and another APPROVES it.
+ */
 export async function findCountedAmounts(event: RecordedEvent, steps: readonly Step[], models: ReadModels) {
   const approval = steps.find((step) => step.as === 'APPROVES');
   const lacksApproval = !approval && steps.some((step) => step.as === 'OPENS' && !isBookkeeping(step.event));
@@ -26,20 +31,20 @@ export async function findCountedAmounts(event: RecordedEvent, steps: readonly S
   const { difference, replaces } = event.data as { difference?: Money; replaces?: { cost?: Money } };
   const { minor, currency } = difference ?? orThrow(findAmount(event), 'the amount of an event that counts');
   const replacedCost = replaces?.cost?.minor ?? 0;
-  const moved = sumMoneyMoved(approval?.event ?? event);
+  const movedMinor = sumMoneyMoved(approval?.event ?? event);
   const sign = await findSign(event, models);
   return {
     countedAmount: money(sign * minor - replacedCost, currency),
-    moneyMoved: moved ? money(moved, currency) : null,
+    moneyMoved: movedMinor ? money(movedMinor, currency) : null,
   };
 }
 
 /** Returns -1 for an event that takes something back, and otherwise 1. The reversal of a reversal restores it. */
 async function findSign({ type, data }: RecordedEvent, models: ReadModels): Promise<number> {
   if (!data['undoes']) return type.endsWith('Voided') ? -1 : 1;
-  const [undone] = await models.history.mentions('OPENS', [data['undoes'] as string]);
-  if (!undone) return -1;
-  const signOfUndone = await findSign(eventAt(undone.sequence, models).event, models);
+  const [undoneMention] = await models.history.mentions('OPENS', [data['undoes'] as string]);
+  if (!undoneMention) return -1;
+  const signOfUndone = await findSign(eventAt(undoneMention.sequence, models).event, models);
   return -signOfUndone;
 }
 
@@ -47,9 +52,10 @@ async function findSign({ type, data }: RecordedEvent, models: ReadModels): Prom
 function sumMoneyMoved(event: RecordedEvent): number {
   const { type, data } = event as RecordedEvent<AccountEvent>;
   if (type !== 'ItemPosted') return 0;
-  const moved = sumBy(data.lines, ({ account, minor }) => (moneyAccounts.includes(account) ? minor : 0));
-  if (!data.book) return moved;
-  // A payment between two books is listed in the one in which somebody entered it.
+  const movedMinor = sumBy(data.lines, ({ account, minor }) => (moneyAccounts.includes(account) ? minor : 0));
+  if (!data.book) return movedMinor;
+  // The posting is in a consortium's book. It moves the association's money only if its counterpart is in the
+  // association's book, and then in the opposite direction.
   const isWithAssociation = data.counterpart && !data.counterpart.book;
-  return isWithAssociation ? -moved : 0;
+  return isWithAssociation ? -movedMinor : 0;
 }

@@ -19,10 +19,10 @@ export interface NumberedEvent {
 
 export type Step = FoundStep & NumberedEvent;
 
-/** A purchase can end many proposals at once. Only the first are followed. */
+/** One event can concern many proposals. Only this many of them are followed. */
 const maxProposals = 5;
 
-/** More than the steps of any decision, which are its proposal and each of its approvals. */
+/** The most steps that are searched before or after an event. No decision has that many. */
 const maxSteps = 21;
 
 const listOwnSteps = (event: RecordedEvent) =>
@@ -31,8 +31,8 @@ const listOwnSteps = (event: RecordedEvent) =>
     .slice(0, maxProposals);
 
 /**
- * The steps of the decisions that each event is part of, the earliest first, by the event's number. An event that needed
- * no second person has none.
+ * Maps the number of each event to the steps of the decisions that the event is part of, the earliest first. An event
+ * that needed no second person has no steps.
  */
 export async function loadDecisionSteps(events: readonly NumberedEvent[], { history }: ReadModels) {
   const eventsWithSteps = events.map(({ sequence, event }) => ({ sequence, ownSteps: listOwnSteps(event) }));
@@ -50,15 +50,16 @@ export async function loadDecisionSteps(events: readonly NumberedEvent[], { hist
 
 /** Of the steps of all decisions about one subject, selects those of the decision that `ownStep` belongs to. */
 function selectStepsAround(ownStep: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
-  const before = steps.filter(({ sequence }) => sequence < ownStep.sequence).slice(-maxSteps);
-  const after = steps.filter(({ sequence }) => sequence > ownStep.sequence).slice(0, maxSteps);
-  const earlier = ownStep.as === 'OPENS' ? [] : stepsSinceProposal(before.reverse());
-  return earlier ? [...earlier, ownStep, ...stepsUntilEnd(after)] : [];
+  const stepsBefore = steps.filter(({ sequence }) => sequence < ownStep.sequence).slice(-maxSteps);
+  const stepsAfter = steps.filter(({ sequence }) => sequence > ownStep.sequence).slice(0, maxSteps);
+  const earlier = ownStep.as === 'OPENS' ? [] : stepsSinceProposal(stepsBefore.reverse());
+  return earlier ? [...earlier, ownStep, ...stepsUntilEnd(stepsAfter)] : [];
 }
 
 /**
- * Leaves out the steps that void something after its approval. Such an event would reject a proposal that still waits,
- * but here it is a decision of its own. If the event with this `sequence` is one of them, it has no steps.
+ * Leaves out the steps that void something which was already approved. The same type of event also rejects a waiting
+ * proposal, so it is listed as REJECTS. After an approval, though, voiding is a separate decision. If the event
+ * `sequence` is itself such a step, the result is empty.
  */
 export function withoutLaterUndoing(steps: readonly Step[], sequence: number): Step[] {
   const undoingSteps = steps.filter(({ as, event }, index) => {
@@ -80,10 +81,13 @@ function completesApproval({ event }: Step, id: string): boolean {
   return approvedIds.includes(id);
 }
 
-/** A change is carried out by few events. Those after them are bookkeeping, such as the bill of each member. */
+/** At most this many events carry out an approved change. Later ones are bookkeeping, such as each member's bill. */
 const maxEventsOfChange = 4;
 
-/** The approval of the change that an event carries out. Both are recorded by the approver's command. */
+/**
+ * Finds the `ChangeApproved` event whose change this event carries out. The approver's command records both events, so
+ * the approval is among the few events just before this one.
+ */
 export function findApprovedChange({ sequence, event }: NumberedEvent, models: ReadModels): NumberedEvent | undefined {
   if (!event.metadata.command?.startsWith('Approve')) return undefined;
   for (let earlier = sequence - 1; earlier >= Math.max(1, sequence - maxEventsOfChange); earlier--) {
@@ -95,12 +99,12 @@ export function findApprovedChange({ sequence, event }: NumberedEvent, models: R
 }
 
 /**
- * The earlier steps, back to the one that opened the proposal. Undefined if no proposal was open: an item that a rule
- * books has the same type of event as one that a person approves.
+ * Returns the earlier steps, back to the one that opened the proposal. The result is undefined if no proposal was open.
+ * That happens for an item that a rule books, since its event has the same type as a person's approval.
  */
 function stepsSinceProposal(nearestFirst: readonly FoundStep[]): FoundStep[] | undefined {
-  const first = nearestFirst.findIndex(({ as }) => as !== 'APPROVES' && as !== 'CHECKS');
-  return nearestFirst[first]?.as === 'OPENS' ? nearestFirst.slice(0, first + 1) : undefined;
+  const boundaryIndex = nearestFirst.findIndex(({ as }) => as !== 'APPROVES' && as !== 'CHECKS');
+  return nearestFirst[boundaryIndex]?.as === 'OPENS' ? nearestFirst.slice(0, boundaryIndex + 1) : undefined;
 }
 
 /** The later steps of the same decision. They stop where it ends, or where the same thing is proposed again. */

@@ -11,10 +11,10 @@ const privateFields = /\.evidence\.|identity|legalId|\bchoice$/i;
 
 export function listEventFields({ type, stream, data }: RecordedEvent): FieldChange[] {
   if (topicOf(stream) === 'ACCESS') return [];
-  const shown = Object.entries(data).filter(([field]) => !recordingFields.test(field));
+  const shownData = Object.entries(data).filter(([field]) => !recordingFields.test(field));
   const schemas = orThrow(eventSchemas.get(type), 'the schema of an event');
-  // Compared with nothing, each field is a change.
-  const fields = listChanges({}, Object.fromEntries(shown), schemas);
+  // `listChanges` compares two objects. Compared with an empty object, every field is listed as a change.
+  const fields = listChanges({}, Object.fromEntries(shownData), schemas);
   return fields.filter(({ field }) => !privateFields.test(field));
 }
 
@@ -28,7 +28,7 @@ export function happenedAt({ data, occurredAt }: RecordedEvent): Instant {
 
 const amountFields = ['amount', 'total', 'cost', 'estimatedValue'];
 
-/** An event's main amount. That of an account item loses its sign, since the summary says the direction in words. */
+/** Returns an event's main amount. An account item's amount loses its sign, since the summary says the direction. */
 export function findAmount({ stream, data }: RecordedEvent): Money | null {
   const amount = amountFields
     .map((field) => data[field] as Partial<Money> | undefined)

@@ -7,8 +7,8 @@ import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
 import { findEventByNumber, isCovered, listAuthority, loadSurroundings } from './log-entries';
 
 /**
- * Events by their numbers, each with its actor, their right to act, its cause and its consequences. What an auditor's
- * permit does not cover is not described.
+ * Loads the events with these numbers as entries of a history. Each entry has the actor, the actor's right to act, the
+ * event's cause and its consequences. An event outside an auditor's permit is not described.
  */
 export async function loadHistoryEntries(
   sequences: readonly number[],
@@ -63,7 +63,7 @@ const outsidePermit = {
   effects: [],
 };
 
-/** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
+/** Maps each id to the event that has this id ("EVENT"), or to the events that this event caused ("CAUSE"). */
 async function loadLinkedEvents(as: 'EVENT' | 'CAUSE', ids: readonly string[], models: ReadModels) {
   const mentions = await models.history.mentions(as, ids);
   return groupBy(

@@ -1,4 +1,8 @@
-// Turns events into entries of a history, as far as a permit covers them.
+// Turns events into the entries of a history for an audit, as far as a permit covers them. An entry has a sentence, the
+// event's amounts and papers, and the "steps" of its decision: who proposed it, and who approved or rejected it.
+//
+// Some commands only propose a "change", which waits for a second person. The approver's command then records the
+// approval and the events that carry the change out. The entries of those events show the steps of the change.
 import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
 import { listPermitIds, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation, type TypedValue } from '@jointly/domain';
@@ -38,10 +42,11 @@ export function findEventByNumber(sequence: number, { association, log }: ReadMo
   return row && registry.upcast(readLeafBody(row.body));
 }
 
-/** An event that a read model refers to, so that the log must have it. */
+/** Returns an event that a read model refers to. It throws if the log lacks the event. */
 export const requireEvent = (sequence: number, models: ReadModels): RecordedEvent =>
   orThrow(findEventByNumber(sequence, models), 'an event of the log');
 
+/** Whether a permit's scope covers the event, both by its period and by the joint actions that it names. */
 export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
   isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
 
@@ -70,12 +75,12 @@ export class LoadedEvents {
 export async function loadLogEntries(
   sequences: readonly number[],
   log: VisibleLog,
-  loaded = new LoadedEvents(log.models),
+  loadedEvents = new LoadedEvents(log.models),
 ): Promise<LogEntry[]> {
   const { scope, models } = log;
-  loaded.load(sequences);
+  loadedEvents.load(sequences);
   const events = sequences
-    .map((sequence) => ({ sequence, event: loaded.get(sequence) }))
+    .map((sequence) => ({ sequence, event: loadedEvents.get(sequence) }))
     .filter(({ event }) => isCovered(event, scope));
   // If no event led to a command, the command itself is the cause.
   const causeIds = events
@@ -83,13 +88,13 @@ export async function loadLogEntries(
     .filter(({ causationId, commandId }) => causationId !== commandId)
     .map(({ causationId }) => causationId);
   const causes = await models.history.mentions('EVENT', causeIds);
-  const withSteps = await loadDecisions(events, loaded, models);
-  const related = withSteps.flatMap(({ steps, change }) => [...steps, ...change]);
+  const eventsWithSteps = await loadDecisions(events, loadedEvents, models);
+  const stepEvents = eventsWithSteps.flatMap(({ steps, change }) => [...steps, ...change]);
   const surroundings = await loadSurroundings(
-    uniqBy([...events, ...related], ({ sequence }) => sequence),
+    uniqBy([...events, ...stepEvents], ({ sequence }) => sequence),
     log,
   );
-  return mapAsync(withSteps, async ({ sequence, event, steps, change }) => {
+  return mapAsync(eventsWithSteps, async ({ sequence, event, steps, change }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
     const next = () => findEventByNumber(sequence + 1, models);
     const { summary, values } = writeSentence(asEntered(event, change), {
@@ -99,7 +104,7 @@ export async function loadLogEntries(
     });
     // An event that follows from a deadline names itself as its cause, so only earlier events count.
     const cause = causes.find((mention) => mention.id === event.metadata.causationId && mention.sequence < sequence);
-    // A spread would call the getters of the content, which only some queries need.
+    // `Object.assign` keeps the costly getters of `describeContent` uncalled. A spread would call them.
     return Object.assign(describeContent(event, surroundings), {
       sequence,
       since: sequence,
@@ -136,7 +141,7 @@ export async function loadSurroundings(events: readonly NumberedEvent[], { scope
 
 const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === systemActor ? null : actor);
 
-/** What people tell a mediator, and what the register knows of a person, is not for an audit. */
+/** Whether the event's texts and papers are hidden from audits: those of disputes and of people's access. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
 const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
@@ -154,7 +159,7 @@ function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<
     happenedAt: happenedAt(event),
     recordedById: personWhoActed(event),
     reliedOn: listAuthority(event),
-    // Lists don't ask for these two, which are most of the work.
+    // These two fields take most of the work, and lists don't ask for them. So they are getters.
     get details() {
       const currency = findAmount(event)?.currency ?? association.currency;
       const fields = withAmounts(listEventFields(event).slice(0, maxDetails), currency);
@@ -166,6 +171,7 @@ function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<
   };
 }
 
+/** Lists the streams from which the actor's right to act was read, each with its revision at that time. */
 export const listAuthority = ({ metadata }: RecordedEvent): string[] =>
   metadata.authority.map(({ stream, revision }) => `${stream} up to ${revision}`);
 
@@ -178,25 +184,25 @@ const stepNames = {
 } as const;
 
 /**
- * A decision is shown whole, also if its approval came after the permit's period. `change` has the steps of the change
- * that an event carries out, if one waited for a second person.
+ * Adds `steps` and `change` to each event. `steps` are those of the event's own decision. `change` has the steps of the
+ * approved change that the event carries out, if any. Steps after the permit's period are included.
  */
-async function loadDecisions(events: readonly NumberedEvent[], loaded: LoadedEvents, models: ReadModels) {
-  const approvals = events.map((numbered) => findApprovedChange(numbered, models));
+async function loadDecisions(events: readonly NumberedEvent[], loadedEvents: LoadedEvents, models: ReadModels) {
+  const approvals = events.map((numberedEvent) => findApprovedChange(numberedEvent, models));
   const decisions = await loadDecisionSteps([...events, ...compact(approvals)], models);
-  loaded.load([...decisions.values()].flat().map(({ sequence }) => sequence));
-  const listSteps = (numbered: NumberedEvent | undefined): Step[] => {
-    const steps = (numbered && decisions.get(numbered.sequence)) ?? [];
-    return steps.map(({ as, sequence }) => ({ as, sequence, event: loaded.get(sequence) }));
+  loadedEvents.load([...decisions.values()].flat().map(({ sequence }) => sequence));
+  const listSteps = (numberedEvent: NumberedEvent | undefined): Step[] => {
+    const steps = (numberedEvent && decisions.get(numberedEvent.sequence)) ?? [];
+    return steps.map(({ as, sequence }) => ({ as, sequence, event: loadedEvents.get(sequence) }));
   };
-  return events.map((numbered, index) => ({
-    ...numbered,
-    steps: listSteps(numbered),
+  return events.map((numberedEvent, index) => ({
+    ...numberedEvent,
+    steps: listSteps(numberedEvent),
     change: listSteps(approvals[index]),
   }));
 }
 
-/** An approver's command records a change, but its sentence names the person who entered it. */
+/** Returns the event with the change's proposer as its actor, so that its sentence does not name the approver. */
 function asEntered(event: RecordedEvent, changeSteps: readonly Step[]): RecordedEvent {
   const [proposal] = changeSteps;
   if (!proposal || event.type.endsWith('Approved')) return event;
@@ -204,12 +210,12 @@ function asEntered(event: RecordedEvent, changeSteps: readonly Step[]): Recorded
 }
 
 function listShownSteps(sequence: number, steps: readonly Step[], change: readonly Step[]): Step[] {
-  // The system books an approved cost. That is no second approval.
+  // The system posts a cost once it is approved. That posting is no second approval, so it is left out.
   const ownSteps = withoutLaterUndoing(steps, sequence).filter(
     ({ event }) => event.type !== 'ItemPosted' || personWhoActed(event),
   );
   if (change.length === 0) return ownSteps;
-  // The approved change stands for the event's own steps so far, and for those of the approver's command.
+  // The steps of the change replace the event's own steps, except those that later commands have added.
   const approvalId = change.at(-1)?.event.metadata.commandId;
   const isLater = (step: Step) => step.sequence > sequence && step.event.metadata.commandId !== approvalId;
   return [...change, ...ownSteps.filter(isLater)];

@@ -59,7 +59,7 @@ class EntriesArgs extends PageArgs {
   latestFirst?: boolean | null;
 }
 
-/** The period is cut to that of the permit, so that no filter tells anything about events outside it. */
+/** Converts the arguments to a filter. Its period is cut to the permit's, so that it reveals nothing outside that. */
 function toEventFilter({ aboutId, personId, topics, type, start, end }: EntriesArgs, scope: VisibleScope): EventFilter {
   return {
     about: aboutId ?? undefined,
@@ -110,7 +110,8 @@ export const logEntry = defineField('Query', 'logEntry', {
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
     const entries = await loadLogEntries([sequence], log);
     const entry = orThrow(entries[0], 'the entry of an event that the viewer may read');
-    // An auditor's look is recorded as one at the permitted joint action that the event names, if there is one.
+    // Each access by an auditor is recorded with what it is about, and a permit for named joint actions allows only
+    // those. So the access is recorded under the permitted joint action that the event mentions, if there is one.
     const permittedId = log.scope.actions?.find((id) =>
       JSON.stringify([listPermitIds(event), event.data]).includes(id),
     );
@@ -175,7 +176,7 @@ interface Subject {
   readonly name: string | null;
 }
 
-/** The chosen subject comes first in its list, even if it does not match the search. */
+/** Returns the subjects that match the search. The subject `chosenId` comes first, even if it does not match. */
 function searchSubjects(list: readonly Subject[], { search, chosenId }: SubjectsArgs) {
   const chosen = list.filter(({ id }) => id === chosenId);
   const matches = list.filter(({ name }) => matchesSearch(search, name));

@@ -19,6 +19,7 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'listValues',
 ]);
 
+/** Turns the numbers in these fields into money in `currency`. Only the last part of a field's path is compared. */
 export function withAmounts(changes: readonly FieldChange[], currency: string): FieldChange[] {
   const asAmount = ({ field, type, value }: TypedValue): TypedValue =>
     typeof value === 'number' && fieldsInMinorUnits.has(field.slice(field.lastIndexOf('.') + 1))

@@ -1,4 +1,6 @@
-// What can be replayed: a joint action from its stream, the books from their entries, the indicators from their facts.
+// Rebuilds past states for an auditor who steps through the log. Three things can be replayed: a joint action from its
+// stream, the books from their entries, and the indicators from their facts. A "fact" is what an event means for
+// participation, savings or reliability. Its `since` is the number of that event.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { omitBy } from 'es-toolkit';
 import { History } from '@jointly/audit';
@@ -38,12 +40,12 @@ export interface Replayed {
   events(page: PageRequest): Promise<Page<number>>;
   /** Its states before and after one of these events, and at `asOf` if time alone changes it. */
   around(sequence: number, asOf: Instant): Promise<StatesAroundEvent>;
-  /** The part of its state that other events change too, after the event of this number. */
+  /** Further totals as of the log's event `upTo`. Events that `events` does not list can change these too. */
   totals?(upTo: number, asOf: Instant): Promise<object>;
 }
 
 /**
- * The states of a stream before and after the event `upTo`. Other requests are answered meanwhile.
+ * Returns the states of a stream before and after the event `upTo`. It pauses between batches for other requests.
  * @throws Fault BAD_USER_INPUT for a stream that is too long
  */
 async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
@@ -79,7 +81,7 @@ export function actionFromStream(stream: StreamId, log: VisibleLog): Replayed {
   };
 }
 
-/** The association's own book. */
+/** Replays the association's own book: its balance sheet and its accounts, from the first entry on. */
 export function booksOfAllTimes({ models }: VisibleLog): Replayed {
   const balancesAt = (upTo: number) => models.accounts.balances({ upTo });
   return {
@@ -109,7 +111,10 @@ export function booksOfAllTimes({ models }: VisibleLog): Replayed {
 const asInStatement = (ledger: LedgerDocument): LedgerDocument =>
   groupOfAccount(ledger.account) === 'ACTION_INCOME' ? { ...ledger, account: 'income' } : ledger;
 
-/** An account of a party or a joint action is named by it, and has its group beside it. Any other is named by its group. */
+/**
+ * Returns an account's key and its row. The row of a party's or a joint action's account shows the owner's id and the
+ * group of accounts. The row of any other account shows only the group, as its name.
+ */
 function toAccountRow({ account, balance }: LedgerDocument) {
   const group = groupOfAccount(account);
   const isCategory = group.startsWith('INCOME_') || group.startsWith('EXPENSE_');
@@ -118,7 +123,10 @@ function toAccountRow({ account, balance }: LedgerDocument) {
   return [account, { account: owner ?? group, group: owner && group, balance }] as const;
 }
 
-/** An event is compared at its own time. Later, an unpaid bill would already count as missed before its payment. */
+/**
+ * Returns when an event was recorded. The states before and after an event are both computed for this time. At a later
+ * time, the state before a payment would already count the bill as missed.
+ */
 export const readRecordingTime = (sequence: number, { models }: VisibleLog): Instant =>
   eventAt(sequence, models).event.recordedAt;
 
@@ -134,14 +142,14 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
     totals: (upTo) => sumUpResults(subject, upTo, log),
     async around(sequence, asOf) {
       const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
-      const past = new PastFigures();
+      const pastFigures = new PastFigures();
       const obligations: RecordedFact[] = [];
-      const take = (fact: RecordedFact): void => {
-        past.take(fact);
+      const addFact = (fact: RecordedFact): void => {
+        pastFigures.take(fact);
         if ('obligation' in fact) obligations.push(fact);
       };
       const stateAt = (moment: Instant) => {
-        const figures = sumUpFigures(past.at(moment));
+        const figures = sumUpFigures(pastFigures.at(moment));
         const records = reliability.view(foldFacts(folds.reliability, obligations), moment, reliabilityRules(rules));
         return { ...figures, reliability: toReliabilityRows(records) };
       };
@@ -149,12 +157,12 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
       // The facts of earlier events give the state before, and the event's own facts then give the state after.
       const facts = await factsUpTo(sequence, models.indicators.facts(subject, asOf));
       for (const [index, fact] of facts.entries()) {
-        if (fact.since < sequence) take(fact);
+        if (fact.since < sequence) addFact(fact);
         if (index % foldedAtOnce === 0) await nextTurn();
       }
       const recordedAt = readRecordingTime(sequence, log);
       const before = stateAt(recordedAt);
-      facts.filter(({ since }) => since === sequence).forEach(take);
+      facts.filter(({ since }) => since === sequence).forEach(addFact);
       await nextTurn();
       const after = stateAt(recordedAt);
       return { before, after, atMoment: recordedAt === asOf ? after : stateAt(asOf) };
@@ -185,8 +193,8 @@ async function sumUpResults(subject: Scope, upTo: number, { models }: VisibleLog
 function sumUpFigures({ participation, savings }: ReturnType<PastFigures['at']>) {
   const { members } = participation;
   const rows = savings.map(({ basis, class: proof, currency, ...stages }) => {
-    const names = ['estimated', 'contracted', 'realised', 'verified'] as const;
-    const amounts = Object.fromEntries(names.map((stage) => [stage, stages[stage]?.saving]));
+    const stageNames = ['estimated', 'contracted', 'realised', 'verified'] as const;
+    const amounts = Object.fromEntries(stageNames.map((stage) => [stage, stages[stage]?.saving]));
     return [`${basis} ${proof} ${currency}`, { basis, proof, ...amounts }] as const;
   });
   return {

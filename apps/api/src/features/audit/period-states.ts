@@ -1,4 +1,5 @@
-// The books and the indicators as a permit for a period shows them: earlier events appear only in sums.
+// Replays the books and the indicators for an auditor whose permit covers only a period. Events before that period
+// appear only in sums, such as opening balances.
 import { groupBalances, isOfParty } from '@jointly/audit';
 import { balancesOfYear, groupOfAccount } from '@jointly/domain';
 import { addUpResults } from '@jointly/indicators';
@@ -12,8 +13,8 @@ export async function findLastBefore(
   end: Instant | undefined,
   { models }: Pick<VisibleLog, 'models'>,
 ): Promise<number> {
-  const [last = 0] = (await models.history.events.find(ifSet({ end }), { first: 1, backward: true })).entries;
-  return last;
+  const [lastSequence = 0] = (await models.history.events.find(ifSet({ end }), { first: 1, backward: true })).entries;
+  return lastSequence;
 }
 
 export function booksOfPeriod(log: VisibleLog): Replayed {
@@ -30,6 +31,10 @@ export function booksOfPeriod(log: VisibleLog): Replayed {
   };
 }
 
+/**
+ * Lists the balances after the event `upTo`, for each party and each group of accounts. Income and expenses start at
+ * zero with the permit's period, and the earlier ones are one sum.
+ */
 async function listAccounts(upTo: number, log: VisibleLog) {
   const { scope, models } = log;
   const { currency } = await requireAssociation(models);
@@ -38,13 +43,13 @@ async function listAccounts(upTo: number, log: VisibleLog) {
     return new Map(ledgers.map(({ account, balance }) => [account, balance.minor]));
   };
   const lastBeforePeriod = scope.start ? await findLastBefore(scope.start, log) : 0;
-  const opening = await balancesAt(lastBeforePeriod);
-  const closing = await balancesAt(upTo);
-  const balances = Object.entries(groupBalances(balancesOfYear(opening, closing)));
+  const openingBalances = await balancesAt(lastBeforePeriod);
+  const closingBalances = await balancesAt(upTo);
+  const balances = Object.entries(groupBalances(balancesOfYear(openingBalances, closingBalances)));
   // Members and suppliers are listed one by one, so their sums are left out.
-  const listed = balances.filter(([account]) => account !== 'MEMBERS' && account !== 'SUPPLIERS');
+  const listedBalances = balances.filter(([account]) => account !== 'MEMBERS' && account !== 'SUPPLIERS');
   return new Map(
-    listed.map(([account, minor]) => {
+    listedBalances.map(([account, minor]) => {
       const group = isOfParty({ of: account }) ? groupOfAccount(`party:${account}`) : undefined;
       return [`account ${account}`, { account, group, balance: money(minor, currency) }];
     }),
@@ -63,6 +68,7 @@ export function indicatorsOfPeriod(log: VisibleLog, enterpriseId?: string | null
     const commitments = lines.filter(({ amounts }) => amounts.due);
     const commitmentsByMember = groupBy(commitments, ({ enterprise }) => enterprise ?? '');
     const reliabilityRows = [...commitmentsByMember].map(([member, memberLines]) => {
+      // A ratio is `k` of `n`: the commitments that were kept, of those whose result is known.
       const { k: kept, n: observed } = addUpResults(memberLines, currency).kept;
       return [member, { kept, observed }] as const;
     });

@@ -75,7 +75,7 @@ class PeriodArgs {
   end?: Instant | null;
 }
 
-/** @throws Fault BAD_USER_INPUT */
+/** Cuts the requested period to that of the permit. @throws Fault BAD_USER_INPUT if nothing remains */
 function moveIntoPermit(args: PeriodArgs, { scope }: VisibleLog) {
   const start = args.start ? latest(args.start, scope.start ?? args.start) : scope.start;
   const end = args.end ? earliest(args.end, scope.end ?? args.end) : scope.end;

@@ -20,7 +20,10 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
   awaitsConfirmation: described(Type.Boolean(), 'Whether another person still has to confirm it.'),
 });
 
-/** A sealed text opens only with the event that contains it, which the state does not name. */
+/**
+ * Returns the permit's encrypted purpose together with its event, which is needed to decrypt it. The state does not
+ * name that event, so the auditor's `RoleGranted` events are searched for the ciphertext.
+ */
 async function findSealedPurpose({ personId, scope: { purpose } }: Permit, models: ReadModels) {
   const filter = { about: personId, type: ['RoleGranted'] };
   const { entries } = await models.history.events.find(filter, { first: 100, backward: true });

@@ -15,13 +15,19 @@ const cacheMilliseconds = 5 * 60_000;
 /** The result is wrapped, because it can be undefined, which the cache does not store. */
 type Answer = { readonly recomputed: Awaited<ReturnType<typeof recomputePeriod>> };
 
-/** A server recomputes one period at a time. It keeps an answer for some minutes, while a reader pages through it. */
+/**
+ * Returns the lock and the cache, which `oncePerState` creates once for each log. The lock lets a server recompute only
+ * one period at a time. The cache keeps an answer for some minutes, while a reader pages through it.
+ */
 const getWorkspace = oncePerState((_log: ReadModels['log']) => ({
   lock: new Mutex(),
   answers: new LRUCache<string, Answer>({ max: 20, ttl: cacheMilliseconds }),
 }));
 
-/** @throws Fault BAD_USER_INPUT if the log is too long */
+/**
+ * Recomputes the figures of a period, once other recomputations are done.
+ * @throws Fault BAD_USER_INPUT if the log is too long
+ */
 export async function recomputeInTurn(period: Pick<VisibleScope, 'start' | 'end'>, models: ReadModels) {
   const lastSequence = await findLastBefore(period.end, { models });
   if (lastSequence > maxEvents) {

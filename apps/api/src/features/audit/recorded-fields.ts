@@ -17,7 +17,7 @@ type RecordedField = Static<typeof recordedFieldShape>;
 /** The plain text of a sealed value: null if it was erased, and undefined if it is not shown. */
 type OpenSealed = (field: string, sealed: SealedField) => string | null | undefined;
 
-/** Some fields are named by a code, such as "allocation.FREIGHT". */
+/** Turns a field's name into English words. A code in the name, as in "allocation.FREIGHT", is put in lower case. */
 function toLabel(field: string): string {
   const withLowerCaseCodes = field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase());
   return inWords(withLowerCaseCodes.replace(/\bminor$/, 'amount'));
@@ -40,6 +40,6 @@ function toContent(
   return text === undefined ? undefined : { text };
 }
 
-/** Leaves out things without a name, and fields of which nothing remains then. */
+/** Converts fields for the API. An id without a known name is left out, and so is a field with no value left. */
 export const shownFields = (changes: readonly FieldChange[], names: Names, openSealed?: OpenSealed): RecordedField[] =>
   showChanges(changes, (value) => toContent(value, names, openSealed), toLabel);

@@ -80,34 +80,35 @@ async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const limit = scope.end ? earliest(now, addMilliseconds(scope.end, -1)) : now;
   const moment = earliest(requestedTime ?? now, limit);
   const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
-  const [last = 0] = (await models.history.events.find({ end: addMilliseconds(moment, 1) }, page)).entries;
-  return { asOf: moment, last };
+  const [lastSequence = 0] = (await models.history.events.find({ end: addMilliseconds(moment, 1) }, page)).entries;
+  return { asOf: moment, last: lastSequence };
 }
 
 const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
   sequence && isWithin(log.scope, readRecordingTime(sequence, log)) ? sequence : null;
 
+/** Returns the subject's state at the requested moment, what its last event changed, and the events to step to. */
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
-  const { asOf, last } = await findMoment(args, log);
+  const { asOf, last: lastSequence } = await findMoment(args, log);
   // These are the subject's last event until the moment, and the one before it.
-  const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
-  // From a moment before the period of a permit, the next step is the first one in it.
-  const beforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
-  const [next] = (await subject.events({ first: 1, after: Math.max(last, beforePeriod) })).entries;
+  const [sequence, previous] = (await subject.events({ first: 2, after: lastSequence + 1, backward: true })).entries;
+  // If the moment is before the permit's period, the next event is the subject's first one within that period.
+  const lastSequenceBeforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
+  const [next] = (await subject.events({ first: 1, after: Math.max(lastSequence, lastSequenceBeforePeriod) })).entries;
 
   const {
     before,
     after,
     atMoment = after,
   } = sequence ? await subject.around(sequence, asOf) : { before: {}, after: {} };
-  const totals = sequence ? await subject.totals?.(last, asOf) : {};
+  const totals = sequence ? await subject.totals?.(lastSequence, asOf) : {};
   const { fields, cut } = listState({ ...atMoment, ...totals });
   const changes = compareStates(before, after);
   const names = await loadNames([fields, changes], log.scope, log.models);
   const { currency } = await requireAssociation(log.models);
   return {
     asOf,
-    upTo: last,
+    upTo: lastSequence,
     state: shownFields(withAmounts(fields, currency), names),
     cut,
     lastEntry: sequence ? (await loadLogEntries([sequence], log))[0] : null,

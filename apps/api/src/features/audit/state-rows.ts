@@ -1,4 +1,5 @@
-// Lists the state of any aggregate as rows, and compares two states.
+// Lists the state of any aggregate as rows, and compares two states. A single value is one row, and so is each entry of
+// a list or a map. For example, `{ title, lots: [a, b] }` has three rows: one for `title` and two for `lots`.
 import { isCollection, isKeyed } from 'immutable';
 import { listChanges, type FieldChange, type TypedValue } from '@jointly/domain';
 import { groupBy, isSealed } from '@jointly/kernel';
@@ -24,7 +25,7 @@ const hiddenFields: ReadonlySet<string> = new Set([
   'unitDecimals',
 ]);
 
-/** Whether it is an amount, a unit price or a quantity. These are shown as one value. */
+/** Whether an object is an amount, a unit price or a quantity. Each of these is shown as one value. */
 function isFigure(value: object): boolean {
   const fieldNames = Object.keys(value).sort().join();
   return ['currency,minor', 'amount,currency', 'unit,value'].includes(fieldNames);
@@ -89,7 +90,7 @@ function toValues({ field, key, value }: Row): TypedValue[] {
 
 export const maxShownRows = 200;
 
-/** The fields of a state. `cut` has the lists that were too long, with their whole lengths. */
+/** Lists the rows of a state. Of a long list, only the last rows are kept, and `cut` gives its whole length. */
 export function listState(state: object) {
   const fields: FieldChange[] = [];
   const cut: { field: string; count: number }[] = [];
@@ -116,7 +117,7 @@ function keepDiffering(values: readonly TypedValue[], otherVersion: readonly Typ
 
 const indexRows = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
 
-/** The rows that differ. Of a row that changed, only its name and the values that differ are listed. */
+/** Lists the rows that differ between two states. A changed row has only its name and the values that differ. */
 export function compareStates(earlier: object, later: object): FieldChange[] {
   const oldRows = indexRows(earlier);
   const newRows = indexRows(later);

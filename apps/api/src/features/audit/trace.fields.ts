@@ -1,4 +1,5 @@
-// Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
+// Traces a saving back to its sources, for auditors. The association's saving is split by joint action, and a joint
+// action's saving is split by member. For one joint action, the events and papers behind the saving are listed too.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
@@ -32,7 +33,10 @@ import { tracedResultFields, traceResults } from './traced-results';
 /** A realised saving of the joint action or the member with this id. */
 type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost'> & { readonly id: string };
 
-/** The savings by joint action or, within one, by member. Those of all members come from stored totals. */
+/**
+ * Reads the realised savings by joint action or, within one joint action, by member. Without any filter, they come from
+ * stored totals.
+ */
 async function readRealised(subject: Scope, { indicators }: ReadModels): Promise<Realised[]> {
   if (!subject.action && !subject.enterprise)
     return (await indicators.savingsByAction()).flatMap(({ actionId: id, sums }) =>
@@ -45,7 +49,7 @@ async function readRealised(subject: Scope, { indicators }: ReadModels): Promise
     .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
 }
 
-/** Savings on different bases, of different classes or in different currencies are never added up. */
+/** Groups the savings that may be added up, called a "comparison": those with the same basis, class and currency. */
 const comparisonKey = ({ basis, class: proof, baselineCost }: Realised) => `${proof} ${basis} ${baselineCost.currency}`;
 
 const sumLines = (lines: readonly Realised[]) => ({
@@ -58,17 +62,17 @@ const sumLines = (lines: readonly Realised[]) => ({
 async function sumByComparison(lines: readonly Realised[], log: VisibleLog) {
   const names = await loadNames(uniq(idsOf(lines)), log.scope, log.models);
   const comparisons = groupBy(sortBy(lines, [comparisonKey]), comparisonKey);
-  return [...comparisons.values()].map((compared) => {
-    const parts = [...groupBy(compared, ({ id }) => id)].map(([id, part]) => ({
+  return [...comparisons.values()].map((linesOfComparison) => {
+    const parts = [...groupBy(linesOfComparison, ({ id }) => id)].map(([id, part]) => ({
       of: { id, name: names.get(id) ?? null },
       ...sumLines(part),
     }));
     // All lines of one comparison have the same basis and class.
-    const firstLine = orThrow(compared[0], 'the first line of a comparison');
+    const firstLine = orThrow(linesOfComparison[0], 'the first line of a comparison');
     return {
       basis: firstLine.basis,
       isHard: firstLine.class === 'HARD',
-      ...sumLines(compared),
+      ...sumLines(linesOfComparison),
       parts: orderBy(parts, [(part) => part.saving.minor], ['desc']),
     };
   });
@@ -142,7 +146,7 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   async answer(viewer, { actionId, enterpriseId }, models) {
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
     const { actions } = await (actionId ? inspectOnce(viewer, look, models) : inspectAll(viewer, look, models));
-    // A joint action that touches the permit's period is open from its beginning to its end.
+    // The permit's period is dropped, since a joint action that touches it may be read from its beginning to its end.
     const log = { scope: ifSet({ actions }), models };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
     const subject = ifSet({ action: action?.id, enterprise: (enterpriseId || null) as EnterpriseId | null });
@@ -176,6 +180,7 @@ const typesOfStep = {
   SHARE: typesLike(/Member\w*(Allocated|Shared|Billed)$|UsageBilled|SalesReported/),
 };
 
+/** Lists the latest events of a joint action for each step of its saving. Steps without events are left out. */
 async function findSources(action: TitledDocument, forMember: string | null, log: VisibleLog) {
   const terms = await findTermsOfRound(action, log);
   const typesInSteps = Object.values(typesOfStep).flat();
@@ -190,13 +195,16 @@ async function findSources(action: TitledDocument, forMember: string | null, log
       { first: maxSources, backward: true },
     );
     // The approved terms of a round have both the prices alone and the supplier's prices.
-    const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
-    return { step, hasMore, entries: await loadLogEntries([...agreed, ...entries.toReversed()], log) };
+    const eventsOfTerms = step === 'BASELINE' || step === 'OFFER' ? terms : [];
+    return { step, hasMore, entries: await loadLogEntries([...eventsOfTerms, ...entries.toReversed()], log) };
   });
   return sources.filter(({ entries }) => entries.length > 0);
 }
 
-/** The event with the version of the supply agreement that a round orders from. Empty for other joint actions. */
+/**
+ * For an order round, returns the number of the event that proposed the supply terms from which the round orders. The
+ * list is empty for other joint actions.
+ */
 async function findTermsOfRound({ since }: TitledDocument, log: VisibleLog): Promise<number[]> {
   const { agreementId, version } = requireEvent(since, log.models).data;
   if (typeof agreementId !== 'string') return [];

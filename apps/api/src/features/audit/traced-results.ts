@@ -1,4 +1,4 @@
-// The saving that `results` shows, with the joint actions or members that it consists of.
+// Splits the saving that the query `results` shows into its parts: joint actions, or the members in one joint action.
 import { Type } from '@sinclair/typebox';
 import { orderBy, pick } from 'es-toolkit';
 import { addUpLists, resultRowShape, type ResultLine } from '@jointly/indicators';
@@ -40,7 +40,7 @@ export const tracedResultFields = {
   ),
 };
 
-/** The lines by joint action or, within one, by member. The association's own lines have the empty id. */
+/** Groups the result lines by joint action or, within one, by member. The association's own lines have the key ''. */
 async function readParts(subject: Scope, { results }: ReadModels): Promise<ReadonlyMap<string, readonly ResultLine[]>> {
   if (!subject.action && !subject.enterprise)
     return new Map((await results.linesByAction()).map((lines) => [lines[0]?.action.id ?? '', lines]));
