@@ -60,8 +60,8 @@ function printAddress({ url }: RunningServer): void {
 }
 
 /**
- * Starts the server again on the same port when the log's disk can be written. SQLite keeps a log that it opened on a
- * read-only disk read-only until this process has closed all its connections to it.
+ * Waits until the log's disk can be written, and then restarts the server on the same port. A restart is needed, since
+ * SQLite keeps a log read-only until this process has closed all its connections to that log.
  */
 async function restartOnceWritable(server: RunningServer, settings: Settings): Promise<void> {
   await logWritable(settings);

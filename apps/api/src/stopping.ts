@@ -1,10 +1,7 @@
 // Decides what happens when the process has to stop.
 let stop = (): void => process.exit(0);
 
-/**
- * Replaces the function that is called on a signal. Before the first call, the process ends at once, and nothing is
- * lost.
- */
+/** Sets the function that is called on a signal to stop. Until one is set, a signal ends the process at once. */
 export const onStop = (handler: () => void): void => {
   stop = handler;
 };

@@ -6,7 +6,10 @@ import { instant } from '@jointly/kernel';
 import type { Settings } from '../core/settings/settings';
 import { failure, ok, warning, type Finding } from './finding';
 
-/** @param report of the running server, which watches the clock itself */
+/**
+ * Checks that the machine's clock and its time zones can be trusted.
+ * @param report the health report of the running server, which watches the clock itself
+ */
 export async function checkClock(settings: Settings, report: HealthReport | undefined): Promise<Finding> {
   if (settings.clock === 'controlled')
     return warning(
@@ -15,12 +18,12 @@ export async function checkClock(settings: Settings, report: HealthReport | unde
   if (report?.clock.error) return failure(report.clock.error);
   // Without a running server, the clock is checked as at a start. This throws if it is in doubt.
   if (!report) trustClock(lastWrittenAt(settings.dataDir), settings.clockConfirmed);
-  const now = `It is ${new Date().toISOString().slice(0, 16).replace('T', ' ')} UTC.`;
-  const isSet = await isSetByTimeServer();
-  if (isSet === false) return warning(`${now} No time server sets it. Run: timedatectl set-ntp true`);
-  const outdated = outdatedTimeZones(process.versions['tz'], new Date());
-  if (outdated) return warning(`${now} ${outdated}`);
-  return ok(`${now} ${isSet ? 'A time server sets it.' : 'Compare it with your watch.'}`);
+  const timeText = `It is ${new Date().toISOString().slice(0, 16).replace('T', ' ')} UTC.`;
+  const isSynchronized = await isSetByTimeServer();
+  if (isSynchronized === false) return warning(`${timeText} No time server sets it. Run: timedatectl set-ntp true`);
+  const timeZoneWarning = outdatedTimeZones(process.versions['tz'], new Date());
+  if (timeZoneWarning) return warning(`${timeText} ${timeZoneWarning}`);
+  return ok(`${timeText} ${isSynchronized ? 'A time server sets it.' : 'Compare it with your watch.'}`);
 }
 
 /** Returns when the log's files were last changed. The time of the last event could only be read by opening the log. */
@@ -32,7 +35,7 @@ function lastWrittenAt(dataDir: string) {
   return times.length > 0 ? instant(Math.max(...times)) : undefined;
 }
 
-/** Undefined on a machine without systemd. */
+/** Asks systemd whether a time server sets the clock. Undefined on a machine without systemd. */
 const isSetByTimeServer = (): Promise<boolean | undefined> =>
   new Promise((resolve) => {
     const args = ['show', '--property=NTPSynchronized', '--value'];

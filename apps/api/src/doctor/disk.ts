@@ -16,10 +16,10 @@ export function nearestExisting(path: string): string {
 
 /** @throws if this user can neither write in the directory nor create it */
 export function requireWritable(directory: string, setting: string): void {
-  const existing = nearestExisting(directory);
-  const [error] = attempt(() => accessSync(join(existing, '/'), constants.W_OK | constants.X_OK));
-  if (!error && statSync(existing).isDirectory()) return;
-  const problem = `${existing} is not a directory that this user may write in`;
+  const existingPath = nearestExisting(directory);
+  const [error] = attempt(() => accessSync(join(existingPath, '/'), constants.W_OK | constants.X_OK));
+  if (!error && statSync(existingPath).isDirectory()) return;
+  const problem = `${existingPath} is not a directory that this user may write in`;
   throw new Error(`${problem}. Give it to the server’s user with chown, or change ${setting}.`);
 }
 
@@ -34,7 +34,7 @@ export function checkDataDirectory(settings: Settings): Finding {
   return checkOwner(directory);
 }
 
-/** Root can read every file, so the owners are compared too. */
+/** Checks that the files belong to the directory's owner. An access check is not enough, since root passes it. */
 function checkOwner(directory: string): Finding {
   const { uid, gid } = statSync(directory);
   const isOwner = uid === process.getuid?.();
@@ -44,14 +44,14 @@ function checkOwner(directory: string): Finding {
     return ok(`${directory} belongs to ${owner}.`);
   }
   const paths = dataDirectoryParts.map((part) => join(directory, part)).filter((path) => existsSync(path));
-  const foreign = uid === 0 ? undefined : paths.map((path) => findForeignFile(path, uid)).find(Boolean);
-  if (foreign) return failure(`${foreign} belongs to another user. Run: chown -R ${uid}:${gid} ${directory}`);
+  const foreignFile = uid === 0 ? undefined : paths.map((path) => findForeignFile(path, uid)).find(Boolean);
+  if (foreignFile) return failure(`${foreignFile} belongs to another user. Run: chown -R ${uid}:${gid} ${directory}`);
   return ok(`${directory} belongs to user ${uid}.`);
 }
 
 /** Returns the first file at or below `path` that belongs to another user. */
 function findForeignFile(path: string, owner: number): string | undefined {
-  // A running server removes files.
+  // A running server may have removed the file since its directory was listed.
   const file = lstatSync(path, { throwIfNoEntry: false });
   if (file && file.uid !== owner) return path;
   const names = file?.isDirectory() ? readdirSync(path) : [];

@@ -14,27 +14,27 @@ import { checkSqlite } from './sqlite';
 
 type Line = readonly [subject: string, finding: Finding];
 
-/** @param recipients who gets a test message */
+/** Runs all checks, and yields one line for each. @param recipients who gets a test message */
 export async function* examine(environment: Environment, recipients: readonly string[]): AsyncGenerator<Line> {
-  const names = checkNames(environment);
+  const namesFinding = checkNames(environment);
   let settings: Settings;
   try {
     settings = readSettings(environment);
   } catch (error) {
     if (!(error instanceof InvalidSettings)) throw error;
     for (const problem of error.problems) yield ['Settings', failure(problem)];
-    if (names.level !== 'ok') yield ['Settings', names];
+    if (namesFinding.level !== 'ok') yield ['Settings', namesFinding];
     // With a default in place of an invalid setting, another directory or provider would be checked.
     yield ['Other checks', warning('They need valid settings. Mend those, and run this command again.')];
     return;
   }
-  yield ['Settings', names];
+  yield ['Settings', namesFinding];
   for (const [subject, finding] of startChecks(settings)) yield [subject, await finding];
   for (const to of recipients)
     yield ['Test message', await runWithTimeLimit(() => sendTest(to, openChannels(settings)))];
 }
 
-/** They run at the same time, so that several silent hosts take no longer than one. */
+/** Starts all checks at the same time, so that several hosts that don't answer take no longer than one. */
 function startChecks(settings: Settings): [string, Promise<Finding>][] {
   const { dataDir, backupTo } = settings;
   const server = askServer(dataDir);

@@ -8,21 +8,21 @@ export const ok = (text: string): Finding => ({ level: 'ok', text });
 export const warning = (text: string): Finding => ({ level: 'warning', text });
 export const failure = (text: string): Finding => ({ level: 'failure', text });
 
-/** Longer than a mail server or a bucket is waited for, since their own errors say more. */
+/** The time limit of a check. It is longer than the timeouts for mail servers and buckets, whose errors say more. */
 const longestCheckMs = 40_000;
 
-/** Runs a check. An error is its failure, and so is taking too long. */
+/** Runs a check. If the check throws or takes too long, the finding is a failure. */
 export async function runWithTimeLimit(
   check: () => Finding | Promise<Finding>,
   limitMs = longestCheckMs,
 ): Promise<Finding> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<Finding>((resolve) => {
+  const timeoutFinding = new Promise<Finding>((resolve) => {
     const text = `There was no answer in ${limitMs / 1_000} seconds. Check the address in the settings, and the firewall.`;
     timer = setTimeout(resolve, limitMs, failure(text));
   });
   try {
-    return await Promise.race([check(), late]);
+    return await Promise.race([check(), timeoutFinding]);
   } catch (error) {
     return failure((error as Error).message);
   } finally {

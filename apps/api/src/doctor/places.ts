@@ -8,7 +8,7 @@ import type { Settings } from '../core/settings/settings';
 import { checkRoom, measureFreeBytes, nearestExisting, requireWritable } from './disk';
 import { failure, ok, warning, type Finding } from './finding';
 
-/** A bucket is tried as at each start: a small object is written, changed and deleted. */
+/** Checks the place for uploaded papers. A bucket is tested by writing, changing and deleting a small object. */
 export async function checkPapers(settings: Settings): Promise<Finding> {
   const { papersDir } = settings;
   if (!papersDir) return ok('They are in the data directory.');
@@ -23,15 +23,18 @@ export function checkLastBackup(settings: Settings): Finding {
   if (settings.eventStoreUrl !== embeddedLog)
     return warning('It is not checked. Back EventStoreDB up as docs/operations/eventstoredb.md says.');
   const { status, lastGoodAt, cause, missingPapers } = backupState(settings);
-  const last = lastGoodAt
+  const lastBackupText = lastGoodAt
     ? `The last good one is of ${lastGoodAt.slice(0, 16).replace('T', ' ')} UTC.`
     : 'There is none yet.';
   const findings: Record<BackupState['status'], Finding> = {
     'not set up': warning('No daily backup is set up. See docs/operations/backup.md.'),
     waiting: warning('There is none yet. The running server makes it soon, or run: jointly backup create'),
-    failed: failure(`${last} The latest attempt failed: ${cause}`),
-    overdue: failure(`${last} The next is overdue. Start the server, or run: jointly backup create`),
-    fine: missingPapers > 0 ? warning(`${last} It lacks ${missingPapers} papers. Run: jointly store verify`) : ok(last),
+    failed: failure(`${lastBackupText} The latest attempt failed: ${cause}`),
+    overdue: failure(`${lastBackupText} The next is overdue. Start the server, or run: jointly backup create`),
+    fine:
+      missingPapers > 0
+        ? warning(`${lastBackupText} It lacks ${missingPapers} papers. Run: jointly store verify`)
+        : ok(lastBackupText),
   };
   return findings[status];
 }

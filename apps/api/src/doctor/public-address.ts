@@ -7,7 +7,7 @@ import { failure, ok, warning, type Finding } from './finding';
 import { getPage, type Page } from './get-page';
 import type { FoundServer } from './server';
 
-const day = 86_400_000;
+const dayMs = 86_400_000;
 
 export async function checkPublicAddress(settings: Settings, server: FoundServer | undefined): Promise<Finding> {
   const { publicUrl: url, eventStoreUrl } = settings;
@@ -49,9 +49,10 @@ export function checkCertificate(url: string, certificate: Pick<PeerCertificate,
   const from = Date.parse(certificate.valid_from);
   const to = Date.parse(certificate.valid_to);
   const text = `${url} reaches this server. Its certificate lasts until ${new Date(to).toISOString().slice(0, 10)}.`;
-  // Certificates are renewed when a third of their time is left, and some last only hours.
-  const isLate = to - Date.now() < Math.min(14 * day, (to - from) / 5);
-  return isLate ? warning(`${text} Renew it, or read in the proxy’s log why that fails.`) : ok(text);
+  // Proxies renew a certificate when a third of its lifetime is left, and some certificates last only hours. So the
+  // warning comes only in the last fifth of the lifetime, and 14 days before the end at the earliest.
+  const isRenewalOverdue = to - Date.now() < Math.min(14 * dayMs, (to - from) / 5);
+  return isRenewalOverdue ? warning(`${text} Renew it, or read in the proxy’s log why that fails.`) : ok(text);
 }
 
 export async function checkMetrics({ publicUrl: url }: Settings): Promise<Finding> {

@@ -8,7 +8,7 @@ import { failure, ok, warning, type Finding } from './finding';
 import { getPage } from './get-page';
 
 export interface FoundServer extends ServerAddresses {
-  /** Both are missing if it does not answer. */
+  /** `report` and `instance`, the random id of this start of the server, are missing if it does not answer. */
   readonly report?: HealthReport;
   readonly instance?: string;
 }

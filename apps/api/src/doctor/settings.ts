@@ -4,10 +4,11 @@ import type { Environment } from '../core/settings/problems';
 import { settingsTable } from '../core/settings/settings';
 import { ok, warning, type Finding } from './finding';
 
+/** These variables are no settings of the server, but the command line reads them. */
 const readByCommands = ['JOINTLY_URL', 'JOINTLY_NEW_MASTER_KEY', 'JOINTLY_BACKUP_SECRET'];
 const knownNames = [...settingsTable.map(({ name }) => name), ...readByCommands];
 
-/** Settings that are read only if another one is set. */
+/** Each pair has a pattern for the names of some settings, and the setting without which they have no effect. */
 const dependents: readonly (readonly [RegExp, string])[] = [
   [/^JOINTLY_(SMTP|MAIL)_/, 'JOINTLY_SMTP_URL'],
   [/^JOINTLY_SMS_/, 'JOINTLY_SMS_PROVIDER'],
@@ -24,19 +25,21 @@ export function checkNames(environment: Environment): Finding {
 
 function findFault(name: string, environment: Environment): string | undefined {
   if (!knownNames.includes(name)) return describeUnknownName(name);
-  const [, needed] = dependents.find(([pattern]) => pattern.test(name)) ?? [];
-  return needed && !environment[needed] ? `${name} has no effect until you set ${needed}.` : undefined;
+  const [, requiredName] = dependents.find(([pattern]) => pattern.test(name)) ?? [];
+  return requiredName && !environment[requiredName]
+    ? `${name} has no effect until you set ${requiredName}.`
+    : undefined;
 }
 
 /** Suggests the setting that was probably meant. Returns undefined for a variable of another program. */
 function describeUnknownName(name: string): string | undefined {
-  const typed = name.toUpperCase();
-  const completions = knownNames.filter((knownName) => knownName.startsWith(typed));
+  const typedName = name.toUpperCase();
+  const completions = knownNames.filter((knownName) => knownName.startsWith(typedName));
   const candidates = completions.length > 0 ? completions : knownNames;
-  const nearest = minBy(candidates, (candidate) => editDistance(typed, candidate)) ?? '';
-  const isOurs = typed.startsWith('JOINTLY');
+  const nearestName = minBy(candidates, (candidate) => editDistance(typedName, candidate)) ?? '';
+  const isOurs = typedName.startsWith('JOINTLY');
   const maxTypos = isOurs ? 4 : 2;
-  if (editDistance(typed, nearest) <= maxTypos) return `${name} is no setting. Did you mean ${nearest}?`;
+  if (editDistance(typedName, nearestName) <= maxTypos) return `${name} is no setting. Did you mean ${nearestName}?`;
   return isOurs ? `${name} is no setting. Look its name up in docs/operations.md, or remove it.` : undefined;
 }
 

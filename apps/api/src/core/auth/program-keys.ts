@@ -16,14 +16,15 @@ import { Fault } from '../http/fault';
 
 const prefix = 'jointly_key.';
 
+/** The `issuer` of a `TokenHolder` that stands for a program's key. It tells keys from the tokens of people. */
 export const keyIssuer = 'urn:jointly:program-key';
 
 export const isKeySecret = (token: string): boolean => token.startsWith(prefix);
 
-/** The secret names its association, so that a program needs no other setting. */
+/** Builds the secret of a key. The secret names its association, so that a program needs no other setting. */
 export const formatSecret = (association: AssociationId, random: string): string => `${prefix}${association}.${random}`;
 
-/** A secret has 256 bits that nobody can guess, so a fast hash is enough. */
+/** Hashes a secret, since the log stores only the hash. A fast hash is enough for 256 random bits. */
 export const hashSecret = (secret: string): string => hash('sha256', secret, 'base64url');
 
 export const keysOnlyRead = (): Fault =>
@@ -57,17 +58,21 @@ const inactiveKeyMessages: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>
 
 const unknownKey = (): BadToken => new BadToken('This key is not valid here. Check that you copied all of it.');
 
-/** @throws BadToken unless the holder's key works now */
+/**
+ * Returns the key with which a request was sent. `verifyKey` below has written the association's id and the hash of the
+ * secret into `subject`.
+ * @throws BadToken unless the key works now
+ */
 export async function requireActiveKey({ subject }: TokenHolder, models: AllReadModels): Promise<KeyWithStatus> {
-  const [association, hashed] = subject.split(' ');
+  const [association, requestedHash] = subject.split(' ');
   const keys = await loadKeys(models.of(association as AssociationId));
-  const key = keys.find(({ secretHash }) => secretHash === hashed);
+  const key = keys.find(({ secretHash }) => secretHash === requestedHash);
   if (!key) throw unknownKey();
   if (key.status !== 'ACTIVE') throw new BadToken(inactiveKeyMessages[key.status]);
   return key;
 }
 
-/** @throws BadToken unless this is the secret of a key that works now */
+/** Checks a key's secret, and returns the holder that stands for the key. @throws BadToken unless it works now */
 export async function verifyKey(secret: string, models: AllReadModels): Promise<TokenHolder> {
   const holder = { issuer: keyIssuer, subject: `${readAssociation(secret)} ${hashSecret(secret)}` };
   await requireActiveKey(holder, models);

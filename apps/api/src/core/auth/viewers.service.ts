@@ -1,3 +1,5 @@
+// Finds the person who sent a request. A verified token gives only its "holder": a login, which is an issuer and a
+// subject, with the token's time and session. Each association links that login to a person of its own.
 import { Inject, Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import {
@@ -27,11 +29,11 @@ interface Sender {
 
 interface SignedIn {
   readonly person: PersonId;
-  /** The person who recorded this login, or who handed out the code for it. */
+  /** The person who recorded this login, or who handed out the sign-in code for it. */
   readonly signInBy: PersonId;
-  /** Set if they signed in by a code. */
+  /** Set if the person signed in with a code. */
   readonly sessionId?: string | undefined;
-  /** The end of the log when they were found. The rest of the request relies on this or a later state. */
+  /** The end of the log when the person was found. The rest of the request relies on this or a later state. */
   readonly asOf?: Position;
 }
 
@@ -42,14 +44,14 @@ export interface AssociationPerson extends SignedIn {
 
 const maxCachedStreams = 50_000;
 
-/** The answer is the same for an association that does not exist and for one in which the sender has no part. */
+/** The error both for an association that does not exist and for one in which the sender has no part. */
 export const associationUnknown = (): Fault =>
   new Fault(
     'ASSOCIATION_UNKNOWN',
     'You have no role in this association, or it does not exist. Check the header Jointly-Association and your token.',
   );
 
-const signedOut = ({ session }: TokenHolder): Fault =>
+const signedOutFault = ({ session }: TokenHolder): Fault =>
   new Fault(
     'UNAUTHENTICATED',
     session
@@ -58,10 +60,10 @@ const signedOut = ({ session }: TokenHolder): Fault =>
     401,
   );
 
-/** The login of a token, whenever it was issued and whether or not its session has ended. */
+/** Drops a token's time and session, and keeps only its login. A sign-out does not end the login itself. */
 const toLogin = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer, subject });
 
-const wasIssuedBy = ({ issuedAt }: TokenHolder, time: string): boolean =>
+const wasIssuedAtOrBefore = ({ issuedAt }: TokenHolder, time: string): boolean =>
   issuedAt !== undefined && issuedAt <= Date.parse(time);
 
 /**
@@ -87,11 +89,11 @@ export class Viewers {
         : readAssociation(requestedAssociation);
     const signedIn = association && (await this.findSignedIn(holder, association));
     if (signedIn) return { association, ...signedIn, sessionId: sender.session?.id };
-    if (await this.wasSignedOut(holder, association)) throw signedOut(holder);
+    if (await this.wasSignedOut(holder, association)) throw signedOutFault(holder);
     throw associationUnknown();
   }
 
-  /** Whether the login itself is still known, so that only this token or its session has ended. */
+  /** Whether the token was refused only because of a sign-out. In that case its login still belongs to a person. */
   private async wasSignedOut(holder: TokenHolder, association: AssociationId | undefined): Promise<boolean> {
     if (association) return (await this.personOf(toLogin(holder), association)) !== undefined;
     const associationsOfLogin = await this.associationsOf(toLogin(holder));
@@ -113,7 +115,7 @@ export class Viewers {
     );
   }
 
-  /** Undefined if the holder does not belong to the association, or if there is no such association. */
+  /** Returns the holder's person. Undefined if the holder does not belong to the association, or if it is unknown. */
   async personOf(holder: TokenHolder, association: AssociationId): Promise<PersonId | undefined> {
     return (await this.findSignedIn(holder, association))?.person;
   }
@@ -131,8 +133,9 @@ export class Viewers {
     const { state } = await executor.load<PersonState>(personStream(association, person), undefined, asOf);
     const { status, login, tokensEndedAt } = state;
     if (holder.session && hasSessionEnded(state, holder.session)) return undefined;
-    if (tokensEndedAt && wasIssuedBy(holder, tokensEndedAt)) return undefined;
-    // After a login was corrected, the old one still names the person for a moment. It has no `signInBy` then.
+    if (tokensEndedAt && wasIssuedAtOrBefore(holder, tokensEndedAt)) return undefined;
+    // After a login was corrected, the old login's identity stream still names the person for a moment. The person's
+    // own state names the new login by then, so the old login gets no `signInBy` and is refused.
     const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
     return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;
   }

@@ -3,7 +3,7 @@ import type { Outcome } from '@jointly/event-store';
 import { systemActor, type JsonObject } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 
-/** Sends a command in the name of the server. Without a key, it is never taken for the repeat of an earlier one. */
+/** Sends a command in the name of the server. Without an `idempotencyKey`, it never counts as a repeat. */
 export const sendAsSystem = (
   { type }: { readonly type: string },
   data: JsonObject,

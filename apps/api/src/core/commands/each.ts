@@ -16,7 +16,7 @@ interface List<Item> {
   readonly groupOf: (item: Item) => string;
 }
 
-/** Carries out one item, with an idempotency key of its own and its path in the input. */
+/** Carries out one item. `envelope` has the item's own idempotency key, and `path` is its place, as in "payments.3". */
 type CarryOutItem<Item> = (item: Item, envelope: Envelope, path: string) => Promise<Answer>;
 
 /**
@@ -37,6 +37,7 @@ export async function carryOutEach<Item>(
       answers[index] = await carryOut(item, itemEnvelope, `${field}.${index}`);
     }
   });
+  // The consistency token of the answer that is furthest in the log covers all other answers too.
   const latestAnswer = maxBy(answers, ({ position }) => Number(position ?? -1));
   return {
     answer: {

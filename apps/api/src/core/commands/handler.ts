@@ -30,9 +30,9 @@ export interface Answer {
   readonly position?: Position;
   /** Where to find the thing that the command was about; absent if no command was decided. */
   readonly subject?: ChangedEntity;
-  /** The commands whose proposals the answer can show. */
+  /** The ids of the commands that were sent. The payload can show the proposals that these commands made. */
   readonly commands?: readonly CommandId[];
-  /** For mutations about several things: the proposals that it made or decided on. */
+  /** Set by mutations about several things: the ids of the proposals that the mutation made or decided on. */
   readonly decidedOn?: readonly string[];
 }
 
@@ -46,13 +46,16 @@ export interface ChangedEntity {
   readonly data: JsonObject;
   /** The id of the created thing; null if the mutation was refused or creates nothing. */
   readonly created: string | null;
-  /** The reason if it was refused. */
+  /** Set if the command was refused. */
   readonly refusal?: Refusal | undefined;
   /** The state after the command, from which an answer can be computed. */
   readonly state: unknown;
 }
 
-/** Runs one command of a mutation. `part` distinguishes several commands of the same type. */
+/**
+ * Runs one command of a mutation. `part` is appended to the idempotency key, so that a second command of the same type
+ * is not taken for a repeat of the first.
+ */
 export type SendCommand = (definition: NamedCommand, data: JsonObject, part?: string) => Promise<Outcome>;
 
 /** A command definition; only its name is needed here. */
@@ -94,8 +97,8 @@ export function allOrNothing(steps: MutationHandler): MutationHandler {
 }
 
 /**
- * Whether the command was sent before with the same idempotency key. A repeat gets the first answer, whatever a check
- * would find now.
+ * Whether the command was sent before with the same idempotency key. A handler asks this before it refuses an input,
+ * since a repeated request must get its first answer again.
  */
 export function isRepeat(context: MutationContext, command: NamedCommand, data: JsonObject): Promise<boolean> {
   const dryRun = context.rehearsed().send(command, data);

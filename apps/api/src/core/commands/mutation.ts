@@ -21,7 +21,7 @@ export interface MutationOptions extends Pick<RunOptions, 'founds'> {
   readonly deprecationReason?: string;
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
-  /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
+  /** The name of the payload's field for the id of the created thing, and the function that derives this id. */
   readonly creates?: readonly [field: string, id: CreatedId];
   /** Set if the input names a part, such as a delivery. The server then looks up its whole, such as the purchase. */
   readonly part?: Part;
@@ -30,7 +30,7 @@ export interface MutationOptions extends Pick<RunOptions, 'founds'> {
    * `foundByServer`.
    */
   readonly omit?: readonly string[] | undefined;
-  /** Fields that the input has besides the command's, or in another form. */
+  /** Further fields of the input. A field with the name of one of the command's fields replaces that field. */
   readonly add?: TProperties;
   /** For mutations that do more than send their data as one command. */
   readonly handle?: MutationHandler;

@@ -115,6 +115,8 @@ export class Mutations {
       const outcome = await this.carryOut(request);
       commands.push(outcome.commandId);
       noteWrite(context, outcome);
+      // If the request fails later, its error contains this token, so that the client knows that something was
+      // recorded.
       if (!outcome.refusal) context.tokenOfRecorded ??= () => this.encodeWritten(context, sender.association);
       return outcome;
     };
@@ -142,6 +144,7 @@ export class Mutations {
     return outcome;
   }
 
+  /** Builds the mutation's answer from a command's outcome. `within` is the path of the entry in a list input. */
   private toAnswer(
     context: RequestContext,
     association: AssociationId,
@@ -153,7 +156,7 @@ export class Mutations {
     const { commandId: command, stream, refusal, state } = outcome;
     // The outcome need not be that of the last command, and the token has to cover all of them.
     const position = noteWrite(context, outcome);
-    // Answers that this request has read before may be outdated.
+    // The answers that this request has cached may be outdated by the command, so they are dropped.
     this.queries.renew(context);
     // A command that waits for another person's confirmation has created nothing yet.
     const created = refusal || !toCreatedId || isOnlyUnconfirmed(state, command) ? null : toCreatedId(command, stream);

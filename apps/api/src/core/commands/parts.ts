@@ -13,7 +13,7 @@ import { unknownId } from './handler';
 
 /** Something within a whole that commands name by its id, such as a delivery of a purchase. */
 export interface Part {
-  /** The input field with its id. */
+  /** The input field with the part's id, such as `deliveryId`. */
   readonly field: string;
   /**
    * The fields that the server looks up from the part's id and adds to the command, such as the `purchaseId` of a
@@ -27,7 +27,7 @@ export interface Part {
   readonly entity?: TObject;
   /** Set if the entity does not contain the fields as commands need them. */
   readonly fieldsFromEvent?: boolean;
-  /** The fields for a part that is not found, if the command is to refuse it. */
+  /** The values to use if the part is not found. The command is then sent with them, and gives its own refusal. */
   readonly ifUnknown?: JsonObject;
 }
 
@@ -37,7 +37,10 @@ export interface NamedPart extends Part {
   readonly inputSchema: TObject;
 }
 
-/** @throws TypeError if the command does not require the part, or has no field that follows from it */
+/**
+ * Narrows `part.follows` to the fields that this command has, and derives the schema of the client's input.
+ * @throws TypeError if the command does not require the part's id, or has none of these fields
+ */
 export function resolvePart(schema: TObject, part: Part): NamedPart {
   const follows = part.follows.filter((key) => key in schema.properties);
   if (!schema.required?.includes(part.field) || follows.length === 0)
@@ -62,7 +65,7 @@ export async function findFollowingFields(namedPart: NamedPart, id: string, ask:
   throw unknownId(partName, field);
 }
 
-/** An error in a field that follows from a part is reported for the part, since a client can change only that. */
+/** Moves an error from a field that the server has looked up to the part's id, which the client has sent. */
 export function reportedForPart({ field, follows }: NamedPart, error: UserError): UserError {
   const faultyField = error.path?.split('.')[0] ?? '';
   return follows.includes(faultyField) ? { ...error, path: field } : error;
@@ -74,7 +77,10 @@ interface PartRequest extends Omit<Part, 'entity'> {
   readonly id: string;
 }
 
-/** The first attempt. It does not wait until the read models are up to date, since most parts were created long ago. */
+/**
+ * Looks up the fields that follow from a part; null if the part is not found. This first attempt does not wait until
+ * the read models are up to date, since most parts were created long ago.
+ */
 const fieldsOfPart = defineQuery({
   waitsFor: [],
   async answer(viewer, request: PartRequest, models): Promise<JsonObject | null> {
@@ -104,8 +110,9 @@ async function findFirstEventData({ id, field, follows }: PartRequest, models: R
     const { action } = data as { readonly action?: { readonly id: string } };
     return { ...data, ...ifSet({ actionId: action?.id }) };
   });
-  // The id must be that of the part. If it is that of the whole, the command refuses it. An event found by another id,
-  // such as a competitor's, would reveal where the competitor takes part.
+  // An event counts only if it has the id in the field of the part or in the field of the whole. A client that sends
+  // the whole's id is refused by the command later. An event that has the id in any other field must not count: a
+  // client could send a competitor's id, and learn where the competitor takes part.
   const wholeField = orThrow(follows[0], 'the field with the id of the whole');
   const idFields = [field, wholeField];
   const hasId = (value: unknown): boolean => idFields.some((name) => (value as JsonObject | null)?.[name] === id);

@@ -28,8 +28,8 @@ interface PayloadShape {
 }
 
 /**
- * A payload's field for an entity that the mutation changed. By default, it is the one whose stream the command decided
- * on.
+ * Declares a payload's field for an entity that the mutation changed. `pickId` chooses the entity. The default is the
+ * entity to whose stream the command was sent.
  */
 export const changedEntity = (
   shape: EntityShape,

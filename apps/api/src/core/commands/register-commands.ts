@@ -5,7 +5,7 @@ import type { AnyAggregate, AnyCommandDefinition } from '@jointly/kernel';
 import { hasMutation, mutation } from './mutation';
 import type { PayloadField } from './payload';
 
-const registered = new Map<string, { command: AnyCommandDefinition; returns: readonly PayloadField[] }>();
+const registeredCommands = new Map<string, { command: AnyCommandDefinition; returns: readonly PayloadField[] }>();
 
 /**
  * A decorator for a feature's module. It gives each command of the aggregate a mutation, whose payload has the fields
@@ -16,16 +16,16 @@ export function RegisterCommands({ commands }: AnyAggregate, returns: readonly P
   return () => {
     for (const command of commands) {
       const isInternal = command.isStep || command.policies.includes(systemOnly);
-      if (!isInternal) registered.set(command.type, { command, returns });
+      if (!isInternal) registeredCommands.set(command.type, { command, returns });
     }
   };
 }
 
 /** Whether the API has a mutation for this command. */
-export const isOffered = (command: string): boolean => hasMutation(command) || registered.has(command);
+export const isOffered = (command: string): boolean => hasMutation(command) || registeredCommands.has(command);
 
 /** Makes the mutations for the registered commands that have none yet. Call it when all modules are loaded. */
 export const defineRemainingMutations = (): Type[] =>
-  [...registered.values()]
+  [...registeredCommands.values()]
     .filter(({ command }) => !hasMutation(command.type))
     .map(({ command, returns }) => mutation(command, { returns }));

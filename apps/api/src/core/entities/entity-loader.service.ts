@@ -8,6 +8,7 @@ import { Queries } from '../queries/queries.service';
 /** Loads the entities that documents refer to by id: together, once for each request, with the viewer's rights. */
 @Injectable()
 export class EntityLoader {
+  /** Returns a request's loaders, by the name of the type. `oncePerState` keeps one map for each request context. */
   private readonly loadersOf = oncePerState(
     (_context: RequestContext) => new Map<string, DataLoader<string, object | null>>(),
   );

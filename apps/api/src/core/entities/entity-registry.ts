@@ -17,17 +17,17 @@ export type EntityQuery = QueryDefinition<readonly string[], (Identified | null)
 /** A type of object that documents refer to, that payloads return and that `node` finds. */
 export interface Entity {
   readonly shape: EntityShape;
-  /** The interface that it implements besides `Node`. */
+  /** The interface that the type implements besides `Node`. */
   readonly is?: Interface;
   /** What its ids begin with: `purchase` for `purchase_…`. Absent for an interface. */
   readonly idPrefix?: string;
   /**
-   * The fields of documents that refer to it: `purchase` stands for `purchaseId` and `purchaseIds`. By default, the
-   * prefix of its ids.
+   * The names by which documents refer to this type. With `purchase`, the API shows the fields `purchaseId` and
+   * `purchaseIds` as the purchases themselves. The default is `idPrefix`.
    */
   readonly linkedAs?: readonly string[];
   readonly query: EntityQuery;
-  /** Set if `Query` has a field that finds one by its id, such as `bulkPurchase`: the description of that field. */
+  /** If this is set, `Query` gets a field with this description that finds one entity by id, such as `bulkPurchase`. */
   readonly description?: string;
 }
 
@@ -39,7 +39,7 @@ const typesByLink = new Map<string, string>();
 export const typeName = (shape: EntityShape): string =>
   typeof shape === 'function' ? shape.name : orThrow(shape.title, 'the title of a shape');
 
-/** @throws TypeError if its type, its prefix or one of its links is taken */
+/** Registers an entity. @throws TypeError if its type, its prefix or one of its links is taken */
 export function addEntity(entity: Entity): void {
   const { shape, idPrefix, linkedAs = idPrefix ? [idPrefix] : [] } = entity;
   const type = typeName(shape);
@@ -53,7 +53,10 @@ function setOnce<Value>(map: Map<string, Value>, key: string, value: Value): voi
   map.set(key, value);
 }
 
-/** The registry is complete only when all modules are loaded. So call the lookups below only while answering. */
+/**
+ * Finds a registered entity by the name of its type. The registry is complete only when all modules are loaded, so
+ * don't call this lookup or the following ones while a module is loading.
+ */
 export const findEntityType = (type: string): Entity | undefined => byType.get(type);
 
 /** The query for the entities of a type. @throws TypeError if no module registers it */

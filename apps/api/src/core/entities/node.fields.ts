@@ -21,13 +21,14 @@ export async function nodesShownTo(viewer: Viewer, ids: readonly string[], model
   };
   const idsByType = [...groupBy(ids, typeOfId)];
   const nodes = await flatMapAsync(idsByType, ([type, idsOfType]) => load(type, idsOfType));
-  // The id of an account item can begin with that of its cause, as in `consortium_…_held`. So such an id is
-  // tried again as an account item if nothing was found.
+  // The id of an account item can begin with the id of its cause, as in `consortium_…_held`. Its prefix then suggests
+  // the wrong type. So such an id is tried again as an account item if nothing was found.
   const foundIds = new Set(idsOf(nodes));
   const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && compoundId.test(id));
   return itemIds.length > 0 ? [...nodes, ...(await load('AccountItem', itemIds))] : nodes;
 }
 
+/** Registers `Node` itself, for fields such as `subjectId` that can refer to a thing of any type. */
 export const nodeEntity: Entity = {
   shape: Node,
   linkedAs: ['subject', 'original', 'duplicate'],

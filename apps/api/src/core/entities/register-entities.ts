@@ -12,7 +12,8 @@ export const RegisterEntities =
   () => {
     for (const entity of entities) {
       addEntity(entity);
-      // Links ask for the type while the schema is built, which is too late to declare it.
+      // This call declares the GraphQL type. Fields that link to the type need it while the schema is built, and it
+      // would be too late to declare it then.
       toOutputType(entity.shape);
       if (entity.description) derivedFields.push(defineFieldById(entity, entity.description));
     }

@@ -20,8 +20,8 @@ const CursorArg = (description: string): PropertyDecorator =>
   );
 
 /**
- * A page of a list. A query reads only `first`, `after` and `backward`: `relayPage` translates `last` and `before` to
- * these.
+ * The arguments for a page of a list. A query reads only `first`, `after` and `backward`. `relayPage` translates a
+ * client's `last` and `before` to these three before the query runs.
  */
 export class PageArgs {
   @SizeArg('The number of entries from the start, from 1 to 100. Give this or `last`.')

@@ -57,7 +57,10 @@ export function checkedChoices(input: object | null | undefined, meanings: reado
   throw badInput(message, { field: 'choices' });
 }
 
-/** Some questions have an argument of their own, such as `decimalMark`. It overrides an answer in the choices. */
+/**
+ * Adds answers to the choices. The reader of a list asks questions where the list is ambiguous. Some questions have a
+ * GraphQL argument of their own, such as `decimalMark`, which overrides an answer in the choices.
+ */
 export function withAnswers(choices: ListChoices, byQuestion: Record<string, string | null | undefined>): ListChoices {
   const answers = Object.entries(byQuestion).flatMap(([question, answer]) => (answer ? { question, answer } : []));
   return { ...choices, answers: [...answers, ...(choices.answers ?? [])] };

@@ -36,7 +36,7 @@ export interface RequestContext {
   permitted?: Permit['scope'] | undefined;
   /** Set for each answer of a subscription. One that sends a list page by page has the `cursor` of its last page. */
   readonly live?: { readonly cursor: string | undefined };
-  /** Set by the resolver of such a list. */
+  /** Set by the resolver of a list that a subscription sends page by page. */
   progress?: Progress;
 }
 

@@ -1,3 +1,5 @@
+// Queues incoming requests and starts them in small batches, one batch in each turn of the event loop. This keeps the
+// server responsive in a rush, and lets it refuse requests when it is overloaded.
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { Fault } from './fault';
 import { sendFault } from './respond';
@@ -5,7 +7,7 @@ import { sendFault } from './respond';
 /** After this many milliseconds, a refusal is better than more waiting. */
 const maxWaitMs = 5_000;
 
-/** A turn starts at most this many requests. Their commands share a commit, and a batch of the processes. */
+/** A turn starts at most this many requests. Their commands are written to the log in one commit. */
 const maxRequestsInTurn = 32;
 
 /** A turn starts no request after this many milliseconds. */
@@ -22,9 +24,9 @@ interface WaitingRequest {
 }
 
 /**
- * Starts a few requests in each turn of the event loop. Otherwise a thousand requests that arrive together would all be
- * answered before anything else happens. With only one, each command would have a commit of its own. A request that has
- * waited too long is refused, because the server is overloaded.
+ * Adds the hook that queues requests. Without the queue, a thousand requests that arrive together would all be answered
+ * before anything else happens. With only one request in each turn, each command would need a commit of its own. A
+ * request that has waited too long is refused as OVERLOADED.
  */
 export function takeInTurn(server: FastifyInstance, now: () => number = () => performance.now()): void {
   const queue: WaitingRequest[] = [];
@@ -58,13 +60,19 @@ export function takeInTurn(server: FastifyInstance, now: () => number = () => pe
 
   server.addHook('onRequest', (request, reply, done) => {
     if (isForOperators(request)) return done();
+    // A route of the console has its own error handler, which answers with a page.
     const refuse = () =>
-      request.routeOptions.config.isPage ? done(overloaded) : sendFault(request, reply, overloaded);
+      request.routeOptions.config.isPage ? done(overloadedFault) : sendFault(request, reply, overloadedFault);
     queue.push({ since: now(), start: done, refuse });
     if (!isTurnPlanned) planTurn();
   });
 }
 
-const overloaded = new Fault('OVERLOADED', 'This server is overloaded. Nothing was done. Try again in a moment.', 503, {
-  retryAfter: 1,
-});
+const overloadedFault = new Fault(
+  'OVERLOADED',
+  'This server is overloaded. Nothing was done. Try again in a moment.',
+  503,
+  {
+    retryAfter: 1,
+  },
+);

@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 
-/** In seconds. */
-const announcedKeepAlive = 60;
-const actualKeepAlive = 72;
+/** How long an idle connection stays open: the time that clients are told, and the real time. */
+const announcedKeepAliveSeconds = 60;
+const actualKeepAliveSeconds = 72;
 
 /**
  * Announces that idle connections are closed some seconds earlier than they are. A client on a busy machine would
@@ -12,7 +12,7 @@ const actualKeepAlive = 72;
  * While the server stops, each connection is closed after its answer. Otherwise it would stay open for another request.
  */
 export function manageConnections(http: FastifyInstance): void {
-  http.server.keepAliveTimeout = actualKeepAlive * 1_000;
+  http.server.keepAliveTimeout = actualKeepAliveSeconds * 1_000;
   closeUnusedAtStop(http);
   let stopping = false;
   http.addHook('preClose', (done) => {
@@ -23,13 +23,14 @@ export function manageConnections(http: FastifyInstance): void {
     if (stopping) reply.header('connection', 'close');
     // Some answers close the connection, so that a large body is not read.
     else if (request.headers.connection === 'keep-alive' && !reply.hasHeader('connection'))
-      reply.headers({ connection: 'keep-alive', 'keep-alive': `timeout=${announcedKeepAlive}` });
+      reply.headers({ connection: 'keep-alive', 'keep-alive': `timeout=${announcedKeepAliveSeconds}` });
     done(null, payload);
   });
 }
 
 /**
- * Browsers open connections before they need them. Node takes these for busy ones, and would wait for them at a stop.
+ * Closes the connections that never sent anything when the server stops. Browsers open connections before they need
+ * them. Node takes these for busy ones, and would wait for them.
  */
 function closeUnusedAtStop(http: FastifyInstance): void {
   const openSockets = new Set<Socket>();

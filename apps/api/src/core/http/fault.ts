@@ -47,7 +47,8 @@ export const notFound = (entityName: string): Fault =>
 export const forbidden = (message: string): Fault => new Fault('FORBIDDEN', message);
 
 /**
- * `field` is the argument that the client has to correct. The status is 200, since GraphQL reports errors in the body.
+ * The fault for an invalid argument, which `extensions.field` can name. The status is 200, since GraphQL reports errors
+ * in the body.
  */
 export const badInput = (message: string, extensions?: Fault['extensions']): Fault =>
   new Fault('BAD_USER_INPUT', message, 200, extensions);
@@ -55,14 +56,14 @@ export const badInput = (message: string, extensions?: Fault['extensions']): Fau
 /** Converts an error of another library to a fault; undefined if it does not know the error. */
 type FaultReader = (error: Error) => Fault | undefined;
 
-const seconds = (milliseconds: number): number => Math.max(1, Math.ceil(milliseconds / 1_000));
+const toWholeSeconds = (milliseconds: number): number => Math.max(1, Math.ceil(milliseconds / 1_000));
 
 const unavailable = ({ message }: Error): Fault => new Fault('UNAVAILABLE', message, 503);
 
-/** Faults for errors of the libraries below, by the name of their class. */
+/** The faults for errors from the libraries in libs/, by the name of the error's class. */
 const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: number }) => Fault>> = {
   Overloaded: ({ message, retryAfterMs = 1_000 }) =>
-    new Fault('OVERLOADED', message, 503, { retryAfter: seconds(retryAfterMs) }),
+    new Fault('OVERLOADED', message, 503, { retryAfter: toWholeSeconds(retryAfterMs) }),
   Contended: ({ message }) => new Fault('OVERLOADED', message, 503, { retryAfter: 1 }),
   OutcomeUnknown: () =>
     new Fault(
@@ -79,7 +80,7 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
   ProviderUnreachable: unavailable,
   UnsupportedPaper: ({ message }) => new Fault('UNSUPPORTED_MEDIA_TYPE', message, 415),
   NotReadableYet: ({ message, retryAfterMs = 1_000 }) =>
-    new Fault('UNAVAILABLE', message, 503, { retryAfter: seconds(retryAfterMs) }),
+    new Fault('UNAVAILABLE', message, 503, { retryAfter: toWholeSeconds(retryAfterMs) }),
   UnknownEvent: () =>
     new Fault(
       'UNAVAILABLE',
@@ -112,7 +113,7 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
       `${reason} Try again in a moment, with the same token and idempotencyKey.`,
       503,
       {
-        retryAfter: seconds(retryAfterMs),
+        retryAfter: toWholeSeconds(retryAfterMs),
         projection,
         lagEvents,
         ...ifSet({ percent }),
@@ -127,7 +128,10 @@ const diskNotWritable = new Fault(
   503,
 );
 
-/** Converts errors of our own libraries. Other transient ones come from a disk that can't be written at present. */
+/**
+ * Converts an error of our own libraries to a fault. A transient error that is not in the table above comes from a disk
+ * that can't be written at present.
+ */
 export const readKnown: FaultReader = (error) => {
   if (error instanceof Fault) return error;
   const toFault = faultsByName[error.name];

@@ -1,4 +1,5 @@
-// A list is sent as Base64 inside a GraphQL request. That file does not count towards the limit for requests.
+// Clients send a file, such as a bank statement, as Base64 inside a GraphQL request. That file does not count towards
+// the size limit for requests.
 import type { FastifyInstance } from 'fastify';
 import { maxPaperBytes } from '@jointly/papers';
 import { tooLarge } from './fault';
@@ -7,7 +8,8 @@ import { tooLarge } from './fault';
 const base64Start = /"[A-Za-z0-9+/=\\]{1000}/;
 
 /**
- * This is measured before the body is parsed, since parsing many small values takes much longer than parsing one text.
+ * Returns the bytes of a body without the Base64 file in it. The raw text is measured, since parsing a large body of
+ * many small values would take long.
  */
 function sizeWithoutFile(body: string): number {
   const namesFileField = /\b(file|bankFile)\b/.test(body);
@@ -16,7 +18,7 @@ function sizeWithoutFile(body: string): number {
   return Buffer.byteLength(body) - fileLength;
 }
 
-/** Lets requests to `path` be as large as a document, if all but one file in their variables is within `bodyLimit`. */
+/** Lets a request to `path` be as large as an uploaded PDF, if the request without its one file fits `bodyLimit`. */
 export function allowFileInBody(server: FastifyInstance, path: string, bodyLimit: number): void {
   const parseJson = server.getDefaultJsonParser('error', 'error');
   server.addHook('onRoute', (route) => {

@@ -19,8 +19,11 @@ const firstQuery = `# Give your token as a header below, {"Authorization": "Bear
 }
 `;
 
-/** The browser does not send the fragment of an address, so a token in it never reaches the server. */
-const fragmentToken = `
+/**
+ * A script for the page. It takes the token from `#token=…` in the address, and adds it to each request of the editor.
+ * Browsers don't send that part of an address to the server.
+ */
+const tokenScript = `
 const token = new URLSearchParams(location.hash.slice(1)).get('token');
 if (token) {
   const plain = window.fetch;
@@ -68,7 +71,7 @@ async function render(): Promise<GraphiqlPage> {
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
   const html = renderGraphiQL({ endpoint: graphqlPath, title: 'Jointly', defaultQuery: firstQuery }).replace(
     '<div id="root"></div>',
-    () => `<div id="root"></div><script>${fragmentToken}</script>`,
+    () => `<div id="root"></div><script>${tokenScript}</script>`,
   );
   const etag = `"${hash('sha256', html, 'base64url')}"`;
   return { html, packed: await promisify(gzip)(html), etag, policy: contentSecurityPolicy(html) };

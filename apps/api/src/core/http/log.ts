@@ -26,7 +26,9 @@ export const createLogger = (level: string, destination?: DestinationStream): Lo
  */
 const secretInPath = /[^/]{64,}|(?<=\/enter\/).+/g;
 
-/** Headers contain tokens and query strings contain variables, so neither is logged. */
+/**
+ * Reduces a request to its method and path for the log. Headers contain tokens, and query strings contain variables.
+ */
 function requestLine({ method, url }: FastifyRequest): object {
   const queryStart = url.indexOf('?');
   const path = queryStart < 0 ? url : url.slice(0, queryStart);

@@ -31,7 +31,7 @@ export interface ListPage {
   readonly skip?: number | null;
 }
 
-/** The entries that a plain list has to read, so that the page that was asked for can be cut from them. */
+/** Returns how many entries a plain list has to read: the skipped entries and those of the requested page. */
 export const upToPage = ({ first, skip }: ListPage): PageRequest =>
   first ? { first: Math.max(1, first + (skip ?? 0)) } : wholeList;
 
@@ -55,7 +55,7 @@ export const pageToConnection = <Entry extends { readonly since: number }, Node 
   totalCount: total,
 });
 
-/** The same page with other nodes, one for each of its own. */
+/** Replaces the nodes of a page, one for one, and keeps the cursors. */
 export const withNodes = <Node>(page: Connection<unknown>, nodes: readonly Node[]): Connection<Node> => ({
   ...page,
   nodes,

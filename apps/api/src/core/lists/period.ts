@@ -7,11 +7,11 @@ import { badInput } from '../http/fault';
 interface RequestedPeriod {
   readonly start?: Instant | undefined;
   readonly end?: Instant | undefined;
-  /** False if the client has named the two times `periodStartsAt` and `periodEndsAt`. */
+  /** Chooses the names in error messages: `start` and `end` if true, `periodStartsAt` and `periodEndsAt` if false. */
   readonly isAsRecorded?: boolean | undefined;
 }
 
-/** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
+/** Returns the period from `start` until before `end`. @throws Fault BAD_USER_INPUT if it is invalid or too long */
 export function requirePeriod(
   { start: from, end: until, isAsRecorded = true }: RequestedPeriod,
   maxDays: number,
@@ -28,8 +28,9 @@ export function requirePeriod(
 }
 
 /**
- * Accepts only whole months that are over. This is for viewers who may see totals, but not what each member did. They
- * could find out a single use by comparing two periods of any length. @throws Fault BAD_USER_INPUT
+ * Returns the period if it consists of whole months that are over. This check is for viewers who may see totals, but
+ * not what each member did. By comparing two periods of any length, they could single out one member's use.
+ * @throws Fault BAD_USER_INPUT
  */
 export function wholeMonths(period: Period, timeZone: string, now: Instant): Period {
   const { from, until } = period;
@@ -47,9 +48,9 @@ function isStartOfMonth(at: Instant, timeZone: string): boolean {
 
 /** The end of each month within the period, and the end of the period. */
 export function* listMonthEnds(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
-  const first = localTime(from, timeZone).with({ day: 1 }).startOfDay();
+  const firstMonthStart = localTime(from, timeZone).with({ day: 1 }).startOfDay();
   for (let months = 1; ; months++) {
-    const end = instant(first.add({ months }).epochMilliseconds);
+    const end = instant(firstMonthStart.add({ months }).epochMilliseconds);
     yield earliest(end, until);
     if (end >= until) return;
   }

@@ -32,13 +32,15 @@ export async function relayPage<Args extends PageArgs>(
 /** Cuts a page off before the cursor `until`. If it was read after a cursor (`from`), it has a previous page. */
 function cutBetween(page: Page, from?: string | null, until?: string | null): Page {
   const end = until ? page.edges.findIndex(({ cursor }) => cursor === until) : -1;
-  const { pageInfo, ...cut } = end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
-  return { ...cut, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };
+  const { pageInfo, ...pageWithoutInfo } =
+    end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
+  return { ...pageWithoutInfo, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };
 }
 
 const keepLast = (page: Page, count: number): Page =>
   withEdges(page, page.edges.slice(-count), { hasPreviousPage: true });
 
+/** Puts a page that was read backward into the list's own order. */
 function reversed(page: Page): Page {
   const { hasNextPage, hasPreviousPage, startCursor, endCursor } = page.pageInfo;
   return withEdges(page, page.edges.toReversed(), {

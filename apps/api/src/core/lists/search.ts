@@ -6,7 +6,7 @@ import type { PageArgs } from '../fields/general.args';
 import { pageToConnection } from './paging';
 
 /** Letters whose accents can't be removed, and what people type instead. */
-const letters: Readonly<Record<string, string>> = {
+const plainLetters: Readonly<Record<string, string>> = {
   ł: 'l',
   ø: 'o',
   æ: 'ae',
@@ -31,15 +31,18 @@ const ethiopicRows = new Map([
   [0x1340, 0x1338],
 ]);
 /** In these rows, the fourth letter sounds like the first. */
-const sameFourth = new Set([0x1200, 0x12a0]);
+const rowsWithSameFourthLetter = new Set([0x1200, 0x12a0]);
 
-/** In Unicode, a row has eight code points: one consonant with each of its vowels. */
+/**
+ * Replaces an Ethiopic letter with the one that is used for comparison. In Unicode, a row has eight code points: one
+ * consonant with each of its vowels.
+ */
 function normalizeEthiopic(letter: string): string {
   const code = letter.charCodeAt(0);
   const vowel = code % 8;
   const writtenRow = code - vowel;
   const row = ethiopicRows.get(writtenRow) ?? writtenRow;
-  const soundsLikeFirst = vowel === 3 && sameFourth.has(row);
+  const soundsLikeFirst = vowel === 3 && rowsWithSameFourthLetter.has(row);
   return String.fromCodePoint(soundsLikeFirst ? row : row + vowel);
 }
 
@@ -48,7 +51,7 @@ export const plain = (text: string): string =>
   text
     .normalize('NFKD')
     .toLowerCase()
-    .replace(/[łøæœßđðþı]/g, (letter) => orThrow(letters[letter], 'the replacement of a letter'))
+    .replace(/[łøæœßđðþı]/g, (letter) => orThrow(plainLetters[letter], 'the replacement of a letter'))
     .replace(/[\u1200-\u1357]/g, normalizeEthiopic)
     .replace(/[^\p{L}\p{N}]/gu, '');
 
@@ -56,22 +59,23 @@ export const plain = (text: string): string =>
 export const matchesSearch = (search: string | null | undefined, name: string | null): boolean =>
   !search || (name !== null && plain(name).includes(plain(search)));
 
-/** Whether two names are the same apart from such details. */
+/** Whether two names are the same apart from case, accents, punctuation and blanks. */
 export const sameName = (a: string, b: string): boolean => plain(a) === plain(b);
 
-/** Whether two names differ by no more than a slip, as Yusuf and Yussuf do. Names with other digits are not alike. */
+/** Whether two names differ only by a typo, as Yusuf and Yussuf do. Names with different digits are never alike. */
 export function isAlike(firstName: string, secondName: string): boolean {
   const a = plain(firstName);
   const b = plain(secondName);
   if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
-  // The lengths of their common beginning and their common end. What lies between differs.
-  let start = 0;
-  let end = 0;
-  const shorter = Math.min(a.length, b.length);
-  while (start < shorter && a[start] === b[start]) start++;
-  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
-  const differingLetters = Math.max(a.length, b.length) - start - end;
-  return differingLetters <= maxDifferingLetters(shorter);
+  // The letters between the common prefix and the common suffix count as different.
+  let prefixLength = 0;
+  let suffixLength = 0;
+  const shorterLength = Math.min(a.length, b.length);
+  while (prefixLength < shorterLength && a[prefixLength] === b[prefixLength]) prefixLength++;
+  while (prefixLength + suffixLength < shorterLength && a.at(-1 - suffixLength) === b.at(-1 - suffixLength))
+    suffixLength++;
+  const differingLetters = Math.max(a.length, b.length) - prefixLength - suffixLength;
+  return differingLetters <= maxDifferingLetters(shorterLength);
 }
 
 /** The longer a name is, the more of its letters may differ. */
@@ -97,7 +101,7 @@ export async function matchingPage<Node extends { readonly since: number }>(
 ): Promise<Connection<Node>> {
   const matches: Node[] = [];
   let cursor = after ?? null;
-  for (let seen = 0; seen < maxEntries; seen += entriesAtOnce) {
+  for (let readCount = 0; readCount < maxEntries; readCount += entriesAtOnce) {
     const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: cursor, backward });
     for (const node of nodes) {
       // One match more than the page holds shows that there is a next page.

@@ -7,14 +7,20 @@ import { badInput } from '../http/fault';
 import type { SortedPageArgs } from '../fields/general.args';
 import { readCursor } from './paging';
 
-/** Null if an entry has no such value. Numbers are whole. */
+/** The value by which an entry is sorted. It is null if the entry has no such value. Numbers are whole. */
 type Key = string | number | null;
 
 /** An order of a list. It may only use values that the viewer may see. */
 export interface Order<Entry> {
-  /** Goes into the cursor, so that the next page begins at the same place even if the entry has changed or gone. */
+  /**
+   * Returns an entry's sort key. The key goes into the cursor, so that the next page begins at the same place even if
+   * the entry has changed or gone.
+   */
   readonly keyOf: (entry: Entry) => Key;
-  /** For an order by name: the name for a key. A sealed name is no key itself, since cursors end up in addresses. */
+  /**
+   * Set for an order by name: returns the name that belongs to a key. The name itself can't be the key, since names are
+   * confidential and cursors end up in URLs.
+   */
   readonly nameOf?: (key: string | number) => string | null | undefined;
   readonly language?: string | undefined;
 }
@@ -32,7 +38,7 @@ export async function readToSort<Entry>(
   throw badInput(message, { field: 'orderBy' });
 }
 
-/** Entries are compared by their values, and then by when they appeared. */
+/** An entry's place in the order. Entries are compared by `value`, and then by when they appeared (`since`). */
 interface Place {
   readonly since: number;
   readonly value: Key;
@@ -53,12 +59,12 @@ export function pageAmong<Entry extends Listed>(
   };
   const collator = order?.nameOf && new Intl.Collator(order.language, { numeric: true });
   const compare = createComparator(args, collator);
-  const start = args.after ? toPlace(...readCursor(args.after)) : undefined;
-  const rest = allEntries
+  const cursorPlace = args.after ? toPlace(...readCursor(args.after)) : undefined;
+  const entriesAfterCursor = allEntries
     .map((entry) => ({ entry, place: toPlace(entry.since, order?.keyOf(entry) ?? null) }))
-    .filter(({ place }) => !start || compare(place, start) > 0)
+    .filter(({ place }) => !cursorPlace || compare(place, cursorPlace) > 0)
     .sort((a, b) => compare(a.place, b.place));
-  return mapPage(firstPage(rest, args.first), ({ entry }) => entry);
+  return mapPage(firstPage(entriesAfterCursor, args.first), ({ entry }) => entry);
 }
 
 /** Like `pageAmong`, but as a connection for clients, with the order's key in each cursor. */

@@ -14,7 +14,10 @@ const load: (file: string) => { readonly consoleApp: ConsoleApp } = createRequir
 /** Loads the console when the first page or message needs it. */
 export const openConsole = (): ConsoleApp => load(consoleFile).consoleApp;
 
-/** @param isHttps whether browsers must send the page's cookies over HTTPS only */
+/**
+ * Sends a page of the console through Fastify.
+ * @param isHttps whether browsers must send the page's cookies over HTTPS only
+ */
 export async function sendPage(reply: FastifyReply, page: Response, isHttps = false): Promise<FastifyReply> {
   const payload = await toPayload(reply, page);
   const headers = [...page.headers].filter(([name]) => name !== 'set-cookie');
@@ -25,8 +28,9 @@ export async function sendPage(reply: FastifyReply, page: Response, isHttps = fa
 }
 
 /**
- * A file is sent while it is written. If that fails, the connection is closed before the last chunk, and the browser
- * reports a failed download. HTTP/1.0 has no chunks, so there the whole file is written first and sent with its length.
+ * Returns the body to send: a stream for a download, and a buffer for any other page. If a streamed download fails, the
+ * connection is closed before the last chunk, and the browser reports the failure. HTTP/1.0 has no chunks, so it gets a
+ * buffer for a download too.
  */
 async function toPayload({ request, log }: FastifyReply, page: Response): Promise<Readable | Buffer> {
   const isStreamed = page.headers.has('content-disposition') && request.raw.httpVersion !== '1.0';
@@ -36,6 +40,7 @@ async function toPayload({ request, log }: FastifyReply, page: Response): Promis
   });
 }
 
+/** Converts Fastify's request to the standard `Request` that the console takes. */
 export function asRequest({ method, url, headers, body }: FastifyRequest, origin: string): Request {
   const forwardedHeaders = ['accept-language', 'content-type', 'cookie'] as const;
   const headerEntries: [name: string, value: string][] = [];

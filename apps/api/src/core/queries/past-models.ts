@@ -12,7 +12,9 @@ import { ActionInMemory } from '@jointly/read-models';
 import { badInput, type Fault } from '../http/fault';
 import { eventAt } from './event-at';
 
+/** The most events or facts that are folded for one moment in the past. */
 export const mostFolded = 15_000;
+/** After folding this many events, the server lets other requests run. */
 export const foldedAtOnce = 500;
 
 export function tooLong(): Fault {
@@ -53,7 +55,8 @@ async function foldAction(moment: PastMoment, models: ReadModels) {
 }
 
 /**
- * Caches the folded moments of each association for a short time, since one page asks several times about two of them.
+ * Returns the cache of folded moments. `oncePerState` keeps one cache for each association's `ReadModels`. A short time
+ * is enough: the cache serves one page, which asks several times about two moments.
  */
 const getFoldCache = oncePerState(
   (_models: ReadModels) =>
@@ -61,8 +64,8 @@ const getFoldCache = oncePerState(
 );
 
 /**
- * The joint action, its funding and its results are those of the moment. Names and rights are today's, and so is
- * everything else, such as accounts: a page about the past must not ask for that.
+ * Returns read models that show one joint action, its funding and its results as they were at `moment`. All other data
+ * stays that of today, such as names, rights and accounts. So a page about the past must not ask for accounts.
  * @throws Fault BAD_USER_INPUT if the joint action has too many events
  */
 export async function modelsAt(moment: PastMoment, models: ReadModels): Promise<ReadModels> {
@@ -77,6 +80,7 @@ export async function modelsAt(moment: PastMoment, models: ReadModels): Promise<
     ...queries,
     results: models.results.knownAt({ upTo, asOf }),
     clock: { ...models.clock, now: () => asOf },
+    // The cache has answers about the present, so it is bypassed.
     cache: { answer: (_projection, _question, read) => read() },
     load: async <State>(...[stream, end]: Parameters<ReadModels['load']>) =>
       parseStreamId(stream).id === actionId

@@ -1,4 +1,8 @@
 // Answers queries with the rights of the person who asks.
+//
+// The read models follow the log with a short delay, so a query first waits for them. It must see everything up to
+// `atLeast`, which is the position of the client's own last write. A page of the console also waits briefly for what
+// other people have recorded, but is shown even if that wait times out.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
@@ -31,7 +35,9 @@ class Question<Args = unknown> {
 const maxWaitMs = 2_000;
 const maxWaitForOthersMs = 1_000;
 
-/** What anybody had recorded when a page was opened, and until when the whole page waits for it. */
+/**
+ * The end of the log when a page was opened, and the time until which the page waits for the read models to reach it.
+ */
 interface RecordedByOthers {
   readonly position: Position;
   readonly until: number;
@@ -88,7 +94,7 @@ interface RequestReader extends Reader {
  */
 @Injectable()
 export class Queries {
-  private readonly asking = new WeakMap<RequestContext, Promise<RequestReader>>();
+  private readonly readersByRequest = new WeakMap<RequestContext, Promise<RequestReader>>();
 
   constructor(
     private readonly bus: QueryBus,
@@ -98,7 +104,7 @@ export class Queries {
   ) {}
 
   /**
-   * A question that several parts of a request ask is answered once.
+   * Answers a query with the rights of the request's sender. Equal questions within one request are answered once.
    * @throws Fault: ASSOCIATION_UNKNOWN, BAD_USER_INPUT, and the errors of the query itself
    */
   async ask<Args, Answer>(
@@ -106,8 +112,8 @@ export class Queries {
     definition: QueryDefinition<NoInfer<Args>, Answer>,
     args: Args,
   ): Promise<Answer> {
-    const asking = getOrAdd(this.asking, context, () => this.identifyReader(context));
-    const { viewer, takesPart, limit, atLeast, recorded } = await asking;
+    const pendingReader = getOrAdd(this.readersByRequest, context, () => this.identifyReader(context));
+    const { viewer, takesPart, limit, atLeast, recorded } = await pendingReader;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
     const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded, context.past);
@@ -132,16 +138,17 @@ export class Queries {
    * Forgets the request's viewer and its cached answers. It is called after a mutation, which may have outdated them.
    */
   renew(context: RequestContext): void {
-    this.asking.delete(context);
+    this.readersByRequest.delete(context);
   }
 
   private async identifyReader(context: RequestContext): Promise<RequestReader> {
-    // A page or a download sends its queries one after another, and none of them waits for the network. Other requests
-    // are answered between them.
+    // A page or a download sends its queries one after another within this process. Yielding to the event loop here
+    // lets other requests be answered between these queries.
     if (context.isPage) await nextTurn();
     // `reader` is the receiver of a message that the server is writing. Everybody else is known by their token.
     const sender = context.reader ?? (await this.viewers.identify(context));
-    // Each read under an audit permit is recorded as an event, which would make a subscription read again.
+    // A subscription (`live`) ignores audit permits. Each read under a permit is recorded as an event, and that event
+    // would make the subscription read again.
     const person = context.live ? { ...sender, ignoresPermit: true } : sender;
     const atLeast = this.decodePosition(person.association, context.atLeast);
     const recorded =
@@ -149,7 +156,8 @@ export class Queries {
     // The directory says for which enterprises the person acts.
     await waitForOthers(this.models, [directory.name], recorded);
     await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
-    // Another server may have written after this one found the person. Their rights must include that too.
+    // The client's token may come from another server, and be ahead of the position at which the person was found here.
+    // The person's rights are then loaded as of the token's position.
     const isBehind = atLeast !== undefined && person.asOf !== undefined && person.asOf < atLeast;
     const reader = await loadReader(
       isBehind ? { ...person, asOf: atLeast } : person,

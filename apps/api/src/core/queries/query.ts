@@ -10,21 +10,24 @@ export interface ReadModel {
   readonly foldVersion: number;
 }
 
-/** Read models. A function stands for those that depend on what features register. */
+/** A list of read models. An entry is a function if its read models are known only once all features are loaded. */
 export type WaitsFor = readonly (ReadModel | (() => WaitsFor))[];
 
-/** Call it only while answering, when all features have registered theirs. */
+/**
+ * Lists the names of the read models. The result is cached for each list, so call this only while answering a request,
+ * when all features are loaded.
+ */
 export const readModelNames = oncePerState((waitsFor: WaitsFor): readonly string[] =>
   uniq(waitsFor.flatMap((model) => (typeof model === 'function' ? readModelNames(model()) : model.name))),
 );
 
 /** A query: the read models that it needs, and how it is answered for a viewer. */
 export interface QueryDefinition<Args, Answer> {
-  /** The projections that must contain what the client asked to be included. */
+  /** The read models that must have caught up with the client's own writes before `answer` is called. */
   readonly waitsFor: WaitsFor;
   /** Set if the answer must include everything in the log by now, because a decision is based on it. */
   readonly latest?: boolean;
-  /** Whether the question is only about the viewer. Then they can ask it without a part in the association. */
+  /** Whether the question is only about the viewer. A person with no part in the association may still ask that. */
   readonly isAboutViewer?: (viewer: Viewer, args: Args) => boolean;
   answer(viewer: Viewer, args: Args, models: ReadModels): Promise<Answer>;
 }

@@ -12,7 +12,7 @@ import type { Viewer } from '../rights/viewer';
 
 export type Who = Pick<Viewer, 'association' | 'person'>;
 
-/** The command that a person would send at a point in time. */
+/** Builds the command that a person would send at the time `now`. It is only checked, and never sent. */
 export const draftCommand = (
   { type }: AnyCommandDefinition,
   data: object,
@@ -20,7 +20,7 @@ export const draftCommand = (
   now: Instant,
 ): Command => ({ type, association, actor, now, occurredAt: now, data }) as Command;
 
-/** The refusal that the person would get in a future state; undefined if the command is possible. */
+/** Returns the refusal that the sender would get in `state` at the time `due`; undefined if the command is possible. */
 export const refusalInState = (
   definition: AnyCommandDefinition,
   data: object,
@@ -30,7 +30,7 @@ export const refusalInState = (
 ): Promise<Refusal | undefined> =>
   foreseenRefusal(definition, draftCommand(definition, data, sender, due), state, load);
 
-/** The refusal that the person would get now. */
+/** Returns the refusal that the sender would get now; undefined if the command is possible. */
 export async function refusalNow(
   definition: AnyCommandDefinition,
   data: object,

@@ -26,8 +26,10 @@ export const hasHadPaper = (person: PersonId, sha256: string, { papers, associat
   papers.has(holderFileName(association, sha256, person));
 
 /**
- * Whether a person may cite a paper: they have had the file, cited it first, or see all members where it was cited
- * first. The hash of a paper that no event cites is known only to those who have the file.
+ * Whether a person may cite a paper. One of these must hold:
+ * - No event cites the paper yet. Its hash is then known only to people who have the file.
+ * - The person was the first to cite the paper, or has uploaded or downloaded it.
+ * - The person is a coordinator or a treasurer in the joint action or the book that cited the paper first.
  */
 export const mayCite = defineQuery({
   waitsFor: [history],

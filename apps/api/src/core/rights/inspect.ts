@@ -9,7 +9,7 @@ import { ifSet } from '@jointly/kernel';
 import { forbidden } from '../http/fault';
 import type { Viewer } from './viewer';
 
-/** What somebody looks at, in the words in which the association will read it. */
+/** One access by an auditor: the kind of data (`at`), and the id of the thing that it is `about`. */
 export interface Look {
   readonly at: 'HISTORY' | 'FIGURES' | 'RECORDS' | 'CHECKPOINT';
   readonly about?: string | null | undefined;
@@ -24,8 +24,9 @@ export const findVisibleScope = (viewer: Viewer): VisibleScope | undefined =>
   viewer.isCoordinatorOrTreasurer ? {} : viewer.permit?.scope;
 
 /**
- * Coordinators and people who keep the accounts may read the log. An auditor needs a permit, and the access is recorded
- * before anything is shown. @throws Fault FORBIDDEN
+ * Returns the part of the log that the viewer may read. Coordinators and treasurers may read all of it (`{}`). An
+ * auditor gets the scope of their permit, after the look is recorded.
+ * @throws Fault FORBIDDEN
  */
 export const inspect = (viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> =>
   recordLook(viewer, look, randomUUID(), models);
@@ -36,7 +37,8 @@ export const inspect = (viewer: Viewer, look: Look, models: ReadModels): Promise
  */
 export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
   const { actions } = findVisibleScope(viewer) ?? { actions: [] };
-  // The answer to a repeated command would outlast a permit that was revoked or narrowed within the minute.
+  // A repeated command gets its first answer, even if the permit was revoked or narrowed within the minute. So a look
+  // that the present permit does not cover is always sent as a new command.
   if (actions && !actions.includes(look.about ?? '')) return inspect(viewer, look, models);
   const minute = models.clock.now().slice(0, 16);
   const idempotencyKey = [look.at, look.view, look.about, minute].join(' ');

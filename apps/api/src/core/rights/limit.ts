@@ -1,4 +1,6 @@
-// Limits every answer to people who are in the association only for a part of it: auditors and former members.
+// Filters the answers for two kinds of people who may read only a part of an association's data. An auditor sees what
+// their permit covers. The delegate of a former member sees what that enterprise took part in. A document that such a
+// person may see is called "open", and any other is "closed".
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
@@ -17,11 +19,11 @@ export interface Limit {
   readonly opens: (document: Document) => Promise<boolean>;
   /** Whether a question may be asked with these arguments. */
   readonly allows?: (args: object) => Promise<boolean>;
-  /** Why something stays closed. */
+  /** The message of the FORBIDDEN error for a closed document or question. */
   readonly message: string;
 }
 
-/** The joint action that a document is, or belongs to. */
+/** Returns the first id of a joint action among a document's fields `id` and `…Id`. */
 function findActionId({ association }: Viewer, document: object): string | undefined {
   for (const [field, value] of Object.entries(document)) {
     const isIdField = field === 'id' || field.endsWith('Id');
@@ -30,7 +32,10 @@ function findActionId({ association }: Viewer, document: object): string | undef
   return undefined;
 }
 
-/** Closes the joint actions that the permit does not open, with their parts. Account items belong to their book. */
+/**
+ * Returns the limit for an auditor. It closes each joint action outside the permit, and the documents that belong to
+ * that joint action. Account items pass, since the rights in their book decide about them.
+ */
 export const limitOfAuditor = (viewer: Viewer): Limit => ({
   message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
   async opens(document) {
@@ -43,16 +48,17 @@ export const limitOfAuditor = (viewer: Viewer): Limit => ({
 
 /** When the last of these enterprises left the association. Undefined unless all of them have left. */
 export async function findLeaving(ownEnterprises: readonly EnterpriseId[], models: ReadModels) {
-  const times = await mapAsync(ownEnterprises, async (id) => {
+  const leavingTimes = await mapAsync(ownEnterprises, async (id) => {
     const state = await loadEnterprise(id, models);
     return state.status !== 'ABSENT' && state.membership === 'FORMER' ? state.leftAt : undefined;
   });
-  return times.every((at) => at !== undefined) ? times.reduce(latest) : undefined;
+  return leavingTimes.every((at) => at !== undefined) ? leavingTimes.reduce(latest) : undefined;
 }
 
 /**
- * Opens what is the former member's own, the joint actions to which it was bound, and the enterprises that it knew. An
- * audit permit of the same person opens what it covers besides.
+ * Returns the limit for the delegate of a former member. The delegate sees the member's own documents, the joint
+ * actions to which the member was bound, and the enterprises from the member's time. A delegate who is also an auditor
+ * sees what their permit covers too.
  */
 export function limitOfFormer(
   viewer: Viewer,
@@ -72,6 +78,7 @@ export function limitOfFormer(
   };
   return {
     message: 'Your enterprise has left the association. You can read only what it took part in.',
+    // Arguments such as `actionId` are checked here. The thing named by `id` is checked in the answer instead.
     allows: (args) => opensAction({ ...args, id: undefined }),
     async opens(document) {
       // The document is about its `partyId`, or else its `enterpriseId`, or else it may be an enterprise itself.
@@ -83,17 +90,17 @@ export function limitOfFormer(
         return !isClusterOrNetwork && opensAction(document);
       }
       // Another enterprise is shown only if it was registered, and last joined, before the former member left.
-      const starts = (memberships as EnterpriseDocument['memberships']).map(({ start }) => start);
-      return [registeredAt as Instant, ...starts].every((at) => at < leftAt);
+      const joiningTimes = (memberships as EnterpriseDocument['memberships']).map(({ start }) => start);
+      return [registeredAt as Instant, ...joiningTimes].every((at) => at < leftAt);
     },
   };
 }
 
 /**
- * An answer without what the limit keeps closed. Every query passes through here, so a new kind of joint action is
- * closed by itself.
- * @param isByIds whether the answer has one entry for each id that was asked for
- * @throws Fault FORBIDDEN
+ * Removes the closed documents from an answer. Every query passes through here, so a new kind of joint action needs no
+ * check of its own.
+ * @param isByIds whether the answer has one entry for each requested id. A closed entry then becomes null.
+ * @throws Fault FORBIDDEN if the answer is a single closed document
  */
 export async function limitedTo({ opens, message }: Limit, answer: unknown, isByIds: boolean): Promise<unknown> {
   const isOpen = async (value: unknown) => !hasId(value) || opens(value);

@@ -38,7 +38,10 @@ export const withOfficeIn = async (viewer: Viewer, actionId: string): Promise<Vi
 export const loadBusinessOffices = async (viewer: Viewer, models: ReadModels): Promise<Office[]> =>
   (await loadHeldOffices(viewer, models)).flatMap(({ office, doesBusiness }) => (doesBusiness ? [office] : []));
 
-/** Like `Viewer.hasOfficeAnywhere`, with the offices in consortia. It is never a reason to show something. */
+/**
+ * Whether the viewer has a role that allows more than reading, or an office in any consortium. Use this only to skip
+ * needless work, and never to decide what the viewer may see.
+ */
 export const hasRoleOrOfficeAnywhere = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
   viewer.hasOfficeAnywhere || (await loadHeldOffices(viewer, models)).length > 0;
 

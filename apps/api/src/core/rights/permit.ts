@@ -1,4 +1,5 @@
-// What an auditor's permit opens, and what it keeps closed.
+// Decides what an auditor's permit "opens", which means lets the auditor read. A permit can be limited to a period, to
+// named joint actions, or both. Each access under a permit, called a "look", is recorded in the log.
 import type { VisibleScope } from '@jointly/audit';
 import { associationBook, bookOf, titledStream } from '@jointly/domain';
 import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
@@ -14,8 +15,9 @@ export function actionStream(association: AssociationId, id: string): StreamId |
 }
 
 /**
- * Whether the permit opens a book, or a joint action that touches its period: the joint action ran then, or an entry on
- * an account named it then. A joint action is opened whole. For a book, see `Viewer.withRightsIn`.
+ * Whether the permit opens the joint action or the book with this id. A joint action is opened whole if it touches the
+ * permit's period: it ran in that period, or an entry on an account named it in that period. `Viewer.withRightsIn`
+ * limits the rights in a book further.
  */
 export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadModels): Promise<boolean> {
   const { association, log, history } = models;
@@ -28,12 +30,12 @@ export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadMo
   const { start, end } = scope;
   if (end && end <= firstEventAt) return false;
   if (!start || start <= lastEventAt) return true;
-  // A consortium keeps a book for as long as it exists.
+  // The id is a consortium's if it is the id of its own book. That book stays in use after the consortium's last event.
   if (id === bookOf(id)) return true;
   return (await history.events.count({ about: id, start, end })) > 0;
 }
 
-/** Opens what the permit covers, after the look is recorded. Each request asks once for each id. */
+/** Returns a function that checks an id against the permit and records the look. It does so once for each id. */
 export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
   const verdictsById = new Map<string, Promise<boolean>>();
   return (viewer, id) => getOrAdd(verdictsById, id, () => openAndRecord(viewer, id, models));

@@ -13,11 +13,11 @@ import { Viewer } from './viewer';
 export interface Reader {
   readonly viewer: Viewer;
   readonly takesPart: boolean;
-  /** Set if a permit, or a mandate of a former member, is their only reason to be here. */
+  /** Restricts the answers. It is set if the person is here only as an auditor or for a former member. */
   readonly limit?: Limit;
 }
 
-/** `signInBy` is the person who recorded their login or handed out the code for it. */
+/** The person whose rights are loaded. `ignoresPermit` is set for subscriptions, which can't use an audit permit. */
 type Identity = Pick<AssociationPerson, 'association' | 'person'> &
   Partial<AssociationPerson> & { readonly ignoresPermit?: boolean };
 
@@ -31,8 +31,8 @@ export async function loadReader(identity: Identity, models: ReadModels): Promis
   const reader = await loadReaderNow(identity, models);
   if (reader.takesPart) return reader;
   // A new mandate, office or custody may not be in the read models yet.
-  const searched = [directory, consortia, sharedAssets].map(({ name }) => name);
-  await models.status.waitFor(searched, await models.head(), maxWaitMs);
+  const readModelsWithRights = [directory, consortia, sharedAssets].map(({ name }) => name);
+  await models.status.waitFor(readModelsWithRights, await models.head(), maxWaitMs);
   return loadReaderNow(identity, models);
 }
 

@@ -44,7 +44,7 @@ interface Access {
   readonly signInBy?: PersonId | undefined;
   readonly sessionId?: string | undefined;
   readonly opens?: OpensUnderPermit;
-  /** For subscriptions. A look under a permit is an event, which would make the subscription look again. */
+  /** Set for subscriptions. Each read under a permit is an event, which would make the subscription read again. */
   readonly ignoresPermit?: boolean | undefined;
 }
 
@@ -68,11 +68,11 @@ export class Viewer {
     private readonly models: Pick<ReadModels, 'load' | 'directory'>,
     private readonly now: Instant,
     private readonly access: Access,
-    /** The consortium whose book they read. */
+    /** The consortium that owns the book that is read. Undefined for the association's own book. */
     private readonly owner?: StreamState<ConsortiumState>,
-    /** What they look at. Roles that are limited to something else give no rights there. */
+    /** The joint action and the cluster that are read. A role that is limited to other ones gives no rights there. */
     private readonly place?: Place,
-    /** Whether their permit opens what they look at. */
+    /** Whether the person's audit permit covers the joint action or the book that is read. */
     readonly isAuditing = false,
   ) {}
 
@@ -88,7 +88,7 @@ export class Viewer {
     return new Viewer(association, person, state, models, clock.now(), access);
   }
 
-  /** The person who recorded how they sign in, and who could therefore have signed in as them. */
+  /** The person who recorded the viewer's login, and who could therefore have signed in as the viewer. */
   get signInBy(): PersonId | undefined {
     return this.access.signInBy;
   }
@@ -98,16 +98,18 @@ export class Viewer {
     return this.access.sessionId;
   }
 
-  /** Reads something once, for all parts of a request that need it. `reader` and `about` together identify it. */
+  /** Calls `read` once for this viewer, and caches the result. `reader` and `about` are only the key in that cache. */
   once<Answer>(reader: object, about: string, read: () => Promise<Answer>): Promise<Answer> {
     const answersOfReader = getOrAdd(this.answers, reader, () => new Map());
     return getOrAdd(answersOfReader, about, read) as Promise<Answer>;
   }
 
   /**
-   * The same person with their rights in a joint action or a book. Officers of a consortium have the rights there that
-   * others have in the association's book. A book has the money of all times, so a permit for a period gives no rights
-   * there. The fields that can answer for a period ask `withinPermit` instead.
+   * Returns the same person with their rights in a joint action or a book. For a joint action, this equals `within`.
+   * For a book, it differs in two ways:
+   * - A consortium's officers get the rights in its book that the association's officers have in the association's.
+   * - An audit permit for a period gives no rights, since a book has the money of all times. Fields that can answer for
+   *   a period call `withinPermit` instead.
    */
   async withRightsIn(id: string): Promise<Viewer> {
     const viewer = await this.within(id);
@@ -120,14 +122,15 @@ export class Viewer {
   }
 
   /**
-   * The same person with the roles and the permit that reach a cluster, a joint action or a book. In a joint action of
-   * a consortium, its offices count too.
+   * Returns the same person with the roles and the audit permit that apply to a cluster, a joint action or a book. In a
+   * consortium's joint action, the person's office in that consortium counts too.
    */
   async within(id: string): Promise<Viewer> {
     const book = bookOf(id);
     const owner = id === book ? this.owner : await this.loadOwner(book);
     const viewerInBook = owner === this.owner ? this : this.with(owner, this.place);
     const viewer = await viewerInBook.withRolesIn(id);
+    // The permit is used only if the roles are not enough, since each use is recorded in the log.
     if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
     return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
   }
@@ -160,8 +163,8 @@ export class Viewer {
   }
 
   /**
-   * Whether they have a role, even if only in one cluster, that allows more than reading. It saves a search for tasks
-   * that can't exist. It is never a reason to show something: officers are often competitors.
+   * Whether the person has a role that allows more than reading, even if only in one cluster. Use this only to skip the
+   * search for tasks that can't exist. Never use it to decide what is shown: officers are often competitors.
    */
   get hasOfficeAnywhere(): boolean {
     return this.grants.some(({ role }) => !readingRoles.includes(role));
@@ -181,7 +184,7 @@ export class Viewer {
     return listOfficers({ association: { state: this.state }, owner: this.owner }, this.now);
   }
 
-  /** Those whom commands in this book accept in one of the roles. */
+  /** Lists the officers who may send commands in this book that need one of the roles. */
   officersAs(roles: readonly Role[], place?: Place): PersonId[] {
     const { state, owner, now } = this;
     return this.officers.filter((actor) =>

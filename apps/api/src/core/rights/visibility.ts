@@ -1,10 +1,14 @@
-// Hides what a viewer may not see of other members.
+// Hides what a viewer may not see of other members. The shape of a document marks its restricted fields:
+// - `managersOnly`: the field is only for viewers who see everything.
+// - `memberTotal`: the field is a total over members, and is only for viewers who may see totals.
+// - `perEnterprise`: the field lists each member's part. Viewers see only the parts of their own enterprises.
+// - `sumOf`: the field adds up such parts. Members see it only if it reveals no single part.
 import type { TProperties, TSchema } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import { getOrAdd } from '@jointly/kernel';
 import type { Viewer } from './viewer';
 
-/** What a viewer may see of others in a joint action. Absent rights are not given. */
+/** What a viewer may see of others in a joint action. A property that is absent counts as false or empty. */
 export interface Visibility {
   /** Every member's part: for people who manage the joint action or keep the accounts. */
   readonly all?: boolean;
@@ -27,7 +31,7 @@ interface Part {
 export const visiblePart = <Document>(visibility: Visibility, shape: TSchema, document: Document): Document =>
   visibility.all ? document : (hideRestricted(visibility, shape, document) as Document);
 
-/** Joint actions without the totals that the viewer may not see. A role that is limited to others does not count. */
+/** Hides the totals that the viewer may not see. Each joint action is checked, since a role may cover only some. */
 export const withVisibleTotals = <Action extends { readonly id: string }>(
   viewer: Viewer,
   shape: TSchema,
@@ -42,18 +46,19 @@ function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown):
   if (Array.isArray(value)) return value.map((entry) => hideRestricted(visibility, shape.items as TSchema, entry));
   if (typeof value !== 'object' || value === null) return value;
   const whole = value as Readonly<Record<string, unknown>>;
-  const visible = { ...whole };
+  const visibleCopy = { ...whole };
   for (const [field, schema] of listGuardedFields(shape)) {
     if (!(field in whole)) continue;
-    const shown = schema.perEnterprise ? visibleParts(whole[field] as Part[], visibility) : whole[field];
-    visible[field] = isVisible(schema, visibility, whole) ? hideRestricted(visibility, schema, shown) : null;
+    const fieldValue = schema.perEnterprise ? visibleParts(whole[field] as Part[], visibility) : whole[field];
+    visibleCopy[field] = isVisible(schema, visibility, whole) ? hideRestricted(visibility, schema, fieldValue) : null;
   }
-  return visible;
+  return visibleCopy;
 }
 
 /**
- * Whether the viewer may see a field. A sum of parts (`sumOf`) is hidden while these parts can still change, which is
- * as long as the field that `once` names is null, and if there are too few of them.
+ * Whether the viewer may see a field of the object `whole`. For a sum, `sumOf.parts` names the field with the parts.
+ * `sumOf.once` names a field that is null while the parts can still change. A member sees the sum only after that, and
+ * only if there are enough parts.
  */
 function isVisible(
   { memberTotal, managersOnly, sumOf }: TSchema,

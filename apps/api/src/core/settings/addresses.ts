@@ -26,8 +26,8 @@ export function faultOfOrigin(address: string) {
 }
 
 /**
- * Also recognises a mistyped address: it contains "://", begins with "http:" or "https:", or has the form
- * "user:password@host/". If it were taken for a directory, its password would end up in a path.
+ * Whether a setting is meant as an address, even a mistyped one: it contains "://", begins with "http:" or "https:", or
+ * has the form "user:password@host/". If it were taken for a directory, its password would end up in a path.
  */
 const looksLikeAddress = (place: string): boolean => /:\/\/|^https?:|^[^/:]+:.+@[\w-]+\.[\w.:-]+\//i.test(place);
 

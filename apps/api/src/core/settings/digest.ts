@@ -4,8 +4,8 @@ import { listSettingRows } from './setting';
 import type { Settings } from './settings';
 
 /**
- * A digest of the settings for messages and backups. `jointly doctor` tries those itself, so it has to know whether the
- * running server has the same.
+ * Hashes the settings for messages and backups. `jointly doctor` tests these settings in its own process, and compares
+ * the hashes to learn whether the running server has the same settings.
  */
 export function digestOfSettings(settings: Settings): string {
   const messages = listSettingRows(MessageSettings).map(({ property }) => settings[property]);

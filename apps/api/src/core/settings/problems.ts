@@ -15,14 +15,14 @@ const shortText = /^[\w .,:+-]{1,24}$/;
 /** Matches scheme://host, perhaps with a port and a path of up to three short segments. */
 const plainAddress = /^[a-z]+:\/\/[\w.-]+(:\d+)?(\/[\w.-]{0,16}){0,3}$/i;
 /** Matches a text that begins like "user:password". */
-const login = /^\w+:[^\d/]/;
+const loginPattern = /^\w+:[^\d/]/;
 
 /**
- * Only a short word, a number, a time or an address without a login and options is shown. Anything else may be a key,
- * or have the next line of the settings in it.
+ * Whether a value is safe to repeat in a message: a short word, a number, a time, or an address without a login and
+ * options. Any other value may be a key, or may contain the next line of the settings file.
  */
 const isHarmless = (value: string): boolean =>
-  (shortText.test(value) || plainAddress.test(value)) && !login.test(value);
+  (shortText.test(value) || plainAddress.test(value)) && !loginPattern.test(value);
 
 export function describeProblem(
   { name, secret, example }: SettingRow,
@@ -31,7 +31,7 @@ export function describeProblem(
 ): string {
   const value = environment[name];
   if (!value) return `${name} is not set: ${reason}. A valid value: ${example}`;
-  const shown = !secret && isHarmless(value) ? `"${value}"` : 'not valid';
+  const valueText = !secret && isHarmless(value) ? `"${value}"` : 'not valid';
   const hint = /^["'\s]|["'\s]$/.test(value) ? ' The value begins or ends with a quote or a space.' : '';
-  return `${name} is ${shown}: ${reason}.${hint} A valid value: ${example}`;
+  return `${name} is ${valueText}: ${reason}.${hint} A valid value: ${example}`;
 }

@@ -19,7 +19,7 @@ const rowsByClass = new Map<unknown, SettingRow[]>();
 export const listSettingRows = <Declared>(settingsClass: new () => Declared) =>
   (rowsByClass.get(settingsClass) ?? []) as SettingRow<keyof Declared & string>[];
 
-/** For settings whose values are never shown. */
+/** A readable last argument for `@Setting`. It marks a setting whose value is never shown. */
 export const isSecret = true;
 
 /** Declares that a property is read from the environment variable `name`. */

@@ -5,11 +5,11 @@ import { countBy } from 'es-toolkit';
 
 type Nodes = readonly ASTNode[];
 
-/** The operation that was compiled would run, whichever one the request names. */
+/** With several operations, the compiled one would always run, whichever one the request names. */
 const hasSeveralOperations = (nodes: Nodes): boolean =>
   nodes.filter(({ kind }) => kind === Kind.OPERATION_DEFINITION).length > 1;
 
-/** The compiler marks its own values with this prefix, and would run such a text as code. */
+/** The compiler marks its own values with the prefix `__MAGIC_`, and would run a client's text with it as code. */
 const hasCompilerMarker = (nodes: Nodes): boolean =>
   nodes.some((node) => node.kind === Kind.STRING && node.value.includes('__MAGIC_'));
 
@@ -55,11 +55,11 @@ function hasObstacle(document: DocumentNode): boolean {
   return obstacles.some((isFoundIn) => isFoundIn(nodes));
 }
 
-const verdicts = new WeakMap<DocumentNode, boolean>();
+const compilableByDocument = new WeakMap<DocumentNode, boolean>();
 
 /** Whether the compiled document gives the same answers as the interpreted one. */
 export function isCompilable(document: DocumentNode): boolean {
-  const verdict = verdicts.get(document) ?? !hasObstacle(document);
-  verdicts.set(document, verdict);
+  const verdict = compilableByDocument.get(document) ?? !hasObstacle(document);
+  compilableByDocument.set(document, verdict);
   return verdict;
 }

@@ -1,4 +1,5 @@
-// Makes GraphQL read documents as the read models store them.
+// Adds the resolvers that turn a stored document into what clients see. A document has encrypted ("sealed") texts, ids
+// of other things ("links"), and amounts in minor units.
 import { mapAsync } from 'es-toolkit';
 import type { GraphQLFieldResolver, GraphQLSchema } from 'graphql';
 import { formatMoney, orThrow, type Money, type SealedAt } from '@jointly/kernel';
@@ -11,7 +12,7 @@ type Open = (sealed: SealedAt) => string | null;
 
 type Ids = Readonly<Record<string, string | readonly string[] | null | undefined>>;
 
-/** Finds the things whose ids the document has in its field `from`. */
+/** Returns the resolver that loads the things whose ids the document has in the field named by `from`. */
 function linkResolver({ from, type, many }: Link, linked: LoadLinked) {
   return async (document: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
     const ids = document[from];
@@ -43,8 +44,8 @@ export interface DocumentReader {
 }
 
 /**
- * GraphQL gets documents as the read models store them. Amounts are formatted, sealed values opened and linked things
- * looked up only if a client asks for these fields.
+ * Sets the resolvers of sealed fields, of links and of `Money.amount`. So a value is decrypted, looked up or formatted
+ * only if a client asks for its field.
  */
 export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
   for (const type of listObjectTypes(schema)) {

@@ -11,7 +11,7 @@ type Resolver = GraphQLFieldResolver<unknown, unknown>;
 type ExploredResolver = Resolver | { readonly subscribe: Resolver };
 type Resolvers = Readonly<Record<string, Readonly<Record<string, ExploredResolver>> | undefined>>;
 
-/** The method of a subscription returns its present value, like that of a query. */
+/** Unwraps a resolver that Nest has found. A subscription's method returns the present value, as a query's does. */
 const toResolver = (explored: ExploredResolver): Resolver => ('subscribe' in explored ? explored.subscribe : explored);
 
 /**

@@ -1,6 +1,9 @@
-// Formats the errors of an executed operation for the client, and chooses the HTTP status. In two cases the answer is
-// made a second time: if a compiled query has reported too many errors, and if an error has cost a mutation its
-// payload.
+// Formats the errors of an executed operation for the client, and chooses the HTTP status. Mercurius runs a new
+// document in the GraphQL interpreter, and compiles a document that is used often.
+//
+// In two cases the operation is executed a second time:
+// - A compiled query has reported more errors than the interpreter would.
+// - A mutation was carried out or refused, but a failed list has made its whole payload null.
 import { sortBy } from 'es-toolkit';
 import { execute, type ExecutionResult, type GraphQLError } from 'graphql';
 import type { MercuriusContext } from 'mercurius';
@@ -32,8 +35,9 @@ export function formatErrors(result: FailedResult, context: MercuriusContext): F
 }
 
 /**
- * When a field fails that can't be null, the interpreter gives up the object around it. A compiled query goes on, and
- * also reports the object's other errors. Its errors are known by having no `nodes`.
+ * Whether a compiled query may have reported errors that the interpreter would not. When a non-null field fails, the
+ * interpreter gives up the object around the field. A compiled query goes on, and also reports errors whose paths are
+ * missing from the data. The errors of a compiled query can be recognised by having no `nodes`.
  */
 const mayHaveSurplusErrors = ({ data, errors }: FailedResult): boolean =>
   errors.length > 1 && errors.some(({ nodes, path = [] }) => !nodes && valueAt(data, path) === undefined);
@@ -41,7 +45,7 @@ const mayHaveSurplusErrors = ({ data, errors }: FailedResult): boolean =>
 const valueAt = (data: unknown, path: readonly (string | number)[]): unknown =>
   path.reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], data);
 
-/** Errors arise in no fixed order. They are listed by the place of their field in the document, and then by row. */
+/** Sorts errors by the place of their field in the document, and then by row. They arise in no fixed order. */
 const inDocumentOrder = (errors: readonly GraphQLError[]): GraphQLError[] =>
   sortBy(errors, [
     ({ locations }) => locations?.[0]?.line,
@@ -61,12 +65,16 @@ function describeErrors(result: FailedResult, context: MercuriusContext): Format
   // Without data, the last error is the cause.
   if (!data) causesOfMissingData.set(context, orThrow(faults.at(-1), 'the error of an answer without data').fault);
   for (const { fault } of faults) setFaultHeaders(fault, reply);
-  const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
-  const failed = faults.filter((fault) => !withheld.includes(fault));
-  const errors = failed.map(({ error, fault }) =>
+  const withheldFaults = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
+  const reportedFaults = faults.filter((fault) => !withheldFaults.includes(fault));
+  const errors = reportedFaults.map(({ error, fault }) =>
     located(error, errorBody(afterRecording(fault, asRequest(context)), reply.request)),
   );
-  const reasons = withheld.map(({ error: { path }, fault: { code, message } }) => ({ path, reason: code, message }));
+  const reasons = withheldFaults.map(({ error: { path }, fault: { code, message } }) => ({
+    path,
+    reason: code,
+    message,
+  }));
   // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
   if (reasons.length > 0) Object.assign(result, { extensions: { withheld: reasons } });
   const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
@@ -80,7 +88,7 @@ function prepareStatus(
   context: MercuriusContext,
 ): number {
   const { reply } = context;
-  // The reply is that of the page, which may have its status already while one of its queries still runs.
+  // All queries of a console page share the page's reply. Its status may be set already, and must not change.
   if ('isPage' in context) return reply.statusCode;
   const statuses = faults.map(({ fault }) => fault.status);
   if (statuses.includes(401)) {
@@ -91,16 +99,19 @@ function prepareStatus(
   return hasData ? 200 : Math.max(...statuses);
 }
 
-/** Makes an answer again where that is needed. A mutation is not carried out again, and nothing is read twice. */
+/**
+ * Executes the operation again in the two cases named at the top, and replaces the answer. The request has stored its
+ * mutation's result and its queries' answers, so nothing is carried out or read twice.
+ */
 export async function finishAnswer(answer: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
   const request = asRequest(context);
   if (requestsToInterpret.has(context)) replaceAnswer(answer, await execute(request.sent), context);
   if (answer.data || !request.decided) return;
   const cause = causesOfMissingData.get(context);
   if (!cause) return;
-  // A decided mutation gets its payload back, if a fault in one of its lists has made it null.
-  const shortened = await answerWithoutLists(request, cause);
-  if (shortened.data) replaceAnswer(answer, shortened, context);
+  // A failed list has made the mutation's payload null. The client gets the payload with empty lists instead.
+  const resultWithoutLists = await answerWithoutLists(request, cause);
+  if (resultWithoutLists.data) replaceAnswer(answer, resultWithoutLists, context);
 }
 
 function replaceAnswer(answer: object, { data = null, errors = [] }: ExecutionResult, context: MercuriusContext): void {
@@ -111,6 +122,7 @@ function replaceAnswer(answer: object, { data = null, errors = [] }: ExecutionRe
 
 const isWithheld = ({ code }: Fault): boolean => code === 'NOT_FOUND' || code === 'FORBIDDEN';
 
+/** Adds an error's place in the document and its path in the answer to the body that the client gets. */
 export const located = ({ locations, path }: GraphQLError, body: ErrorBody): ErrorBody => ({
   ...body,
   ...ifSet({ locations, path }),

@@ -8,15 +8,18 @@ export const invalidRequestCode = 'MER_ERR_GQL_VALIDATION';
 const invalidRequest = (errors: readonly GraphQLError[]): Error =>
   Object.assign(new Error('The GraphQL request is invalid.'), { code: invalidRequestCode, errors });
 
-/** Mercurius also accepts a syntax tree as JSON. Nobody needs it, and the validation can't handle a broken one. */
+/**
+ * Refuses a query that was not sent as text. Mercurius would also accept a syntax tree as JSON, but the validation
+ * can't handle a broken tree. Only a document that was parsed from text has a real `Location`.
+ */
 export const onlyText: preValidationHookHandler = async (_schema, document) => {
   if (document.loc instanceof Location) return;
   throw invalidRequest([new GraphQLError('Syntax Error: The query must be GraphQL text.')]);
 };
 
 /**
- * Checks the operation's name and the variables. Mercurius leaves this out for some uses of a document, and a compiled
- * query checks less, and in other words.
+ * Throws unless the request names an operation of its document and has valid variables. Mercurius skips this check for
+ * some uses of a document. A compiled query checks less, and its messages differ.
  */
 export function requireExecutable(request: ExecutionArgs): void {
   const { schema, document, operationName, variableValues } = request;

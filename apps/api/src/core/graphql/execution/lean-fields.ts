@@ -2,8 +2,8 @@ import type { GraphQLField, GraphQLSchema } from 'graphql';
 import { listObjectTypes } from './object-types';
 
 /**
- * Removes the resolvers that code-first adds to plain fields. They do the same as the executor without a resolver, but
- * a compiled query reads a property without a resolver several times faster.
+ * Removes the resolvers that Nest adds to plain fields. Such a resolver only reads a property, which GraphQL also does
+ * without a resolver. A compiled query is several times faster without it.
  */
 export function leanFields(schema: GraphQLSchema): GraphQLSchema {
   for (const type of listObjectTypes(schema)) {
@@ -13,7 +13,7 @@ export function leanFields(schema: GraphQLSchema): GraphQLSchema {
   return schema;
 }
 
-/** A field whose name differs from its property keeps its resolver. A proxy shows which property is read. */
+/** Whether the field's resolver only reads the property of the same name. It is tried on a proxy to find out. */
 function readsItsOwnName({ name, resolve }: GraphQLField<unknown, unknown>): boolean {
   // Nest gives this name to the resolvers that only read a property, on every type.
   if (resolve?.name !== 'rootFieldResolver') return false;

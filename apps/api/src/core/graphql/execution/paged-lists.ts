@@ -29,7 +29,10 @@ const canGrow = ({ type, args }: Field): boolean =>
 const countArg = (name: string, description: string, defaultValue?: number) =>
   ({ name, description, type: GraphQLInt, defaultValue }) as GraphQLArgument;
 
-/** Adds the arguments `first` and `skip`. Without them, a list is whole, or has as many entries as its `pageSize`. */
+/**
+ * Adds the arguments `first` and `skip` to each list that can grow. A client that sends neither gets the whole list, or
+ * the first `pageSize` entries if the field declares a `pageSize`.
+ */
 export function pagedLists(schema: GraphQLSchema): GraphQLSchema {
   for (const type of Object.values(schema.getTypeMap())) {
     if (!isObjectType(type) && !isInterfaceType(type)) continue;

@@ -1,4 +1,6 @@
-// Gives ids to the parts of things, such as the terms of a purchase. A client's cache needs them to merge answers.
+// Gives ids to nested objects that have none, such as the terms of a purchase. A client's cache needs the ids to merge
+// answers. Such an object is called a "part" here, and the object that contains it is its "owner". A part's id is
+// derived from the owner's id, the field with its arguments, and the values of the part's key fields.
 import { omit, once, sortBy } from 'es-toolkit';
 import {
   getNamedType,
@@ -43,14 +45,16 @@ const keysInList = [
   'year',
 ];
 
-/** The same for a part that is not in a list. A later notice replaces an earlier one, but must get another id. */
-const keysAlone = ['reportedAt'];
+/**
+ * The key fields of a part that is not in a list. A later payment notice replaces an earlier one, but needs a new id.
+ */
+const keysOutsideList = ['reportedAt'];
 
 const isList = ({ type }: Field): boolean => isListType(getNullableType(type));
 
-/** The properties of a part's document that go into its id. Only shown ones do, so that an id reveals nothing. */
+/** Lists the properties that go into a part's id. Only fields of the API count, so that an id reveals nothing more. */
 function listKeyProperties(part: GraphQLObjectType, field: Field): string[] {
-  const keyNames = isList(field) ? keysInList : keysAlone;
+  const keyNames = isList(field) ? keysInList : keysOutsideList;
   return Object.values(part.getFields())
     .filter(({ name }) => keyNames.includes(name))
     .map(({ name, extensions }) => (extensions['link'] as Link | undefined)?.from ?? name);
@@ -97,10 +101,10 @@ const idField = {
   resolve: (part: Values) => (part[makeId] as () => string)(),
 } as unknown as Field;
 
-/** A getter computes a costly field only if it is asked for. Spreading would call it. */
+/** Copies a part without calling its getters, which compute costly fields. A spread would call them. */
 const copyWithGetters = (part: Values): Values => Object.defineProperties({}, Object.getOwnPropertyDescriptors(part));
 
-/** At the root, the viewer and their association stand for the owner. */
+/** Returns the owner's id. `Query` has no id, so the sender's login and association are used for its fields. */
 function readOwnerId(owner: Values, ownerIdField: Field | undefined, context: RequestContext): string {
   const ownerId = ownerIdField
     ? (ownerIdField.resolve?.(owner, {}, context, undefined as never) ?? owner['id'])

@@ -31,7 +31,10 @@ export interface MutationRequest extends RequestContext {
 
 type Field = GraphQLField<unknown, MutationRequest>;
 
-/** A mutation runs once in a request, and the lists of its payload can be left out. */
+/**
+ * Wraps the resolvers of all mutations, so that a request can be executed a second time. The second execution reuses
+ * the mutation's stored result, and leaves the payload's lists empty.
+ */
 export function recordedMutations(schema: GraphQLSchema): GraphQLSchema {
   for (const mutation of Object.values<Field>(schema.getMutationType()?.getFields() ?? {})) {
     runOnce(mutation);
@@ -41,7 +44,7 @@ export function recordedMutations(schema: GraphQLSchema): GraphQLSchema {
   return schema;
 }
 
-/** The only fields of a payload whose failure would make the whole answer null. `userErrors` reads nothing. */
+/** Whether a payload's field loads a non-null list. Only the failure of such a field makes the whole answer null. */
 const readsList = ({ name, type, resolve }: Field): boolean =>
   name !== 'userErrors' && resolve !== undefined && isNonNullType(type) && isListType(type.ofType);
 
@@ -65,28 +68,33 @@ function allowLeavingOut(field: Field): void {
 }
 
 /**
- * The answer to a decided mutation with empty lists, each with `cause` as its error. A list can't be null, so GraphQL
- * drops the whole payload if something in it fails. Other fields are not read twice, since a request keeps its answers.
+ * Executes the request again, with the payload's lists left empty and with `cause` as the error of each list. Other
+ * fields are not read twice, since a request caches the answers of its queries.
  */
 export async function answerWithoutLists(context: MutationRequest, cause: Fault): Promise<ExecutionResult> {
-  const leftOut: GraphQLError[] = [];
+  const errorsOfEmptyLists: GraphQLError[] = [];
   context.onLeftOut = ({ fieldNodes: nodes, path }) => {
-    leftOut.push(new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }));
+    errorsOfEmptyLists.push(
+      new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }),
+    );
   };
   const { data, errors = [] } = await execute(context.sent);
-  return { data: data ?? null, errors: [...leftOut, ...errors] };
+  return { data: data ?? null, errors: [...errorsOfEmptyLists, ...errors] };
 }
 
-const recordedWhole =
+const whollyRecordedMessage =
   'The mutation is recorded, except what userErrors names. This part of its answer can’t be read now. Ask for it later, with the consistencyToken.';
-const recordedInPart =
+const partlyRecordedMessage =
   'A part of this was recorded, and the rest has to wait. Send it again with the same idempotencyKey: nothing is recorded twice.';
 
-/** A fault that comes after something was recorded says so, so that nobody enters it a second time. */
+/**
+ * Adds the consistency token to a fault if the request has recorded something before it failed. A 503 also gets a
+ * message that says so, so that nobody enters the same thing a second time.
+ */
 export function afterRecording(fault: Fault, { tokenOfRecorded, decided }: MutationRequest): Fault {
   if (!tokenOfRecorded) return fault;
   const { code, status, extensions } = fault;
-  const recordedMessage = decided ? recordedWhole : recordedInPart;
+  const recordedMessage = decided ? whollyRecordedMessage : partlyRecordedMessage;
   const message = status === 503 ? recordedMessage : fault.message;
   return new Fault(code, message, status, { ...extensions, consistencyToken: tokenOfRecorded() });
 }

@@ -4,7 +4,10 @@ import { oncePerState } from '@jointly/kernel';
 
 type Fragments = GraphQLResolveInfo['fragments'];
 
-/** Each selection is searched once, so that nested fragments don't make the search expensive. */
+/**
+ * Whether a selection set contains the field `id`. `oncePerState` caches the result for each set, so that nested
+ * fragments don't make the search expensive.
+ */
 const selectsId = oncePerState((set: SelectionSetNode, fragments: Fragments): boolean =>
   set.selections.some((selection) => {
     if (selection.kind === Kind.FIELD) return selection.name.value === 'id';

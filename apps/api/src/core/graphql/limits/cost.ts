@@ -15,7 +15,7 @@ import {
   type ValidationContext,
 } from 'graphql';
 
-/** The cost of one millisecond of one core. A plain field costs 1, without its selection. */
+/** The cost of one millisecond of one core. For comparison, a plain field costs 1, not counting its subfields. */
 export const costOfMillisecond = 100;
 
 /**
@@ -33,7 +33,7 @@ export const costOfDocument = (document: DocumentNode): number => costs.get(docu
 /** The length of the text from which a document was parsed. */
 export const textLength = ({ loc }: DocumentNode): number => orThrow(loc, 'the text of a document').source.body.length;
 
-/** A new document must be parsed and checked first. At worst, each character takes as long as a plain field. */
+/** The cost of parsing and checking a new document. At worst, each character takes as long as a plain field. */
 export const costOfParsing = (document: DocumentNode): number => textLength(document);
 
 /**
@@ -117,6 +117,9 @@ function pageSize({ arguments: args = [] }: FieldNode): number {
   return Math.max(1, ...sizes);
 }
 
-/** A list that is sorted on request is read whole. A statement is not: the database has it in both orders. */
+/**
+ * The extra cost of a field with `orderBy`, since the whole list is read in order to sort it. `memberStatement` has no
+ * extra cost, because the database can read it in both of its orders.
+ */
 const costOfSorting = ({ name: field, arguments: args = [] }: FieldNode): number =>
   field.value !== 'memberStatement' && args.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;

@@ -2,12 +2,12 @@ import type { preValidationHookHandler } from 'mercurius';
 import { textLength } from './cost';
 
 /**
- * The most characters of documents that are kept parsed and compiled. Each character takes 60 to 600 bytes of memory. A
- * hundred pages of clients need half of it.
+ * The limit for the total length of the GraphQL documents that Mercurius keeps parsed and compiled. Each character
+ * takes 60 to 600 bytes of memory. The queries of a hundred pages of a client need half of this limit.
  */
 const maxKeptCharacters = 400_000;
 
-/** When the limit is exceeded, all documents are dropped and read again at their next use. */
+/** Returns the hook that empties Mercurius's cache of documents whenever they exceed `maxCharacters` together. */
 export function limitKeptDocuments(maxCharacters = maxKeptCharacters): preValidationHookHandler {
   let keptCharacters = 0;
   // This runs once for each document that is not kept yet, whether it is valid or not.

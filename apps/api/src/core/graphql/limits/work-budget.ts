@@ -10,15 +10,15 @@ import { costOfMillisecond } from './cost';
 export const anonymousHolder: TokenHolder = { issuer: 'urn:jointly:code', subject: 'nobody' };
 
 /**
- * Unused budget is saved for this long, so that a person can ask much at once. Pages have a budget of their own, which
- * is saved ten times as long: a download is a hundred queries, and each is charged for its worst case.
+ * For how many milliseconds a person can save up unused budget, in order to ask for much at once. The console's pages
+ * have a separate, larger budget: a download is a hundred queries, and each is charged for its worst case.
  */
-const savingMs = { requests: 60_000, pages: 600_000 };
+const saveUpMs = { requests: 60_000, pages: 600_000 };
 
 /**
- * Limits what each person can ask of the server: a budget that refills steadily and that every request is charged to.
- * With a share of 100 ms a second, a request that costs 5 ms is refilled after 50 ms. A request is refused if the
- * budget would then need longer than `savingMs` to be full again.
+ * Limits what each person can ask of the server. Every request is charged to a budget that refills steadily. With a
+ * share of 100 ms a second, a request that costs 5 ms is refilled after 50 ms. A request is refused if the budget would
+ * then need longer than `saveUpMs` to be full again.
  */
 export class WorkBudget {
   /** When the budget of each person will be full again. */
@@ -36,7 +36,7 @@ export class WorkBudget {
     const now = this.now();
     const refillMs = (cost / costOfMillisecond / this.share) * 1_000;
     const fullAt = Math.max(now, this.fullAt.get(person) ?? 0) + refillMs;
-    const overdraftMs = fullAt - now - (isPage ? savingMs.pages : savingMs.requests);
+    const overdraftMs = fullAt - now - (isPage ? saveUpMs.pages : saveUpMs.requests);
     const waitSeconds = Math.ceil(overdraftMs / 1_000);
     if (waitSeconds > 0) throw rateLimited(waitSeconds);
     this.fullAt.set(person, fullAt);

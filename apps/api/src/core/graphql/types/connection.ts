@@ -51,7 +51,7 @@ export function connectionType(shape: EntityShape, name = typeName(shape)): Type
   return Page;
 }
 
-/** Cursors contain the key by which a list is sorted, so that paging never skips or repeats an entry. */
+/** Makes a cursor from an entry's sort key. With the key in the cursor, paging never skips or repeats an entry. */
 export const encodeCursor = (key: readonly (string | number)[]): string =>
   Buffer.from(JSON.stringify(key)).toString('base64url');
 
@@ -66,7 +66,7 @@ export function decodeCursor(cursor: string): readonly (string | number)[] | und
   }
 }
 
-/** Few requests ask for the cursor of each entry, so it is made only then. */
+/** An edge that computes its cursor only when it is read. Few requests ask for the cursor of each entry. */
 class LazyEdge<Row, Node> {
   constructor(
     readonly node: Node,

@@ -49,7 +49,7 @@ export function domainData({ properties }: TObject, input: object): JsonObject {
   return data;
 }
 
-/** Only a schema that states a minimum below zero takes a negative amount. */
+/** Whether a schema for money accepts negative amounts. It does so only if it states a minimum below zero. */
 function mayBeNegative({ properties }: TObject): boolean {
   const minorSchema = orThrow(properties.minor, 'the field minor of a schema for money');
   return (minorSchema.minimum as number) < 0;

@@ -15,7 +15,10 @@ export interface Link {
   readonly many: boolean;
 }
 
-/** `supplierId` is shown as `supplier`, and `approvedByIds` as `approvedBy`, so that clients get more than an id. */
+/**
+ * Returns the link for a document's field, or undefined if the field refers to no registered type. `supplierId` is
+ * shown as `supplier`, and `approvedByIds` as `approvedBy`. A name that ends in "By" always refers to people.
+ */
 export function findLink(field: string): Link | undefined {
   // "supplierIds" is split into "supplier" and "s".
   const [, singular = '', pluralEnding] = /^(\w+)Id(s?)$/.exec(field) ?? [];

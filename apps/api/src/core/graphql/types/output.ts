@@ -16,9 +16,9 @@ export type FieldType = object;
 const objectTypes = new Map<TProperties, Type<object>>();
 
 /** The shapes whose types have no fields yet. */
-const incomplete: TObject[] = [];
+const shapesWithoutFields: TObject[] = [];
 
-/** The type as Nest takes it. */
+/** Converts a schema to the class, scalar or enum that Nest needs. Any other type is returned as it is. */
 export function toOutputType(type: FieldType): object {
   if (Array.isArray(type)) return type.map(toOutputType);
   return KindGuard.IsSchema(type) ? toApiType(type, objectType) : type;
@@ -32,11 +32,11 @@ function objectType(shape: TObject): Type<object> {
   const type = Object.defineProperty(class {}, 'name', { value: name });
   ObjectType(name, { description: shape.description ?? '', implements: () => listInterfaces(shape) })(type);
   objectTypes.set(shape.properties, type);
-  incomplete.push(shape);
+  shapesWithoutFields.push(shape);
   return type;
 }
 
-/** Everything that a document can refer to is a Node. Other ids can only be used in inputs. */
+/** Lists the interfaces of a shape's type. Only registered entities have any, and each of them is a `Node`. */
 function listInterfaces({ title = '' }: TObject): Interface[] {
   const entity = findEntityType(title);
   if (!entity) return [];
@@ -49,10 +49,10 @@ function listInterfaces({ title = '' }: TObject): Interface[] {
  */
 export function completeObjectTypes(): void {
   // A field can add a further shape to the list.
-  let shape = incomplete.pop();
+  let shape = shapesWithoutFields.pop();
   while (shape) {
     for (const property of Object.keys(shape.properties)) declareProperty(shape, property);
-    shape = incomplete.pop();
+    shape = shapesWithoutFields.pop();
   }
 }
 

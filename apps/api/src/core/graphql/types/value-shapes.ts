@@ -24,5 +24,5 @@ const shapes: readonly TObject[] = [
   evidence,
 ];
 
-/** The shape that clients send and get for a schema. Most schemas are their own. */
+/** Returns the shape that clients send and get for a schema. A schema that is not listed above is used unchanged. */
 export const apiShape = (schema: TObject): TObject => shapes.find(({ title }) => title === schema.title) ?? schema;
