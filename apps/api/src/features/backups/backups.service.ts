@@ -8,8 +8,8 @@ import { Metrics } from '../../core/http/metrics.service';
 import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 
-/** The errors in the health report. Anybody may read that, so they name no place and no cause. */
-const errors: Partial<Record<BackupState['status'], string>> = {
+/** The error texts for the health report. Anybody may read the report, so the texts name no location and no cause. */
+const healthErrors: Partial<Record<BackupState['status'], string>> = {
   failed: 'The last backup failed. `jointly backup list` and the server’s log say why.',
   overdue: 'The daily backup is overdue. Run `jointly backup create`.',
 };
@@ -61,15 +61,15 @@ export class Backups implements OnModuleDestroy {
   }
 
   get health(): NamedHealth {
-    const error = errors[this.state?.status ?? 'fine'];
+    const error = healthErrors[this.state?.status ?? 'fine'];
     return { name: 'backup', ...healthy, ...(error && { state: 'retrying', error }) };
   }
 
   start(): void {
     const { dataDir, papersDir, masterKey, backupTo, backupPublicKey, backupKeep, eventStoreUrl } = this.settings;
     if (eventStoreUrl !== embeddedLog) return;
-    const order = { dataDir, papersDir, masterKey, backupTo, backupPublicKey, backupKeep, version };
-    const daily = new DailyBackup(order, this.log);
+    const backupOptions = { dataDir, papersDir, masterKey, backupTo, backupPublicKey, backupKeep, version };
+    const daily = new DailyBackup(backupOptions, this.log);
     this.daily = daily;
     for (const { name, help, read } of gauges) {
       const collect = (): void => gauge.set(read(daily.state));

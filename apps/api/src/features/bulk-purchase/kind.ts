@@ -21,6 +21,7 @@ const purchaseStages: Readonly<Record<BulkPurchasePhase, ActionStage>> = {
   CANCELLED: 'CANCELLED',
 };
 
+/** Returns the deadline for members' demands or commitments. Only the stage GATHERING has a deadline. */
 const purchaseDueAt = ({ phase, demandClosesAt, commitmentsCloseAt }: ActionDocument): Instant | null => {
   if (purchaseStages[phase] !== 'GATHERING') return null;
   return phase === 'OPEN' ? demandClosesAt : commitmentsCloseAt;

@@ -13,17 +13,21 @@ const invitedMembers = defineQuery({
   waitsFor: [],
   async answer(_viewer, { id }: Identified, models): Promise<string[]> {
     const state = await loadPurchase(id, models);
-    const invited = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
-    return filterAsync(invited, async (enterpriseId) => isMember(await loadEnterprise(enterpriseId, models)));
+    const invitedIds = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
+    return filterAsync(invitedIds, async (enterpriseId) => isMember(await loadEnterprise(enterpriseId, models)));
   },
 });
 
-/** The members are read only after the purchase was opened, which shows that the sender may know them. */
+/**
+ * Opens the new purchase, and invites the members that were invited to the previous one. The members are read only
+ * after the purchase was opened, because that success shows that the sender is allowed to know them.
+ */
 export const openAndInvite: MutationHandler = async ({ send, ask }, data) => {
   let outcome = await send(OpenBulkPurchaseAgain, data);
   const purchaseId = parseStreamId(outcome.stream).id;
   const members = await ask(invitedMembers, { id: data['previousPurchaseId'] as string });
-  // A request that is repeated later may find other members. Those that are invited already are skipped.
+  // A request that is repeated later may find other members, so the ids become part of the idempotency key (the third
+  // argument of `send`). Members that are invited already are skipped.
   for (const enterpriseIds of chunk(members, mostInvitedAtOnce))
     outcome = await send(InviteEnterprises, { purchaseId, enterpriseIds }, enterpriseIds.join());
   return outcome;

@@ -1,3 +1,5 @@
+// The queries for bulk purchases. A member's "part" is its own share in a purchase, such as its demand and commitment.
+// Members are often competitors, so most fields hide the totals and other members' parts from ordinary members.
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { described, idsOf, indexBy, moneySchema, orThrow, type EnterpriseId } from '@jointly/kernel';
@@ -41,7 +43,7 @@ import { loadPurchase } from '../../core/queries/states';
 
 const waitsFor = [bulkPurchases];
 
-/** A purchase with the rule about what its members see of each other. "OPEN" shows them everything. */
+/** The setting of a purchase that says what members see of each other. With "OPEN", members see everything. */
 interface Disclosed {
   readonly disclosure: ActionDocument['disclosure'];
 }
@@ -68,8 +70,8 @@ class BulkPurchasesArgs extends PageArgs {
 }
 
 /**
- * Returns the newest first. Viewers with the same rights share one answer until the read model changes. Rights in the
- * purchases of a consortium depend on its offices, so these are checked for each viewer.
+ * Returns a page of purchases, the newest first. The page is cached until the read model changes, and is shared by
+ * viewers with the same general rights. Purchases in which the viewer may have other rights are then read again.
  */
 export const purchaseList = defineField('Query', 'bulkPurchases', {
   description: 'The bulk purchases of an association, the newest first.',
@@ -86,14 +88,14 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
     });
     // Offices in a consortium, limited roles and permits give rights in single purchases.
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
-    const toCheck = page.nodes
+    const idsToCheck = page.nodes
       .filter((action) => viewer.isLimited || viewer.permit !== undefined || belongsToConsortium(action))
       .map(({ id }) => id);
-    if (toCheck.length === 0) return page;
-    const checked = indexBy(await purchasesShownTo(viewer, toCheck, models), 'id');
+    if (idsToCheck.length === 0) return page;
+    const purchasesById = indexBy(await purchasesShownTo(viewer, idsToCheck, models), 'id');
     return withNodes(
       page,
-      page.nodes.map((action) => checked.get(action.id) ?? action),
+      page.nodes.map((action) => purchasesById.get(action.id) ?? action),
     );
   },
 });
@@ -114,14 +116,17 @@ export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsSh
   },
 });
 
-/** Leaves out the parts of duplicates that were joined to another member. Such a duplicate was only invited. */
+/**
+ * Leaves out the parts of duplicates. A duplicate is an enterprise that was registered twice and then joined to its
+ * original. A duplicate was only invited to the purchase, so its part has no figures.
+ */
 async function leaveOutDuplicates(parts: readonly ParticipantDocument[], models: ReadModels) {
   const members = await models.directory.enterprisesById(parts.map(({ enterpriseId }) => enterpriseId));
   const duplicateIds = new Set(idsOf(members.filter(({ originalId }) => originalId)));
   return parts.filter(({ enterpriseId }) => !duplicateIds.has(enterpriseId));
 }
 
-/** Reads a page of the members' parts. If it contains a duplicate, the page is cut from the whole list without them. */
+/** Reads a page of the members' parts. If the page has a duplicate, all parts are read, filtered and paged again. */
 async function readParts(purchaseId: string, pageArgs: PageArgs, models: ReadModels) {
   const page = await models.bulkPurchases.participants(purchaseId, pageRequest(pageArgs));
   const hasDuplicates = (await leaveOutDuplicates(page.entries, models)).length < page.entries.length;
@@ -142,15 +147,17 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
     const viewer = await person.withRightsIn(args.id);
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
-    const read = async (page: PageArgs) =>
+    const readVisibleParts = async (page: PageArgs) =>
       maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await loadOwnParts(viewer, args.id, models), page);
-    const show = (part: ParticipantDocument) =>
+    const toVisiblePart = (part: ParticipantDocument) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
-    if (!args.orderBy) return pageToConnection(await read(args), show);
-    const { entries: allParts } = await read({ first: wholeList.first });
+    if (!args.orderBy) return pageToConnection(await readVisibleParts(args), toVisiblePart);
+    const { entries: allParts } = await readVisibleParts({ first: wholeList.first });
     const partsByMember = indexBy(allParts, 'enterpriseId');
     const members = await pageByName([...partsByMember.keys()], args, models);
-    return pageToConnection(members, ({ id }) => show(orThrow(partsByMember.get(id), 'the part of a listed member')));
+    return pageToConnection(members, ({ id }) =>
+      toVisiblePart(orThrow(partsByMember.get(id), 'the part of a listed member')),
+    );
   },
 });
 
@@ -177,7 +184,7 @@ async function loadOwnParts(viewer: Viewer, purchase: string, models: ReadModels
   return parts.filter((part) => part !== undefined);
 }
 
-/** Null for viewers who may not see what all members demand, since each total would reveal it. */
+/** The comparison is null for viewers who may not see totals, since an offer's cost reveals the members' demand. */
 export const offerComparison = defineField(bulkPurchaseShape, 'offerComparison', {
   description:
     'What each valid offer costs in total, the cheapest first, beside buying alone. Null while nobody demands anything, or if the viewer may not see totals.',
@@ -192,7 +199,7 @@ export const offerComparison = defineField(bulkPurchaseShape, 'offerComparison',
   },
 });
 
-/** Null for viewers who may not see all members' parts, since a price depends on what its member takes. */
+/** The prices are null for viewers who may not see all members' parts, since a price reveals its member's quantity. */
 export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
   description:
     'The price that each invited member has to agree to, so that its order counts as soon as the threshold is reached. Empty before an offer is awarded. Null if the viewer may not see all members’ parts.',
@@ -232,13 +239,17 @@ export const uninvoiced = defineField(bulkPurchaseShape, 'uninvoiced', {
   async answer(viewer, { id, without }, models) {
     const state = await loadPurchase(id, models);
     if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return [];
+    // `invoices` is an immutable map, so `delete` returns a copy without that invoice.
     return uninvoicedLines({ ...state, invoices: state.invoices.delete(without ?? '') });
   },
 });
 
 const maxSuppliers = 100;
 
-/** The ids that commands on a purchase can name, by the field for them. */
+/**
+ * Lists the ids that commands on a purchase can name, under the names of their input fields. The API tries each command
+ * with these ids, to find out what the viewer can do now.
+ */
 export async function partsOfPurchase(id: string, models: ReadModels) {
   const state = await loadPurchase(id, models);
   const suppliers = await models.directory.suppliers({ first: maxSuppliers });

@@ -25,10 +25,11 @@ import { openAndInvite } from './open-again';
 
 export const returns = [changedEntity(bulkPurchaseShape)];
 
-// Clients name only the offer, delivery or invoice. The server looks up the id in `follows`: that of its purchase.
-const offer: Part = { field: 'offerId', follows: ['purchaseId'] };
-const delivery: Part = { field: 'deliveryId', follows: ['purchaseId'] };
-const invoice: Part = { field: 'invoiceId', follows: ['purchaseId'] };
+// The input names only the offer, delivery or invoice. The server looks up the purchase's id, and adds it to the
+// command as the field that `follows` names.
+const offerPart: Part = { field: 'offerId', follows: ['purchaseId'] };
+const deliveryPart: Part = { field: 'deliveryId', follows: ['purchaseId'] };
+const invoicePart: Part = { field: 'invoiceId', follows: ['purchaseId'] };
 
 /** The mutations that need options. The other commands of a purchase get theirs from `@RegisterCommands`. */
 export const purchaseMutations = [
@@ -38,13 +39,13 @@ export const purchaseMutations = [
   mutation(DeclareBaseline, { returns, creates: ['baselineId', newBaselineId] }),
 
   mutation(RecordOffer, { returns, creates: ['offerId', newOfferId] }),
-  mutation(AwardDirectly, { returns, part: offer }),
+  mutation(AwardDirectly, { returns, part: offerPart }),
 
   mutation(RecordDelivery, { returns, creates: ['deliveryId', newDeliveryId] }),
-  mutation(InspectDelivery, { returns, part: delivery }),
-  mutation(WithdrawInspection, { returns, part: delivery }),
+  mutation(InspectDelivery, { returns, part: deliveryPart }),
+  mutation(WithdrawInspection, { returns, part: deliveryPart }),
   mutation(RecordHandOut, { returns, creates: ['handOutId', newHandOutId] }),
 
   mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId] }),
-  mutation(VoidInvoice, { returns, part: invoice }),
+  mutation(VoidInvoice, { returns, part: invoicePart }),
 ];

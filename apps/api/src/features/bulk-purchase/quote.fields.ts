@@ -41,8 +41,8 @@ class QuoteArgs {
 }
 
 /**
- * What a member would pay for a quantity, or for the quantity that it stated. Computed from the same state of the
- * purchase as decisions, and not from a read model.
+ * Returns what a member would pay for the given quantity or, without one, for its commitment or demand. The quote is
+ * computed from the purchase's state, on which commands are decided too, and not from a read model.
  */
 export const whatWillIPay = defineField('Query', 'whatWillIPay', {
   description:
@@ -58,11 +58,12 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     if (state.status !== 'UNDERWAY') return null;
     const { commitments, demands, item } = state;
     const member = enterpriseId as EnterpriseId;
-    const declared = (commitments.get(member) ?? demands.get(member))?.quantity;
-    const wanted = quantity ? { value: quantity, unit: item.unit } : declared;
-    if (!wanted) return null;
+    const statedQuantity = (commitments.get(member) ?? demands.get(member))?.quantity;
+    const wantedQuantity = quantity ? { value: quantity, unit: item.unit } : statedQuantity;
+    if (!wantedQuantity) return null;
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
-    const compute = () => calculateVisibleQuote(state, member, wanted, maySeeTotals);
+    const compute = () => calculateVisibleQuote(state, member, wantedQuantity, maySeeTotals);
+    // Only the quote for the member's stated quantity is cached.
     const memberQuote = quantity ? compute() : getOrAdd(getQuoteCache(state), `${member} ${maySeeTotals}`, compute);
     if (!memberQuote) return null;
     const prepayment = await calculatePrepayment(state, member, memberQuote.present.total, viewer, models);
@@ -70,7 +71,10 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
   },
 });
 
-/** What the member would be asked to pay ahead if it committed now, by the functions that decide on it then. */
+/**
+ * Calculates what the member would be asked to pay ahead if it committed now. Returns null if the terms ask for no
+ * prepayment, or if the purchase has reached its threshold already.
+ */
 async function calculatePrepayment(
   purchase: Purchase,
   member: EnterpriseId,
@@ -93,8 +97,11 @@ async function calculatePrepayment(
   };
 }
 
-/** Whether a commitment counts, at the price that the viewer would be told. */
-const isCounted = defineQuery({
+/**
+ * Whether a member's commitment counts at the price that the viewer would be told. For a viewer who may not see totals,
+ * that price is `banded`: it is computed from a coarse step of the total quantity.
+ */
+const doesCommitmentCount = defineQuery({
   waitsFor: [bulkPurchases],
   async answer(viewer, { purchaseId, enterpriseId }: QuoteArgs, models): Promise<boolean> {
     const { state } = await models.load<Purchase>(bulkPurchaseStream(viewer.association, purchaseId));
@@ -103,23 +110,26 @@ const isCounted = defineQuery({
   },
 });
 
-/** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
+/**
+ * Calculates the member's quote, without the figures that the viewer may not see.
+ * @throws Fault BAD_USER_INPUT for a quantity that is not possible
+ */
 function calculateVisibleQuote(
   purchase: Purchase,
   member: EnterpriseId,
-  wanted: Quantity,
+  wantedQuantity: Quantity,
   maySeeTotals: boolean,
 ): Quote | null {
-  const refusal = quoteRefusal(purchase, wanted, member);
+  const refusal = quoteRefusal(purchase, wantedQuantity, member);
   if (refusal) throw badInput(refusal.message, { field: refusal.field, reason: refusal.code });
   // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
-  const fullQuote = quote(purchase, member, wanted, { banded: !maySeeTotals });
+  const fullQuote = quote(purchase, member, wantedQuantity, { banded: !maySeeTotals });
   return fullQuote ? visiblePart({ totals: maySeeTotals }, quoteShape, fullQuote) : null;
 }
 
 /**
- * The cached quotes for the quantities that members stated. The key is the state object itself: every event makes a new
- * state, so outdated quotes are never found and are garbage-collected.
+ * Returns the cache of quotes that belongs to one state of a purchase. `oncePerState` keeps one map for each state
+ * object. Every event makes a new state object, so outdated quotes are never found and are garbage-collected.
  */
 const getQuoteCache = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
 
@@ -129,5 +139,5 @@ export const counts = defineField(commitmentShape, 'counts', {
   type: Boolean,
   cost: 300,
   resolve: ({ purchaseId, enterpriseId }: QuoteArgs, { ask }): Promise<boolean> =>
-    ask(isCounted, { purchaseId, enterpriseId }),
+    ask(doesCommitmentCount, { purchaseId, enterpriseId }),
 });

@@ -25,7 +25,7 @@ import { partsOfPurchase } from './purchase.fields';
 
 export const purchaseCommands: CommandTarget = { aggregate: bulkPurchase, id: 'purchaseId', parts: partsOfPurchase };
 
-/** What is due in each phase, the most urgent first. A step that does not apply is `false`. */
+/** The names of the mutations that are due in each phase, the most urgent first. A step that is not due is `false`. */
 const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> = {
   DRAFT: () => ['inviteEnterprises'],
   // A baseline is the price that members would pay if they bought alone.
@@ -50,15 +50,15 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 
 export async function listPurchaseSteps(id: string, models: ReadModels, { phase }: ActionDocument): Promise<Steps> {
-  const due = stepsByPhase[phase]?.(await loadPurchase(id, models)) ?? [];
+  const dueSteps = stepsByPhase[phase]?.(await loadPurchase(id, models)) ?? [];
   const needsInvoice = phase === 'SETTLING' && (await lacksInvoice(id, models));
-  return needsInvoice ? union(['recordInvoice'], due) : due;
+  return needsInvoice ? union(['recordInvoice'], dueSteps) : dueSteps;
 }
 
 /**
- * Whether a supplier's invoice has to be recorded again. In logs of earlier releases, a correction voided its invoice
- * at once. If the correction was then withdrawn or rejected, neither counts until that supplier's next invoice is
- * recorded.
+ * Whether a supplier's invoice has to be recorded again. In logs of earlier releases, a proposed correction voided the
+ * original invoice at once. If the correction was then withdrawn or rejected, neither the original nor the correction
+ * counts. The invoice is then lacking until another invoice of that supplier is recorded.
  */
 async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   const { invoices } = await loadPurchase(id, models);
@@ -74,6 +74,7 @@ async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   });
 }
 
+/** Finds an officer's next step in each purchase that the officer's roles or offices reach. */
 export const findPurchaseSteps: FindTasks = async (search) => {
   const { viewer, models } = search;
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
@@ -84,8 +85,9 @@ export const findPurchaseSteps: FindTasks = async (search) => {
     const { id, phase } = action;
     if (!isInReach(id)) return [];
     if (phase === 'SETTLING') {
-      // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost`
-      // only for other invoices. With `asLoss`, it does not matter how much is in the reserve.
+      // Invoices that match the agreement are shared among the members automatically. The server accepts
+      // `AbsorbExcessCost` only for other invoices, so a trial of that command shows whether an officer has to act. The
+      // trial sets `asLoss`, so that its result does not depend on the money in the reserve.
       const refusal = await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models);
       if (!refusal) return [{ command: 'absorbExcessCost', dueAt: null, subjectId: id }];
     }
@@ -95,12 +97,12 @@ export const findPurchaseSteps: FindTasks = async (search) => {
 
 /** Purchases that one of the viewer's enterprises has not answered yet. */
 export const findMissingAnswers: FindTasks = async (search) => {
-  const { own, models } = search;
-  if (own.length === 0) return [];
+  const { own: ownEnterprises, models } = search;
+  if (ownEnterprises.length === 0) return [];
   const filter = { phases: ['OPEN', 'COMMITTING'] } as const;
   const { entries } = await models.bulkPurchases.actions(wholeList, filter);
   const ids = idsOf(entries);
-  return flatMapAsync(own, async (enterpriseId) => {
+  return flatMapAsync(ownEnterprises, async (enterpriseId) => {
     const parts = indexBy(await models.bulkPurchases.memberParts(enterpriseId, ids), 'purchaseId');
     const invitedTo = entries.filter(({ id }) => parts.has(id));
     return flatMapAsync(invitedTo, async (action) => {
@@ -119,7 +121,8 @@ async function findExpectedAnswer(
 ): Promise<Pick<PossibleTask, 'definition' | 'dueAt'> | undefined> {
   if (response === 'DECLINED') return undefined;
   if (phase === 'OPEN') {
-    // After a change to the members' disadvantage, a demand has to be stated again.
+    // If the terms change to the members' disadvantage, a demand has to be stated again. `answersCountFrom` is the
+    // earliest version of the terms under which answers still count.
     const hasValidDemand = demand && demand.termsVersion >= answersCountFrom;
     return hasValidDemand ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
   }

@@ -8,8 +8,8 @@ import { windowAround } from './window';
 import { loadTranslator } from './language';
 
 /**
- * The feed of an asset's bookings. It shows only whether a booking belongs to the reader's own enterprises. Of others'
- * bookings it shows the time, but not their ids, their status or when they changed.
+ * Builds the calendar feed of a shared asset. The bookings of the viewer's own enterprises are shown with their status.
+ * Other members' bookings show only that the time is taken. Their ids and their status are hidden.
  */
 export async function assetFeed(
   viewer: Viewer,
@@ -28,7 +28,7 @@ export async function assetFeed(
     // An entry without an enterprise is not a booking, but a downtime, for example.
     if (!entry.enterpriseId) return blockEntry(entry, now, t);
     if (ownEnterprises.includes(entry.enterpriseId)) return bookingEntry(entry, t('calendar.ownBooking'));
-    // `feedEntry` makes an id that hides the booking's own.
+    // `feedEntry` derives an id from the booking's id, so that the real id stays hidden.
     return takenEntry(secrets.feedEntry(association, entry.id), entry, t);
   };
   return { association, name: asset.title, events: takenTimes.map(toFeedEvent) };

@@ -6,7 +6,7 @@ import type { Feed } from './ics';
 import { windowAround } from './window';
 import { loadTranslator } from './language';
 
-/** No enterprise has more bookings in the period of a feed: a whole series has at most 300. */
+/** The most bookings that a feed reads. The limit is ample, since a series of repeated bookings has at most 300. */
 const maxEntries = 5_000;
 
 /** An enterprise's bookings of all assets, each with the name of its asset. */

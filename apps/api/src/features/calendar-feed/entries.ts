@@ -6,13 +6,13 @@ import type { FeedEvent } from './ics';
 
 type Status = NonNullable<CalendarEntry['status']>;
 
-const tentative: readonly Status[] = ['REQUESTED', 'HELD'];
-const confirmed: readonly Status[] = ['CONFIRMED', 'IN_USE', 'RETURNED', 'BILLED'];
+const tentativeStatuses: readonly Status[] = ['REQUESTED', 'HELD'];
+const confirmedStatuses: readonly Status[] = ['CONFIRMED', 'IN_USE', 'RETURNED', 'BILLED'];
 
 /** A booking that did not take place is sent as cancelled. Otherwise calendar programs would continue to show it. */
 function toFeedStatus(status: CalendarEntry['status']): FeedEvent['status'] {
-  if (status && tentative.includes(status)) return 'TENTATIVE';
-  if (status && confirmed.includes(status)) return 'CONFIRMED';
+  if (status && tentativeStatuses.includes(status)) return 'TENTATIVE';
+  if (status && confirmedStatuses.includes(status)) return 'CONFIRMED';
   return 'CANCELLED';
 }
 
@@ -30,8 +30,8 @@ export const bookingEntry = (
 });
 
 /**
- * Others' bookings show only that the time is taken. So the entry changes only when the booking is moved, and not with
- * its status.
+ * The entry for another member's booking, which shows only that the time is taken. The entry changes only when the
+ * booking is moved, and not when the booking's status changes.
  */
 export const takenEntry = (
   id: string,
@@ -39,14 +39,14 @@ export const takenEntry = (
   t: Translate,
 ): FeedEvent => ({ id, summary: t('calendar.taken'), status: 'CONFIRMED', changedAt, start, end });
 
-const hour = 3_600_000;
+const hourInMs = 3_600_000;
 
 /**
- * The entry for a downtime or maintenance. A downtime that should be over ends at the next full hour, so that the entry
- * changes once an hour and not with every look.
+ * The entry for a downtime or maintenance. An overdue downtime is shown as ending at the next full hour, so that its
+ * entry changes once an hour and not each time that the feed is read.
  */
 export function blockEntry({ id, of: kind, title, ...entry }: CalendarEntry, now: Instant, t: Translate): FeedEvent {
-  const lastHour = instant(Math.floor(Date.parse(now) / hour) * hour);
+  const lastFullHour = instant(Math.floor(Date.parse(now) / hourInMs) * hourInMs);
   // The calendar lets an overdue downtime end at the present moment.
   const isOverdue = kind === 'DOWNTIME' && entry.end === now;
   return {
@@ -54,7 +54,7 @@ export function blockEntry({ id, of: kind, title, ...entry }: CalendarEntry, now
     summary: title ?? t(kind === 'DOWNTIME' ? 'calendar.outOfService' : 'calendar.maintenance'),
     status: 'CONFIRMED',
     start: entry.start,
-    end: isOverdue ? later(lastHour, hour) : entry.end,
-    changedAt: isOverdue ? latest(entry.changedAt, lastHour) : entry.changedAt,
+    end: isOverdue ? later(lastFullHour, hourInMs) : entry.end,
+    changedAt: isOverdue ? latest(entry.changedAt, lastFullHour) : entry.changedAt,
   };
 }

@@ -1,4 +1,5 @@
-// Decides whether a calendar feed may still be read.
+// Decides whether a calendar feed may still be read. The secret address of a feed contains a grant, which names the
+// person who asked for the address, what the feed shows, and when the address expires.
 import { isMandateInForce } from '@jointly/domain';
 import { days, later, type EnterpriseId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
@@ -13,11 +14,12 @@ export const lifetime = days(180);
 type GrantingMandate = NonNullable<FeedGrant['under']>;
 
 /**
- * A feed works as long as the right that it was created under: the same mandate, a role in the association, or the
- * custody of the asset. A new mandate does not reactivate the address, since it may have become known to others.
+ * Returns the viewer with whose rights the feed is read, or undefined if the address has stopped working. An address
+ * works as long as the right under which it was created: the same mandate, a role in the association, or the custody of
+ * the asset. A new mandate does not reactivate the address, since the address may have become known to others.
  */
 export async function loadFeedViewer(grant: FeedGrant, models: ReadModels): Promise<Viewer | undefined> {
-  const { person, under, expiresAt } = grant;
+  const { person, under: grantingMandate, expiresAt } = grant;
   if (models.clock.now() >= expiresAt) return undefined;
   const state = await loadPerson(person, models);
   if (state.status !== 'REGISTERED') return undefined;
@@ -25,8 +27,8 @@ export async function loadFeedViewer(grant: FeedGrant, models: ReadModels): Prom
   const createdAt = later(expiresAt, -lifetime);
   if (state.signedOutAt && state.signedOutAt > createdAt) return undefined;
   const viewer = await Viewer.of(person, models);
-  const isRightInForce = under
-    ? await isMandateStillInForce(under, models)
+  const isRightInForce = grantingMandate
+    ? await isMandateStillInForce(grantingMandate, models)
     : await isOfficeStillHeld(viewer, grant, models);
   return isRightInForce ? viewer : undefined;
 }
@@ -38,10 +40,10 @@ async function isMandateStillInForce({ enterpriseId, mandateId }: GrantingMandat
 }
 
 /** Whether the person still has a role, or the custody of the asset, that lets them see what the feed shows. */
-async function isOfficeStillHeld(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
-  if (shown.kind === 'ENTERPRISE') return viewer.seesMembers;
+async function isOfficeStillHeld(viewer: Viewer, { of: subject }: FeedGrant, models: ReadModels): Promise<boolean> {
+  if (subject.kind === 'ENTERPRISE') return viewer.seesMembers;
   if (viewer.seesTotals) return true;
-  const asset = await models.sharedAssets.asset(shown.id);
+  const asset = await models.sharedAssets.asset(subject.id);
   return asset?.custodianIds.includes(viewer.person) ?? false;
 }
 

@@ -20,7 +20,7 @@ class CalendarFeedArgs {
   enterpriseId?: string | null;
 }
 
-/** The access that a feed's address gives. @throws Fault */
+/** Checks the viewer's rights, and creates the grant that is encoded in a feed's secret address. @throws Fault */
 const feedGrant = defineQuery({
   waitsFor: [sharedAssets, directory],
   async answer(viewer, { assetId, enterpriseId }: CalendarFeedArgs, models): Promise<FeedGrant> {
@@ -31,24 +31,27 @@ const feedGrant = defineQuery({
   },
 });
 
-/** Officers and custodians get access by their role. For others, the access ends with their mandate (`under`). */
+/**
+ * Creates the grant for an asset's feed. Officers and custodians get access by their role. Other people need a mandate
+ * for an enterprise. The grant names that mandate in `under`, and ends with it.
+ */
 async function createAssetGrant(viewer: Viewer, id: string, models: ReadModels): Promise<FeedGrant> {
   const asset = await models.sharedAssets.asset(id);
   if (!asset) throw notFound('shared asset');
   const grant = newGrant(viewer, { kind: 'ASSET', id }, models);
   if (viewer.seesTotals || asset.custodianIds.includes(viewer.person)) return grant;
-  const under = await findMandate(viewer, await viewer.ownEnterprises(), models);
-  if (!under)
+  const mandate = await findMandate(viewer, await viewer.ownEnterprises(), models);
+  if (!mandate)
     throw forbidden(
       'Only officers who see totals, custodians and people who act for an enterprise can have a calendar.',
     );
-  return { ...grant, under };
+  return { ...grant, under: mandate };
 }
 
 async function createEnterpriseGrant(viewer: Viewer, id: EnterpriseId, models: ReadModels): Promise<FeedGrant> {
   const grant = newGrant(viewer, { kind: 'ENTERPRISE', id }, models);
-  const under = await findMandate(viewer, [id], models);
-  if (under) return { ...grant, under };
+  const mandate = await findMandate(viewer, [id], models);
+  if (mandate) return { ...grant, under: mandate };
   if (!viewer.seesMembers || (await models.directory.enterprisesById([id])).length === 0) throw notFound('enterprise');
   return grant;
 }

@@ -31,7 +31,7 @@ export class CalendarFeeds {
     if (!viewer) return undefined;
     const { secrets } = this.installation.keys;
     const { kind, id } = grant.of;
-    // An asset's feed also shows others' bookings, whose ids a secret hides. An enterprise's feed has only its own.
+    // Only an asset's feed needs the secrets. It shows other members' bookings, and has to hide their ids.
     const feed = kind === 'ASSET' ? await assetFeed(viewer, id, models, secrets) : await enterpriseFeed(id, models);
     return feed && writeCalendar(feed);
   }

@@ -24,7 +24,7 @@ export interface Feed {
 const refreshSeconds = 900;
 
 /** The time from which the sequence numbers of entries are counted. */
-const firstSequence = '2020-01-01T00:00:00Z';
+const sequenceStartsAt = '2020-01-01T00:00:00Z';
 
 /** A calendar without any component is not valid, so an empty one contains this. */
 const placeholderComponent = [
@@ -55,7 +55,7 @@ export function writeCalendar({ association, name, events }: Feed): string {
       status: ICalEventStatus[status],
       transparency: status === 'CANCELLED' ? ICalEventTransparency.TRANSPARENT : ICalEventTransparency.OPAQUE,
       // This number has to rise with every change. It is computed from the time, since changes are not counted.
-      sequence: Math.floor(millisecondsBetween(firstSequence, changedAt) / 1_000),
+      sequence: Math.floor(millisecondsBetween(sequenceStartsAt, changedAt) / 1_000),
       stamp: new Date(changedAt),
       lastModified: new Date(changedAt),
     });

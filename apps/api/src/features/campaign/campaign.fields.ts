@@ -9,7 +9,10 @@ import { visiblePart, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionFundings } from '../funding/funding.queries';
 
-/** Contributions and sales of each member are visible to people who keep the accounts, and to the member itself. */
+/**
+ * Returns what a person may see of a campaign. A member's contributions and sales are visible to people who keep the
+ * accounts, and to the member itself.
+ */
 export async function campaignVisibility(person: Viewer, id: string): Promise<Visibility> {
   // A role that is limited to other joint actions does not count here.
   const viewer = await person.within(id);

@@ -7,10 +7,10 @@ import { changedEntity } from '../../core/commands/payload';
 
 export const returns = [changedEntity(campaignShape)];
 
-/** Clients name only the cost. The server looks up the id in `follows`: that of its campaign. */
+/** The input names only the cost. The server looks up the id of the cost's campaign, and adds it to the command. */
 const costPart: Part = { field: 'costId', follows: ['campaignId'] };
 
-/** Mutations about the money for a campaign belong to its funding. */
+/** The mutations that need options. The mutations that raise money for a campaign are in the feature `funding`. */
 export const campaignMutations = [
   mutationInCluster(OpenCampaign, { returns, creates: ['campaignId', idOfStream] }),
   mutation(RecordCampaignCost, { returns, creates: ['costId', newCampaignCostId] }),

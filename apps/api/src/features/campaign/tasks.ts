@@ -10,15 +10,19 @@ import type { FindTasks } from '../joint-actions/tasks';
 
 export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 
-/** The budget comes first, and then the money. The end is due once the budget is spent and everything is paid. */
+/**
+ * Lists the names of the mutations that are due in a campaign. A step that is not due is `false`. Officers first agree
+ * on a budget, then raise the money, and then record the costs. They end the campaign once everything is paid.
+ */
 export async function listCampaignSteps(id: string, models: ReadModels, document: CampaignDocument): Promise<Steps> {
   const { ended, isFunding, budget, proposedBudget } = document;
+  // `document.open` has the ids of the account items that are still unpaid.
   const paymentStep = document.open.length > 0 && 'enterPayments';
   if (ended) return [paymentStep];
   if (isFunding) return ['closeFunding'];
   if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
   const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
-  // Once there are costs without a funding, the association pays them itself.
+  // If costs were recorded without a funding, the association pays them itself, and no funding is due.
   const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
   if (!isRaised && costs.length === 0) return ['openFunding'];
   const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
@@ -27,7 +31,7 @@ export async function listCampaignSteps(id: string, models: ReadModels, document
   return isSpent ? [paymentStep || 'endCampaign'] : ['recordCampaignCost', paymentStep];
 }
 
-/** Closing a funding is among the tasks of fundings. */
+/** Finds an officer's next step in each campaign. `findFundingTasks` covers the campaigns that are raising money. */
 export const findCampaignTasks: FindTasks = async (search) => {
   const { entries } = await search.models.campaigns.campaigns(wholeList);
   const isInReach = await reachOfOffices(search.viewer, search.models);

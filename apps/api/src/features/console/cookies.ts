@@ -1,16 +1,19 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { myDayPath, type Answer } from '@jointly/console-contract';
 
-/** The browser sends a copy of each session to the page "My day", under the name of its association. */
+/**
+ * The name of the cookie with a copy of a session. The page "My day" covers all of a person's associations. A session's
+ * own cookie is sent only to its association's path, so "My day" gets a copy of each session.
+ */
 const copyCookieName = (association: string): string => `session-${association}`;
 
 /**
- * For this many seconds after a write, answers wait until they include it. While read models lag, that time begins
- * anew.
+ * The lifetime of the cookie `written`, which has the consistency token of the browser's last write. While the cookie
+ * exists, queries wait until the read models contain that write.
  */
 const freshSeconds = 60;
 
-/** The cookies of a browser in one association: its session, and how far it has written. */
+/** The cookies of a browser in one association: its session, and the token of its last write. */
 export class Cookies {
   /** The consistency token of the last write. Answers include everything up to it. */
   written: string | undefined;
@@ -32,7 +35,10 @@ export class Cookies {
     this.reply.setCookie('written', consistencyToken, { ...this.options, maxAge: freshSeconds });
   }
 
-  /** A fault names what was recorded before it. While read models lag, the browser must not forget what it wrote. */
+  /**
+   * Updates the cookie `written` from the errors of an answer. An error has a consistency token if events were recorded
+   * before the failure. If the read models lag behind, the cookie is renewed, so that it does not expire meanwhile.
+   */
   noteErrors(errors: Answer['errors'] = []): void {
     for (const { extensions: { code, consistencyToken } = {} } of errors) {
       if (typeof consistencyToken === 'string') this.noteWrite(consistencyToken);

@@ -1,4 +1,6 @@
-// Turns a form of the console into the input of a mutation.
+// Turns a form of the console into the input of a mutation. The mutation's GraphQL input type says how each field is
+// read, so no form needs code of its own. The name of a form field is its path in the input. For example, the fields
+// "quantity.value" and "quantity.unit" become `{ quantity: { value, unit } }`.
 import { orThrow } from '@jointly/kernel';
 import {
   getNamedType,
@@ -25,25 +27,26 @@ interface Tree {
   [name: string]: Filled;
 }
 /** An object without a prototype, so that a form can send any field name. */
-const tree = (): Tree => Object.create(null) as Tree;
+const emptyTree = (): Tree => Object.create(null) as Tree;
 
-/** Reads one form, and collects everything that is unclear in it. */
+/** A reader together with what it collects while it reads one form. */
 interface FormReading extends FormReader {
+  /** The figures and days that could not be understood, each with the path of its field. */
   readonly unclear: (Unclear & { readonly path: string })[];
-  /** The path of each row in the form, by its path in the input, from which empty rows are left out. */
+  /** Maps a row's path in the input to its path in the form. The paths differ, since the input has no empty rows. */
   readonly rows: Map<string, string>;
 }
 
 /** The position of a field: its path, the fields beside it, and the input type that contains them. */
-interface Place {
+interface FieldPosition {
   readonly path: string;
   readonly beside: Tree;
   readonly within: string;
 }
 
 /**
- * Reads the fields of a form by the schema of the mutation, so that no form needs code of its own. A field's name is
- * its path, such as "quantity.value". Empty fields are left out. `findField` returns the field of a path in the input.
+ * Reads a form, and leaves out its empty fields. Returns the mutation's `input`, the `unclear` texts, and the function
+ * `findField`, which turns a path in the input into the name of the form's field.
  */
 export async function readForm(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
   const unclear: FormReading['unclear'] = [];
@@ -64,7 +67,7 @@ function toFormPath(inputPath: string, rows: FormReading['rows']): string {
 }
 
 function buildTree(form: FormData): Tree {
-  const root = tree();
+  const root = emptyTree();
   for (const [name, value] of form) {
     const isEmpty = typeof value === 'string' ? value.trim() === '' : value.size === 0;
     if (isEmpty) continue;
@@ -72,7 +75,7 @@ function buildTree(form: FormData): Tree {
     const key = orThrow(segments.pop(), 'the last segment of a name');
     let parent = root;
     for (const segment of segments) {
-      parent[segment] ??= tree();
+      parent[segment] ??= emptyTree();
       parent = parent[segment] as Tree;
     }
     // A name that is sent several times becomes a list.
@@ -89,7 +92,7 @@ async function readObject(
   path: string,
 ): Promise<object> {
   const fields = Object.values(type.getFields());
-  const locate = (name: string): Place => ({
+  const locate = (name: string): FieldPosition => ({
     path: path ? `${path}.${name}` : name,
     beside: filled,
     within: type.name,
@@ -110,48 +113,50 @@ async function readValue(
   type: GraphQLInputType,
   filled: Filled | undefined,
   reading: FormReading,
-  place: Place,
+  position: FieldPosition,
 ): Promise<unknown> {
-  // A required list of which nothing was filled in is empty. The mutation says what that means.
+  // A required list that was not filled in is sent as an empty list. The mutation decides whether that is allowed.
   if (filled === undefined) return isRequiredInputField(field) && isListType(getNullableType(type)) ? [] : undefined;
-  if (isNonNullType(type)) return readValue(field, type.ofType, filled, reading, place);
-  if (isListType(type)) return readList(field, type.ofType, filled, reading, place);
+  if (isNonNullType(type)) return readValue(field, type.ofType, filled, reading, position);
+  if (isListType(type)) return readList(field, type.ofType, filled, reading, position);
   // A file for a text field, such as a spreadsheet to import, is sent as Base64. Other files are stored as documents.
   const files = [filled].flat();
   if (filled instanceof File && type.name === 'String')
     return Buffer.from(await filled.arrayBuffer()).toString('base64');
   if (files.every((file) => file instanceof File)) return reading.keep(files);
-  if (!isInputObjectType(type)) return readScalar(type.name, filled as string | Tree, reading, place);
-  const object = await readObject(type, filled as Tree, reading, place.path);
+  if (!isInputObjectType(type)) return readScalar(type.name, filled as string | Tree, reading, position);
+  const object = await readObject(type, filled as Tree, reading, position.path);
   return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;
 }
 
-/** Rows that were left empty are left out. */
+/** Reads the rows of a list, and leaves out the empty rows. */
 async function readList(
   field: GraphQLInputField,
   type: GraphQLInputType,
   filled: Filled,
   reading: FormReading,
-  place: Place,
+  position: FieldPosition,
 ) {
   const isSingleValue = typeof filled === 'string' || filled instanceof File;
   const rows = Object.entries(isSingleValue ? [filled] : filled);
-  // A field with a default value is not required, so `readValue` returns undefined for an empty row.
+  // Each row is read as if it were a field. The default value makes that field optional, so that `readValue` returns
+  // undefined for an empty row.
   const rowField = { ...field, type: type as never, defaultValue: null };
   const values = await Promise.all(
     rows.map(([key, filledRow]) =>
-      readValue(rowField, type, filledRow, reading, { ...place, path: `${place.path}.${key}` }),
+      readValue(rowField, type, filledRow, reading, { ...position, path: `${position.path}.${key}` }),
     ),
   );
   const isFilled = (value: unknown): boolean => value !== undefined && !reading.isBlank(value, getNamedType(type).name);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
-  for (const [index, [key]] of filledRows.entries()) reading.rows.set(`${place.path}.${index}`, `${place.path}.${key}`);
+  for (const [index, [key]] of filledRows.entries())
+    reading.rows.set(`${position.path}.${index}`, `${position.path}.${key}`);
   return values.filter(isFilled);
 }
 
 /**
- * If an object expects figures and has none, the person did not fill it in. Other fields, such as a currency, were
- * preset by the page.
+ * Whether the person left an object empty: its type has decimal fields, and none was filled in. Other fields, such as a
+ * currency, do not count, since the page presets them.
  */
 function isLeftEmpty(type: GraphQLInputObjectType, object: object): boolean {
   const figures = listFigures(type, object);
@@ -169,14 +174,14 @@ function listFigures(type: GraphQLInputObjectType, object: object): unknown[] {
   });
 }
 
-function readScalar(type: string, filled: string | Tree, reading: FormReading, place: Place): unknown {
+function readScalar(type: string, filled: string | Tree, reading: FormReading, position: FieldPosition): unknown {
   const noteIfUnclear = (read: string | Unclear): string | undefined => {
     if (typeof read === 'string') return read;
-    reading.unclear.push({ ...read, path: place.path });
+    reading.unclear.push({ ...read, path: position.path });
     return undefined;
   };
   const readDecimal = (text: string, expected: Expected) =>
-    noteIfUnclear(reading.decimal(text, expected, place.within));
+    noteIfUnclear(reading.decimal(text, expected, position.within));
   // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
     const [suffix, text] = Object.entries(filled)[0] as [string, string];
@@ -185,11 +190,11 @@ function readScalar(type: string, filled: string | Tree, reading: FormReading, p
   }
   if (type === 'Boolean') return filled === 'true';
   if (type === 'Int') return Number(readDecimal(filled, { isWhole: true }));
-  return type === 'Decimal' ? readDecimal(filled, expectedAt(place)) : filled;
+  return type === 'Decimal' ? readDecimal(filled, expectedFigureAt(position)) : filled;
 }
 
-/** What kind of figure is expected follows from the fields beside it. */
-const expectedAt = ({ beside: { unit, currency, isSigned } }: Place): Expected => ({
+/** Describes the figure that a decimal field expects, from the sibling fields `unit`, `currency` and `isSigned`. */
+const expectedFigureAt = ({ beside: { unit, currency, isSigned } }: FieldPosition): Expected => ({
   ...(isSigned !== undefined && { isSigned: true }),
   ...(typeof unit === 'string' && { unit }),
   ...(typeof currency === 'string' && { currency }),

@@ -4,15 +4,16 @@ import type { Sent, Server } from '@jointly/console-contract';
 import { onImporting } from '../parties/member-list/progress.fields';
 
 /**
- * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its
- * rows are checked, so refusals still appear in the form. A server that is told to stop waits for these imports.
+ * Returns a function that wraps a `Server`, through which a page sends its forms. The wrapped server answers a form
+ * with the field `showsProgress` as soon as the rows are checked, so refusals still appear in the form. The import goes
+ * on in the background. When the HTTP server is closed, it waits for the imports that are still running.
  */
 export function answeringEarly(http: FastifyInstance): (server: Server, association: string) => Server {
   const runningImports = new Set<Promise<unknown>>();
   http.addHook('onClose', async () => void (await Promise.all(runningImports)));
 
   /** Settles with the mutation's result, or earlier with an empty one as soon as the import has begun. */
-  const untilImporting = (association: string, form: FormData, sent: Promise<Sent>) =>
+  const untilImporting = (association: string, form: FormData, mutationResult: Promise<Sent>) =>
     new Promise<Sent>((resolve, reject) => {
       let isAnswered = false;
       const stopListening = onImporting(association, form.get('idempotencyKey') as string, () => {
@@ -23,18 +24,18 @@ export function answeringEarly(http: FastifyInstance): (server: Server, associat
         if (isAnswered) http.log.error({ err: error }, 'An import stopped.');
         else reject(error);
       };
-      const finished = sent.then(resolve, onError).finally(() => {
+      const runningImport = mutationResult.then(resolve, onError).finally(() => {
         stopListening();
-        runningImports.delete(finished);
+        runningImports.delete(runningImport);
       });
-      runningImports.add(finished);
+      runningImports.add(runningImport);
     });
 
   return (server, association) => ({
     ...server,
     act(mutation, form, reading) {
-      const sent = server.act(mutation, form, reading);
-      return form.has('showsProgress') ? untilImporting(association, form, sent) : sent;
+      const mutationResult = server.act(mutation, form, reading);
+      return form.has('showsProgress') ? untilImporting(association, form, mutationResult) : mutationResult;
     },
   });
 }

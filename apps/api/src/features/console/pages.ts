@@ -77,7 +77,7 @@ function addPageRoute(
   });
 }
 
-/** The export is streamed, so it is no page. Without a session, the page that offers it asks the person to sign in. */
+/** Streams the export of the log. Without a session, it redirects to the export's page, which asks for a sign-in. */
 async function sendExport({ sessions, exports }: ConsoleParts, request: PageRequest, reply: FastifyReply) {
   const { association = '' } = request.params;
   const grant = await sessions.holderOf(request.cookies['session'], association);

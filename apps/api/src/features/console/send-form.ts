@@ -1,4 +1,5 @@
-// Sends the forms of pages as mutations, and that of a supplier as a bid.
+// Sends the forms of the console's pages to the API. Most forms become a GraphQL mutation. The form that a supplier
+// fills in becomes a sealed bid.
 import { upperFirst } from 'es-toolkit';
 import {
   coerceInputValue,
@@ -39,7 +40,7 @@ type Store = (files: readonly File[]) => Promise<Evidence>;
 /** Returns the function with which a page sends a form as a mutation. */
 export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies: Cookies, store: Store): Server['act'] {
   return async (mutation, form, reader) => {
-    // A list that many members signed shows their telephone numbers, so fewer people may look at it.
+    // A list that many members signed shows their telephone numbers. It is marked, so that fewer people may open it.
     const keep: Store = async (files) => (form.has('isSignedList') ? asSignedList(await store(files)) : store(files));
     const parsed = await readOrRefuse(findInputType(schema, mutation), form, { ...reader, keep });
     if ('refused' in parsed) return parsed;
@@ -50,7 +51,7 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
 
     const { consistencyToken, userErrors, proposals, listed, createdId, secret } = data.done;
     if (consistencyToken) cookies.noteWrite(consistencyToken);
-    // The list of proposals is also empty if it could not be read. It then has an error.
+    // If the proposals could not be read, their list is empty, and the response has an error with their path.
     const areProposalsUnknown = errors.some(({ path }) => path?.[1] === 'proposals');
     return {
       refused: userErrors.map(parsed.placeInForm),
@@ -64,7 +65,7 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
 
 /** Whether the form's effect waits for an approval. Returns 'nobody' if there is nobody who could give it. */
 function findAwaitedApproval(proposals: Payload['proposals']): boolean | 'nobody' {
-  // The check of a gain holds nothing up: what the form did has taken effect.
+  // A proposal of the kind GAIN blocks nothing. The form has taken effect, and the gain is only checked afterwards.
   const blockingProposals = proposals.filter(({ kind }) => kind !== 'GAIN');
   if (blockingProposals.some(({ noApprover }) => noApprover)) return 'nobody';
   return blockingProposals.some(({ status }) => status === 'OPEN');
@@ -86,7 +87,7 @@ export const sendingBids =
     const type = findInputType(schema, bidMutation);
     const parsed = await readOrRefuse(type, form, { ...reader, keep });
     if ('refused' in parsed) return parsed.refused;
-    // What is missing or wrong in the bid is reported by its own schema.
+    // GraphQL's errors are ignored here, because the bid's own schema reports what is missing or wrong.
     const bid = coerceInputValue(parsed.input, type, () => undefined) as object;
     const answer = await send(link, domainData(bidSchema, bid), scan);
     // The answer is a list of refusals, or a receipt.
@@ -116,28 +117,31 @@ function writeDocument(schema: GraphQLSchema, mutation: string): string {
   const mutationField = orThrow(schema.getMutationType()?.getFields()[mutation], `the mutation ${mutation}`);
   const payload = getNamedType(mutationField.type) as GraphQLObjectType;
   const fields = payload.getFields();
-  const created = Object.values(fields).find(({ type }) => String(type) === 'ID');
+  const createdIdField = Object.values(fields).find(({ type }) => String(type) === 'ID');
   return `mutation($input: ${findInputType(schema, mutation).name}!) {
     done: ${mutation}(input: $input) {
       consistencyToken proposals { kind status noApprover } userErrors { code message path values { name text } }
-      ${created ? `createdId: ${created.name}` : ''}
+      ${createdIdField ? `createdId: ${createdIdField.name}` : ''}
       ${fields['listed'] ? 'listed { entered updated }' : ''}
       ${fields['secret'] ? 'secret' : ''}
     }
   }`;
 }
 
-/** The sentence about a malformed value begins with its path. Pages mark the field, and say only what is wrong. */
-function withoutPath(refusal: Refusal & { readonly path: string }): Refusal {
+/**
+ * Adapts the refusal of a malformed value to a page. The API's message begins with the path of the field. A page marks
+ * the field itself, so the page gets the message without the path, as the value `why`.
+ */
+function adaptInvalidInput(refusal: Refusal & { readonly path: string }): Refusal {
   const { code, path, message } = refusal;
   if (code !== 'INVALID_INPUT') return refusal;
   // Several telephone numbers are typed into one field, so a path such as "phones.1" is cut to "phones".
-  const [phone] = /^.*[pP]hones?\b/.exec(path) ?? [];
-  if (phone) return { ...refusal, code: 'NOT_A_PHONE', path: phone };
+  const [phoneFieldPath] = /^.*[pP]hones?\b/.exec(path) ?? [];
+  if (phoneFieldPath) return { ...refusal, code: 'NOT_A_PHONE', path: phoneFieldPath };
   return { ...refusal, values: [{ name: 'why', text: message.replace(/^\S+ /, '') }] };
 }
 
-/** An unclear text and an unsuitable document are reported beside the form, like every other error. */
+/** Reads a form. Returns refusals instead if a typed text is unclear or an attached document is unsuitable. */
 async function readOrRefuse(
   type: GraphQLInputObjectType,
   form: FormData,
@@ -147,7 +151,7 @@ async function readOrRefuse(
     const { input, unclear, findField } = await readForm(type, form, reader);
     if (unclear.length > 0) return { refused: unclear };
     const placeInForm = (refusal: Refusal): Refusal =>
-      refusal.path ? withoutPath({ ...refusal, path: findField(refusal.path) }) : refusal;
+      refusal.path ? adaptInvalidInput({ ...refusal, path: findField(refusal.path) }) : refusal;
     return { input, placeInForm };
   } catch (error) {
     const isExpected = error instanceof Fault || error instanceof UnsupportedPaper;

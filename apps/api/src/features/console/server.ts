@@ -45,6 +45,7 @@ interface Visit {
 
 /**
  * Returns the function with which a page runs GraphQL documents, inside this process and with the rights of a session.
+ * `past` is set if the page shows a joint action as it was at an earlier moment.
  */
 function createAsk(grant: SessionGrant | undefined, { http, request, reply, cookies }: Visit): Server['ask'] {
   return async (document, variables = {}, past = undefined) => {
@@ -72,7 +73,8 @@ export async function serverFor(
   const association = request.params.association ?? '';
   const cookies = new Cookies(association, request, reply, secure);
   const grant = await sessions.holderOf(request.cookies['session'], association);
-  // A restore makes earlier tokens invalid, and the browser can't know that.
+  // `cookies.written` is the consistency token of the browser's last write. A restore from a backup makes earlier
+  // tokens invalid, so a token that is refused is ignored.
   if (grant && cookies.written && 'refusal' in tokens.decode(grant.association, cookies.written))
     cookies.written = undefined;
   const renewedCookie = grant && sessions.renewed(grant, request.headers['user-agent']);
@@ -86,11 +88,12 @@ export async function serverFor(
     now: clock.now(),
     signedIn: grant !== undefined,
     isAlone,
+    /** Lists the associations in which this browser is signed in, each with a function for queries. */
     async everywhere() {
       const grants = await Promise.all(cookies.copies.map(([id, session]) => sessions.holderOf(session, id)));
       return grants
-        .filter((copy) => copy !== undefined)
-        .map((copy) => ({ association: copy.association, ask: createAsk(copy, visit) }));
+        .filter((copyGrant) => copyGrant !== undefined)
+        .map((copyGrant) => ({ association: copyGrant.association, ask: createAsk(copyGrant, visit) }));
     },
     ask,
     act: sendingForms(http.graphql.schema, ask, cookies, store),
@@ -101,11 +104,12 @@ export async function serverFor(
         throw error;
       });
     },
+    /** Signs in with a code. If the sign-in is refused, the result is a refusal, which has a `code` of its own. */
     async enter(code) {
-      const entered = await sessions.enter(code, request.headers['user-agent']);
-      if ('code' in entered) return { ...userError(entered), path: null };
-      cookies.remember(entered.association, entered.cookie);
-      return { association: entered.association };
+      const signInResult = await sessions.enter(code, request.headers['user-agent']);
+      if ('code' in signInResult) return { ...userError(signInResult), path: null };
+      cookies.remember(signInResult.association, signInResult.cookie);
+      return { association: signInResult.association };
     },
     async leave() {
       cookies.forget();

@@ -18,12 +18,13 @@ const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and
   surplus: described(moneySchema, 'What it can pay out once a meeting has approved these net assets.'),
 });
 
-/** Null until the consortium is registered. */
+/** Adds up a consortium's assets and liabilities. Returns null until the consortium is registered. */
 async function readBooks(book: string, models: ReadModels) {
   const state = await loadConsortium(book, models);
   if (state.status === 'ABSENT' || !state.enterpriseId) return null;
   const { assets, liabilities } = await presentSections(await readBook(book, models));
   const netAssets = subtractMoney(assets.total, liabilities.total);
+  // `afterAccounts` returns the consortium as it would be if a meeting approved these net assets.
   return { assets, liabilities, netAssets, surplus: freeSurplus(afterAccounts(state, netAssets)) };
 }
 
@@ -44,10 +45,10 @@ const latestBooks = defineQuery({
   answer: (_viewer, id: string, models) => readBooks(id, models),
 });
 
-/** Notes the net assets in a registered consortium's books, which limit a payout. */
+/** Reads a registered consortium's net assets from its books, and records them in its stream. They limit payouts. */
 export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
   const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
-  // A repeated request may find other net assets, so each figure has a key of its own.
+  // A repeated request may find other net assets, so the amount becomes part of the idempotency key.
   if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets }, `${netAssets.minor}`);
 }
 

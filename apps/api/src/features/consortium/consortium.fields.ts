@@ -1,3 +1,4 @@
+// The queries for consortia. A consortium is a company that members found together and govern in meetings.
 import { flatMapAsync, mapAsync, uniq } from 'es-toolkit';
 import {
   consortia,
@@ -33,8 +34,8 @@ import { hasEnded } from '../parties/has-ended';
 const waitsFor = [consortia, directory];
 
 /**
- * Owners, officers and people who keep the association's accounts see everything about a consortium. Others see its
- * description.
+ * Returns what the viewer may see of a consortium. Its owners, its officers and the people who keep the association's
+ * accounts see everything. Other people see the consortium's description.
  */
 async function findVisibility(
   viewer: Viewer,
@@ -91,17 +92,17 @@ export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadMod
   });
 
 /**
- * Motions and minutes say what a member owes. So viewers who may not see everything get only the items on which their
- * enterprises can vote.
+ * Returns a meeting without what the viewer may not see. Motions and minutes can say what a member owes. So a viewer
+ * who may not see everything gets no minutes, and only the agenda items on which the viewer's enterprises can vote.
  */
 function limitMeetingToViewer(visibility: Visibility, document: MeetingDocument): MeetingDocument {
   const meeting = { ...document, items: document.items.map((item) => withoutOpenVotes(visibility, item)) };
   if (visibility.all) return meeting;
-  const visible = visiblePart(visibility, meetingShape, meeting);
-  return { ...visible, minutes: null, items: visible.items.filter(({ ballots }) => ballots.length > 0) };
+  const visibleMeeting = visiblePart(visibility, meetingShape, meeting);
+  return { ...visibleMeeting, minutes: null, items: visibleMeeting.items.filter(({ ballots }) => ballots.length > 0) };
 }
 
-/** Until the votes are counted, each member sees only its own vote. */
+/** Hides other members' choices on an agenda item until the votes are counted. */
 function withoutOpenVotes({ own = [] }: Visibility, item: MeetingDocument['items'][number]) {
   if (item.result) return item;
   const ballots = item.ballots.map((ballot) =>
@@ -135,9 +136,9 @@ export async function partsOfConsortium(id: string, models: ReadModels) {
   const state = await loadConsortium(id, models);
   const meetingsById = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
   const allMeetings = meetingsById.map(([meetingId, { opened, items }]) => ({ meetingId, opened, items }));
-  const begun = allMeetings.filter(({ opened }) => opened);
-  const coming = allMeetings.filter(({ opened }) => !opened);
-  const meetings = [...begun.slice(-meetingsChecked), ...coming.slice(0, meetingsChecked)];
+  const begunMeetings = allMeetings.filter(({ opened }) => opened);
+  const comingMeetings = allMeetings.filter(({ opened }) => !opened);
+  const meetings = [...begunMeetings.slice(-meetingsChecked), ...comingMeetings.slice(0, meetingsChecked)];
   const undecidedItems = meetings.flatMap(({ items }) => [...items].filter(([, item]) => !item.result));
   return {
     meetingId: meetings.map(({ meetingId }) => meetingId),
@@ -146,8 +147,8 @@ export async function partsOfConsortium(id: string, models: ReadModels) {
 }
 
 /**
- * The number of meetings that are returned of those that have begun, and of those that have not. It is more than one,
- * since a current meeting may be sorted before some that have ended.
+ * `partsOfConsortium` returns this many of the latest meetings that have begun, and this many of the coming meetings.
+ * One would not be enough, since a meeting that is still going on may be sorted before meetings that have ended.
  */
 const meetingsChecked = 3;
 

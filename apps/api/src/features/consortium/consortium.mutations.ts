@@ -32,12 +32,16 @@ import { registerConsortium } from './register.mutations';
 
 export const returns = [changedEntity(consortiumShape)];
 
-// Clients name only the guarantee, meeting or item. The server looks up the id in `follows`: that of its consortium.
+// The input names only the guarantee, meeting or agenda item. The server looks up the consortium's id, and adds it to
+// the command as the field that `follows` names.
 const guaranteePart: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
 const meetingPart: Part = { field: 'meetingId', follows: ['consortiumId'] };
 const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
 
-/** A handler that first notes the net assets in the books, since they limit the payouts that a meeting can decide. */
+/**
+ * Returns a handler that records the consortium's present net assets, and then sends the command. The net assets limit
+ * the payouts that a meeting can decide.
+ */
 const afterNotingNetAssets = (command: Pick<AnyCommandDefinition, 'type'>) =>
   allOrNothing(async (work, data) => {
     await noteNetAssets(work, data['consortiumId'] as string);

@@ -2,7 +2,7 @@ import { roleSchema, type Role } from '@jointly/domain';
 import { consortiumShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 
-/** The roles that a consortium's offices replace in its book. */
+/** In a consortium's book, the consortium's own officers do the work of these roles of the association. */
 const replacedRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
 
 export const viewerRoles = defineField(consortiumShape, 'viewerRoles', {

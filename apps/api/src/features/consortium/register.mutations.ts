@@ -15,16 +15,19 @@ const consortiumState = defineQuery({
 /** Enters the consortium as an enterprise and returns the enterprise's id. */
 async function enterAsEnterprise(work: MutationContext, { consortiumId, registrationNumber }: JsonObject) {
   const state = await work.ask(consortiumState, consortiumId as string);
-  // Without such a consortium, the command is refused, whatever the enterprise's id.
+  // If the consortium does not exist, `RegisterConsortium` is refused anyway, so a placeholder id is enough.
   if (state.status === 'ABSENT') return 'unknown';
   const record = { name: state.title, clusterId: state.clusterId, ...ifSet({ registrationNumber }) };
   // `MICRO` assumes that fewer than 10 people work for a new consortium.
-  const registered = await enterEnterprise(work, { ...record, kind: 'CONSORTIUM', size: 'MICRO' });
-  const enterprise = orThrow(registered, 'the consortium’s new enterprise').state as RegisteredEnterprise;
+  const outcome = await enterEnterprise(work, { ...record, kind: 'CONSORTIUM', size: 'MICRO' });
+  const enterprise = orThrow(outcome, 'the consortium’s new enterprise').state as RegisteredEnterprise;
   return enterprise.enterpriseId;
 }
 
-/** Registers a consortium, which also becomes an enterprise. If it is one already, the input names this enterprise. */
+/**
+ * Defines the mutation that registers a consortium. A registered consortium is also an enterprise in the association's
+ * register. The mutation creates that enterprise, unless the input names an existing one.
+ */
 export const registerConsortium = (returns: readonly PayloadField[]) =>
   mutation(RegisterConsortium, {
     returns,

@@ -29,6 +29,7 @@ const yearShape = defineDocument('ConsortiumYear', 'The results of a consortium 
   membersSaved: describeMembersTotal('What members saved or gained in its joint actions, as in `results`.'),
 });
 
+/** Adds up what all members bought, sold and saved, from their result lines in the consortium's joint actions. */
 function addUpForMembers(lines: readonly ResultLine[], currency: Currency) {
   const addUpAccount = (...kinds: string[]) =>
     addUpResults(
@@ -51,16 +52,18 @@ function totalsHideMembersParts(lines: readonly ResultLine[]): boolean {
   });
 }
 
-async function readYear(book: Book, year: FinancialYear, isKeeper: boolean, { results }: ReadModels) {
+async function readYear(book: Book, year: FinancialYear, isBookkeeper: boolean, { results }: ReadModels) {
   const balances = await loadBalancesBetween(book, cutsOfYear(year, book.years));
   const { income, expenses, surplus } = buildSections(book, balances);
-  // The consortium is a joint action too, and has the id of its book.
+  // The consortium itself is a joint action with the same id as its book. It is left out of the members' totals.
   const actionIds = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
   const lines = await results.lines({ action: actionIds }, { period: { from: year.startsAt, until: year.endsAt } });
-  const isShown = isKeeper || (year.endsAt <= book.now && totalsHideMembersParts(lines));
-  const forMembers = isShown ? addUpForMembers(lines, book.currency) : { bought: null, sold: null, membersSaved: null };
+  const showsMembersTotals = isBookkeeper || (year.endsAt <= book.now && totalsHideMembersParts(lines));
+  const membersTotals = showsMembersTotals
+    ? addUpForMembers(lines, book.currency)
+    : { bought: null, sold: null, membersSaved: null };
   const { startsAt, endsAt } = year;
-  return { startsAt, endsAt, income: income.total, costs: expenses.total, profit: surplus, ...forMembers };
+  return { startsAt, endsAt, income: income.total, costs: expenses.total, profit: surplus, ...membersTotals };
 }
 
 export const consortiumYears = defineField(consortiumShape, 'years', {
@@ -74,11 +77,11 @@ export const consortiumYears = defineField(consortiumShape, 'years', {
     if (state.status === 'ABSENT' || !state.enterpriseId) return [];
     if (!(await consortiumVisibility(viewer, id, models)).all) return [];
     const book = await readBook(id, models);
-    const isKeeper = await keepsBook(viewer, id);
+    const isBookkeeper = await keepsBook(viewer, id);
     const presentYear = book.yearAt(book.now);
     const years = [presentYear];
     const hasEarlierEntries = book.firstDate && book.firstDate < presentYear.startsAt;
     if (hasEarlierEntries) years.push(book.yearAt(momentBefore(presentYear.startsAt)));
-    return mapAsync(years, (year) => readYear(book, year, isKeeper, models));
+    return mapAsync(years, (year) => readYear(book, year, isBookkeeper, models));
   },
 });

@@ -1,4 +1,5 @@
-// What a consortium's officers may still spend, and where they spent more.
+// What a consortium's officers may still spend. The statutes limit each expense, and a meeting of the members can add a
+// budget. The part of an expense that is above the limit is an "excess", which goes onto the agenda of a meeting.
 import { Type } from '@sinclair/typebox';
 import {
   excessStatusSchema,
@@ -43,22 +44,22 @@ const spendingShape = defineDocument('ConsortiumSpending', 'The limits within wh
 
 const maxExcessesShown = 100;
 
-/** Stands for an expense that is not recorded yet. */
+/** The id of an expense that is not recorded yet. `mostToSpend` counts the budget only if an expense is named. */
 const newExpenseId = 'item_new';
 
 async function readExcesses(consortium: Consortium, models: ReadModels) {
   const excesses = listExcesses(consortium);
-  const latest = excesses.slice(-maxExcessesShown).toReversed();
-  const items = indexBy(await models.accounts.itemsById(latest.map(({ itemId }) => itemId)), 'id');
-  const waiting = excesses.filter(({ status }) => status === 'WAITING').map(({ amount }) => amount);
+  const latestExcesses = excesses.slice(-maxExcessesShown).toReversed();
+  const items = indexBy(await models.accounts.itemsById(latestExcesses.map(({ itemId }) => itemId)), 'id');
+  const waitingAmounts = excesses.filter(({ status }) => status === 'WAITING').map(({ amount }) => amount);
   return {
-    excesses: latest.map(({ itemId, spentAt, amount, status }) => ({
+    excesses: latestExcesses.map(({ itemId, spentAt, amount, status }) => ({
       spentAt,
       amount,
       status,
       reason: items.get(itemId)?.reason ?? null,
     })),
-    waitingExcess: waiting.length > 0 ? sumMoney(waiting, consortium.currency) : null,
+    waitingExcess: waitingAmounts.length > 0 ? sumMoney(waitingAmounts, consortium.currency) : null,
   };
 }
 

@@ -1,4 +1,5 @@
-// What officers and members have to do in consortia and their meetings.
+// What officers and members have to do in consortia and their meetings. Most tasks name a command and its input, and
+// are shown only if the viewer may send that command. `meetingsUntil(time)` lists the meetings that end after `time`.
 import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type MeetingDocument } from '@jointly/read-models';
@@ -15,13 +16,13 @@ export const consortiumCommands: CommandTarget = {
   parts: partsOfConsortium,
 };
 
-/** The invitation to a meeting stays until it begins, or until the member has named a proxy. */
-export const findInvitations: FindTasks = async ({ own, models }) => {
+/** Finds the invitations to meetings. An invitation is a task until the meeting begins or the member names a proxy. */
+export const findInvitations: FindTasks = async ({ own: ownEnterprises, models }) => {
   const now = models.clock.now();
   return (await models.consortia.meetingsUntil(now))
     .filter(({ startsAt }) => startsAt > now)
     .flatMap(({ id: subjectId, consortiumId, startsAt: dueAt, proxies }) =>
-      askToAnswer(own, proxies, {
+      askToAnswer(ownEnterprises, proxies, {
         definition: GiveProxy,
         input: { consortiumId, meetingId: subjectId },
         subjectId,
@@ -35,12 +36,12 @@ const awaitsVote = ({ ballots }: MeetingDocument['items'][number], enterpriseId:
   ballots.some((ballot) => ballot.enterpriseId === enterpriseId && ballot.choice === null && !ballot.proxyId);
 
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */
-export const findVotesToCast: FindTasks = async ({ own, models }) => {
+export const findVotesToCast: FindTasks = async ({ own: ownEnterprises, models }) => {
   const meetings = await models.consortia.meetingsUntil(models.clock.now());
   return meetings
     .filter(({ byTellers }) => !byTellers)
     .flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, items }) =>
-      own.flatMap((enterpriseId) => {
+      ownEnterprises.flatMap((enterpriseId) => {
         const item = items.find((candidate) => awaitsVote(candidate, enterpriseId));
         if (!item) return [];
         const input = { consortiumId, itemId: item.id, enterpriseId };
@@ -49,23 +50,26 @@ export const findVotesToCast: FindTasks = async ({ own, models }) => {
     );
 };
 
-/** How long after a meeting its papers are requested. */
+/** For this long after a meeting, officers are asked for the tellers' counts and the minutes. */
 const timeForPapers = days(30);
 
 /** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
 export const findMeetingsToRecord: FindTasks = async ({ models }) => {
-  const since = later(models.clock.now(), -timeForPapers);
-  const meetings = await models.consortia.meetingsUntil(since);
+  const earliestEnd = later(models.clock.now(), -timeForPapers);
+  const meetings = await models.consortia.meetingsUntil(earliestEnd);
   return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
-    const uncounted = byTellers && items.find(({ standing, reportId }) => standing && !reportId);
-    if (uncounted) return { definition: ReportVotes, input: { consortiumId, itemId: uncounted.id }, subjectId };
+    const uncountedItem = byTellers && items.find(({ standing, reportId }) => standing && !reportId);
+    if (uncountedItem) return { definition: ReportVotes, input: { consortiumId, itemId: uncountedItem.id }, subjectId };
     if (minutes || items.some(({ result }) => !result)) return [];
     return { definition: RecordMinutes, input: { consortiumId, meetingId: subjectId }, subjectId };
   });
 };
 
-/** The founders sign and pay. After the registration, a meeting elects the officers, who then pay what is decided. */
+/**
+ * Lists the names of the mutations that are due in a consortium. A step that is not due is `false`. The founders first
+ * sign and pay. After the registration, a meeting elects the officers, who then make the payments that are decided.
+ */
 export async function listConsortiumSteps(id: string, models: ReadModels, { phase }: Listed): Promise<Steps> {
   const openItems = await models.accounts.items({ first: 1 }, { actionId: id, open: true });
   const [meeting] = (await models.consortia.meetings(id, { first: 1 })).entries;
@@ -80,22 +84,26 @@ export async function listConsortiumSteps(id: string, models: ReadModels, { phas
 
 const isSigning = (phase: string): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 
-/** Members sign the statutes. Officers take the next step. */
+/** Finds the statutes that members have to sign, the registrations that are due, and the officers' next steps. */
 export const findConsortiumTasks: FindTasks = async (search) => {
-  const { viewer, own, models } = search;
+  const { viewer, own: ownEnterprises, models } = search;
   const { entries } = await models.consortia.newest(wholeList);
-  const founding = await flatMapAsync(
+  const foundingTasks = await flatMapAsync(
     entries,
     async ({ id, phase, signatures, registrationDueAt: dueAt }): Promise<FoundTask[]> => {
       const task = { subjectId: id, dueAt };
       const validSignatures = signatures.filter(({ isOutdated }) => !isOutdated);
       if (isSigning(phase))
-        return askToAnswer(own, validSignatures, { ...task, definition: SignStatutes, input: { consortiumId: id } });
+        return askToAnswer(ownEnterprises, validSignatures, {
+          ...task,
+          definition: SignStatutes,
+          input: { consortiumId: id },
+        });
       if (phase !== 'FOUNDED') return [];
       // The command can't be checked in advance, since it names an enterprise that does not exist yet.
       const isCoordinator = (await viewer.within(id)).holds('COORDINATOR');
       return isCoordinator ? [{ ...task, command: 'registerConsortium' }] : [];
     },
   );
-  return [...founding, ...(await findNextSteps(entries, search))];
+  return [...foundingTasks, ...(await findNextSteps(entries, search))];
 };

@@ -23,8 +23,9 @@ import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 
 /**
- * Finds why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded
- * about the disputed item.
+ * Finds out whether a person is involved in a dispute, and therefore can't decide in it. The result has `memberId` if
+ * the person acts or acted for any member. Otherwise it has `recorded` if the person recorded an event about the
+ * disputed item. The result is empty for a person who is not involved.
  */
 export async function findInvolvement(disputeId: string, { person }: Who, models: ReadModels) {
   const [mandate] = await models.directory.mandatesOfPerson(person);
@@ -52,7 +53,10 @@ export const viewersInvolvement = defineQuery({
   answer: (viewer, disputeId: string, models) => findInvolvement(disputeId, viewer, models),
 });
 
-/** Both sides see a dispute, and so do people who could decide on it. A mediator who acts for a competitor does not. */
+/**
+ * Whether the viewer may see a dispute. Both sides may, and so may people who could approve an outcome, which a trial
+ * of that command shows. A mediator who acts for a competitor may not see the dispute.
+ */
 async function maySee(viewer: Viewer, dispute: DisputeDocument, models: ReadModels): Promise<boolean> {
   // The joint action may belong to a consortium, whose officers have rights there.
   const viewerInAction = await viewer.withRightsIn(dispute.actionId);
@@ -109,10 +113,10 @@ export const mediators = defineField(disputeShape, 'mediators', {
   async answer(viewer, { id }, models): Promise<PersonDocument[]> {
     const { association, officers } = viewer;
     const dispute = orThrow((await models.disputes.byIds([id]))[0], 'the dispute');
-    const mayPropose = await filterAsync(uniq(officers), (person) =>
+    const mediatorIds = await filterAsync(uniq(officers), (person) =>
       mayMediate({ association, person }, dispute, models),
     );
-    return peopleShownTo(viewer, mayPropose, models);
+    return peopleShownTo(viewer, mediatorIds, models);
   },
 });
 

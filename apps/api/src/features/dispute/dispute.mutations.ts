@@ -9,7 +9,7 @@ import { disputableLine } from './line.queries';
 
 const returns = [changedEntity(disputeShape)];
 
-/** Clients name only the dispute. The server looks up the fields in `follows`, if the sender may see the dispute. */
+/** The input names only the dispute. If the sender may see it, the server adds its enterprise and its joint action. */
 const disputePart: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: disputeShape };
 
 /** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */

@@ -14,8 +14,8 @@ interface Line {
 }
 
 /**
- * What the log says about something that a member could dispute; null if there is no such thing that the viewer may
- * see.
+ * Looks up a line, which is a charge or an obligation that a member could dispute. Returns the line's joint action, its
+ * due date, and the people who recorded events about it. Returns null if the viewer can see no such line.
  */
 export const disputableLine = defineQuery({
   waitsFor: [accounts, facts, history],
@@ -38,7 +38,10 @@ export const disputableLine = defineQuery({
   },
 });
 
-/** An opening item may have been due years ago. The time to dispute it begins when the member learns of it. */
+/**
+ * Returns the date from which the time to dispute a charge is counted. An opening balance may have been due years ago,
+ * so its time does not begin before it was recorded.
+ */
 const findDueDate = ({ kind, dueAt, recordedAt }: ItemDocument) =>
   kind === 'OPENING' ? latest(recordedAt, dueAt ?? recordedAt) : dueAt;
 

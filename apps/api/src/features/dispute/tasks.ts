@@ -14,8 +14,8 @@ async function findTasks(
   { disputes }: ReadModels,
   awaitsViewer: (dispute: DisputeDocument) => Promise<boolean>,
 ): Promise<ToDo[]> {
-  const waiting = await filterAsync(await disputes.disputes({ status: 'OPENED' }), awaitsViewer);
-  return waiting.map(({ id, endsAt }) => ({ command, dueAt: endsAt, subjectId: id }));
+  const waitingDisputes = await filterAsync(await disputes.disputes({ status: 'OPENED' }), awaitsViewer);
+  return waitingDisputes.map(({ id, endsAt }) => ({ command, dueAt: endsAt, subjectId: id }));
 }
 
 /** Disputes in which the viewer could propose an outcome. */

@@ -29,8 +29,8 @@ class LineArgs extends IdArgs {
 }
 
 /**
- * A line is what a dispute is about, such as a charge, a booking or a sale. Opening a dispute needs what the log says
- * about the line, and so does the question whether somebody may open one.
+ * Tells whether the viewer can open a dispute about a line, such as a charge, a booking or a sale. The command that
+ * opens a dispute needs the log's facts about the line, so they are looked up before the command is tried.
  */
 export const lineActions = defineField('Query', 'lineActions', {
   description: 'Whether the viewer can dispute an item of a member, such as a charge, or why not.',

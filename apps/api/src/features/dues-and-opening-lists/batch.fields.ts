@@ -59,10 +59,10 @@ async function sumOwedByBatch(book: string | null, models: ReadModels) {
     inFavourOf: 'ASSOCIATION',
     kinds: ['DUES', 'JOINING_FEE', 'CHARGE', 'OPENING'],
   } as const;
-  const owed = new Map<string | undefined, number>();
+  const owedByBatch = new Map<string | undefined, number>();
   const { entries: items } = await models.accounts.items(wholeList, filter);
-  for (const { batchId, open } of items) addTo(owed, batchId, open.minor);
-  return owed;
+  for (const { batchId, open: openAmount } of items) addTo(owedByBatch, batchId, openAmount.minor);
+  return owedByBatch;
 }
 
 export const openOfBatch = defineField(batchShape, 'open', {
@@ -73,8 +73,8 @@ export const openOfBatch = defineField(batchShape, 'open', {
     const [batch] = await models.batches.byIds([id]);
     const { bookId, total } = orThrow(batch, 'the batch');
     // A list of batches reads the book's open items only once.
-    const owed = await viewer.once(batches, `${bookId}`, () => sumOwedByBatch(bookId, models));
-    return money(owed.get(id) ?? 0, total.currency);
+    const owedByBatch = await viewer.once(batches, `${bookId}`, () => sumOwedByBatch(bookId, models));
+    return money(owedByBatch.get(id) ?? 0, total.currency);
   },
 });
 

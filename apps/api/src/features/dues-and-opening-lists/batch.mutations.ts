@@ -1,3 +1,5 @@
+// The mutations for batches. A batch posts many items at once: it is a run of dues or of other charges, or an opening
+// list with the balances at which a book begins.
 import {
   associationBook,
   bookOf,
@@ -18,7 +20,7 @@ import { defineQuery } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
 import { payersOfDues } from './dues-preview.fields';
 
-/** The stream of a book's batches has the id of the book. */
+/** Derives the id of a new batch from the command and the book. The stream of a book's batches has the book's id. */
 const createdId: CreatedId = (command, stream) => newBatchId(command, parseStreamId(stream).id);
 const creates = ['batchId', createdId] as const;
 
@@ -49,7 +51,7 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
-/** The book follows from the id of the batch. */
+/** Returns the options of a mutation whose input has no `book`. The handler derives the book from the batch's id. */
 function inBookOfBatch(command: { readonly type: string }) {
   const handle: MutationHandler = ({ send }, data) => {
     const book = bookOf(data['batchId'] as string);
@@ -58,7 +60,10 @@ function inBookOfBatch(command: { readonly type: string }) {
   return { omit: ['book'] as const, handle };
 }
 
-/** Except for the edit of a title, each of these waits for another person, who uses the mutation `decide`. */
+/**
+ * Except for `EditBatchTitle`, each of these commands waits until a second person approves it with `decide`.
+ * A request that is sent again (`isRepeat`) must get its first answer, so it is not refused for an unknown party.
+ */
 export const batchMutations = [
   mutation(ProposeDues, {
     creates,
@@ -67,13 +72,13 @@ export const batchMutations = [
   mutation(ProposeCharges, {
     creates,
     handle: async (work, data) => {
-      const chosen = new Set(data['memberIds'] as string[]);
-      const lines = [...chosen].map((id) => ({ party: { kind: 'MEMBER', id } }));
+      const chosenIds = new Set(data['memberIds'] as string[]);
+      const lines = [...chosenIds].map((id) => ({ party: { kind: 'MEMBER', id } }));
       const { index } = await work.ask(lineOfUnknownParty, { ...data, lines });
       if (index >= 0 && !(await isRepeat(work, ProposeCharges, data)))
         throw unknownId('member or supplier', `memberIds.${index}`);
       const members = await work.ask(payersOfDues, data);
-      const isForAll = members.length > 0 && members.every(({ id }) => chosen.has(id));
+      const isForAll = members.length > 0 && members.every(({ id }) => chosenIds.has(id));
       return work.send(ProposeCharges, { ...data, isForAll });
     },
   }),

@@ -54,17 +54,17 @@ const duesPreviewShape = defineDocument('DuesPreview', 'What a run of dues would
 
 /** The present members of the association or, in a consortium's book, the holders of its shares. */
 async function findPayers(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
-  const holders = book === null ? undefined : await models.consortia.holdersSince(book);
-  const enterprises = holders
-    ? await models.directory.enterprisesById([...holders.keys()])
+  const joinedAtByHolder = book === null ? undefined : await models.consortia.holdersSince(book);
+  const enterprises = joinedAtByHolder
+    ? await models.directory.enterprisesById([...joinedAtByHolder.keys()])
     : (await models.directory.enterprises(wholeList, { membership: 'MEMBER' })).entries;
   return sortBy(enterprises, ['since']).map(({ id, size, kind, clusterId, memberships }) => {
-    const joinedAt = holders?.get(id) ?? orThrow(memberships[0], 'the first membership of a member').start;
+    const joinedAt = joinedAtByHolder?.get(id) ?? orThrow(memberships[0], 'the first membership of a member').start;
     return { id, size, kind, clusterId, joinedAt: joinedAt as Instant };
   });
 }
 
-/** Empty for people who do not keep the book. */
+/** Lists the members that a run of dues can charge. The list is empty for people who do not keep the book. */
 export const payersOfDues = defineQuery({
   waitsFor: [directory, consortia],
   latest: true,
@@ -75,7 +75,7 @@ export const payersOfDues = defineQuery({
 function toPreview(duesByMember: ReturnType<typeof computeDues>, currency: string) {
   const total = sumAmounts(duesByMember.flatMap(({ charges }) => charges));
   const members = duesByMember.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
-    const findAmount = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
+    const findAmount = (wantedKind: string) => charges.find(({ kind }) => kind === wantedKind)?.amount ?? null;
     return { enterpriseId, dues: findAmount('DUES'), joiningFee: findAmount('JOINING_FEE'), withoutDues };
   });
   return { total: money(total, currency), members };
@@ -103,9 +103,9 @@ export const duesPreview = defineField('Query', 'duesPreview', {
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
     const { currency } = orThrow(await models.directory.association(), 'the association');
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
-    const [malformed] = inputRefusals(termsSchema, terms);
-    if (malformed || amounts.some((amount) => amount && amount.currency !== currency))
-      throw badInput(malformed?.message ?? `All amounts must be in ${currency}.`);
+    const [inputRefusal] = inputRefusals(termsSchema, terms);
+    if (inputRefusal || amounts.some((amount) => amount && amount.currency !== currency))
+      throw badInput(inputRefusal?.message ?? `All amounts must be in ${currency}.`);
     const { state } = await models.load<Batches>(batchStream(viewer.association, book));
     return toPreview(computeDues(terms, await findPayers(book ?? null, models), state), currency);
   },

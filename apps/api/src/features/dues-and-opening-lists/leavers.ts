@@ -10,7 +10,10 @@ function hadLeftBy({ memberships }: EnterpriseDocument, moment: string): boolean
   return leftAt !== null && leftAt <= moment;
 }
 
-/** Lists such charges in the association's own book that were not taken back, until their period is over. */
+/**
+ * Lists the charges in the association's own book for periods that began after the member had left. A charge is listed
+ * until it is reversed or its period is over. `isWaiting` says that a proposal on the charge's batch awaits approval.
+ */
 export async function findChargesAfterLeaving(models: ReadModels, memberId?: string) {
   const enterprises = memberId
     ? await models.directory.enterprisesById([memberId])
@@ -21,17 +24,17 @@ export async function findChargesAfterLeaving(models: ReadModels, memberId?: str
     if (status !== 'APPROVED') return [];
     const { periodStartsAt, periodEndsAt } = orThrow(dues, 'the period of a run of dues');
     if (periodEndsAt <= models.clock.now()) return [];
-    const goneIds = new Set<string | null>(
+    const idsGoneBeforePeriod = new Set<string | null>(
       leavers.filter((leaver) => hadLeftBy(leaver, periodStartsAt)).map((leaver) => leaver.id),
     );
     const lines = await models.batches.lines(id);
     return lines
-      .filter(({ kind, isReversed, partyId }) => kind !== 'PAYABLE' && !isReversed && goneIds.has(partyId))
+      .filter(({ kind, isReversed, partyId }) => kind !== 'PAYABLE' && !isReversed && idsGoneBeforePeriod.has(partyId))
       .map((line) => ({ ...line, isWaiting: proposalId !== null }));
   });
 }
 
-/** People who keep the books are asked to take them back. Nobody does that for an enterprise for which they act. */
+/** Asks coordinators and treasurers to reverse these charges, except those of an enterprise for which they act. */
 export const findChargesToTakeBack: FindTasks = async ({ viewer, own: ownEnterprises, models }) => {
   if (!viewer.isCoordinatorOrTreasurer) return [];
   const charges = await findChargesAfterLeaving(models);

@@ -5,16 +5,23 @@ import type { FindTasks } from '../joint-actions/tasks';
 const timeToCheck = days(14);
 
 /**
- * A member is told of its opening balance, also if it owes nothing, and has it among its tasks for two weeks. The task
- * names its first opening item.
+ * Asks a member to check its opening balance, which is the balance at which its account began. The member gets the task
+ * even if it owes nothing. The task names the first opening item, and ends after two weeks or when an item is disputed.
  */
-export const findOpeningsToCheck: FindTasks = ({ own, models }) =>
-  flatMapAsync(own, async (enterpriseId) => {
+export const findOpeningsToCheck: FindTasks = ({ own: ownEnterprises, models }) =>
+  flatMapAsync(ownEnterprises, async (enterpriseId) => {
     const openings = await models.accounts.itemsOfParty(enterpriseId, { kind: 'OPENING' });
-    const recent = openings.filter(
+    const recentOpenings = openings.filter(
       ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
     );
-    const [first] = recent;
-    if (!first || recent.some(({ disputeId }) => disputeId !== null)) return [];
-    return [{ command: 'openDispute', subjectId: first.id, dueAt: later(first.recordedAt, timeToCheck), enterpriseId }];
+    const [firstOpening] = recentOpenings;
+    if (!firstOpening || recentOpenings.some(({ disputeId }) => disputeId !== null)) return [];
+    return [
+      {
+        command: 'openDispute',
+        subjectId: firstOpening.id,
+        dueAt: later(firstOpening.recordedAt, timeToCheck),
+        enterpriseId,
+      },
+    ];
   });
