@@ -8,7 +8,7 @@ import { badInput, Fault } from '../../core/http/fault';
 
 export type FeedLog = Pick<LogRows, 'rows' | 'sizeOf' | 'inStream'>;
 
-/** The sequence of a `LogRestored` event, and its epoch. */
+/** A `LogRestored` event. `sequence` is its number in the log. `epoch` identifies the restore, and rises with each. */
 interface Restore {
   readonly sequence: number;
   readonly epoch: number;
@@ -16,12 +16,13 @@ interface Restore {
 
 interface Place {
   readonly sequence: number;
-  /** The beginning of the event's hash. Each event has a salt, so no other event with this sequence has the same. */
+  /** The beginning of the event's hash. Each event has a salt, so events with the same sequence differ in it. */
   readonly mark: string;
   /** The restores up to this place. Two histories are the same until the first restore that only one of them has. */
   readonly restores: readonly Restore[];
 }
 
+/** Makes the `mark` of a place. A leaf is an event's hash in the log's hash tree. */
 const shortenLeaf = (leaf: Buffer | undefined): string => leaf?.toString('base64url', 0, 9) ?? '';
 
 const latestEpoch = (restores: readonly Restore[]): number => restores.at(-1)?.epoch ?? 0;
@@ -78,8 +79,10 @@ export class Cursors {
 
   /** The sequence of the first restore that only the reader's history or only this log has. */
   private findDivergence({ sequence, restores }: Place): number | undefined {
-    const unshared = [...listUnshared(restores, this.restores), ...listUnshared(this.restores, restores)];
-    const sequences = unshared.filter((restore) => restore.sequence <= sequence).map((restore) => restore.sequence);
+    const unsharedRestores = [...listUnshared(restores, this.restores), ...listUnshared(this.restores, restores)];
+    const sequences = unsharedRestores
+      .filter((restore) => restore.sequence <= sequence)
+      .map((restore) => restore.sequence);
     return sequences.length > 0 ? Math.min(...sequences) : undefined;
   }
 

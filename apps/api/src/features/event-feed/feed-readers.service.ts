@@ -45,14 +45,17 @@ const scopesByTopic: Readonly<Partial<Record<EventTopic, KeyScope>>> = {
 /** Every reader needs the currency, and has to know of a restore. */
 const typesForEveryKey = ['AssociationFounded', 'LogRestored'];
 
-/** Matches the types of events that change a person's entry in the register. Programs get no others about a person. */
-const changesEntry = /^(PersonRegistered|Entr|Join|Correction|Contact)/;
+/** Matches the event types that change a person's entry in the register. Programs get no other events of a person. */
+const registerChangeTypes = /^(PersonRegistered|Entr|Join|Correction|Contact)/;
 
-/** No program is told how a member voted, or of codes, logins, sessions, lost phones and messages. */
+/**
+ * Whether a program whose key has these scopes may read the event. No program gets members' votes, or events about
+ * codes, logins, sessions, lost phones and messages.
+ */
 export function isInScopes(scopes: readonly KeyScope[], { type, stream }: StoredEvent): boolean {
   const topic = topicOf(stream);
   if (topic === 'ACCESS' || type === 'BallotCast') return false;
-  if (stream.startsWith('person-') && !changesEntry.test(type)) return false;
+  if (stream.startsWith('person-') && !registerChangeTypes.test(type)) return false;
   return typesForEveryKey.includes(type) || scopes.includes(scopesByTopic[topic] ?? 'GOVERNANCE');
 }
 
@@ -63,7 +66,10 @@ export class FeedReaders {
     @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
-  /** The look is recorded before anything is shown. @throws BadToken; Fault FORBIDDEN, ASSOCIATION_UNKNOWN */
+  /**
+   * Identifies the reader, checks the reader's rights, and records the look before anything is shown.
+   * @throws BadToken; Fault FORBIDDEN, ASSOCIATION_UNKNOWN
+   */
   async admit(context: RequestContext): Promise<FeedReader> {
     const reader = await (context.holder.issuer === keyIssuer
       ? this.admitProgram(context)

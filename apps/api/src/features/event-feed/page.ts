@@ -9,7 +9,7 @@ import type { FeedReader } from './feed-readers.service';
 import type { FeedArgs } from './feed.args';
 
 /** A page with a narrow filter ends after this many events, even if it is not full. */
-const mostScanned = 1_000;
+const maxScannedEvents = 1_000;
 
 const maxWaitMs = 2_000;
 
@@ -19,7 +19,7 @@ export type FeedPage = Connection<FeedEvent> & { readonly pageInfo: { readonly e
 export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: ReadModels): Promise<FeedPage> {
   const { association, mayRead } = reader;
   const { first, types } = args;
-  // The end of a copy that is still being filled is not the end of the feed.
+  // While the server is still copying the log, the end of its copy is not the end of the feed. So the request waits.
   if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], 0n, maxWaitMs);
   const start = args.after ? await resolveCursor(args.after, models) : 0;
   // The size is read first, so that the cursors know of every restore up to it.
@@ -27,7 +27,7 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   const cursors = new Cursors(models.log, association);
   const edges: FeedPage['edges'][number][] = [];
   let end = start;
-  const rows = models.log.rows(association, start + 1, Math.min(size, start + mostScanned));
+  const rows = models.log.rows(association, start + 1, Math.min(size, start + maxScannedEvents));
   for (const { sequence, body, leaf } of rows) {
     end = sequence;
     const event = readLeafBody(body);
@@ -41,11 +41,14 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   return { edges, nodes: edges.map(({ node }) => node), pageInfo };
 }
 
-/** The cursor may come from a server that is ahead of this one, so this one catches up before it refuses it. */
+/**
+ * Returns the sequence of the cursor's event. The cursor may come from another server whose copy of the log is longer.
+ * So this server catches up before it refuses an unknown cursor.
+ */
 async function resolveCursor(cursor: string, models: ReadModels): Promise<number> {
   const knownSequence = new Cursors(models.log, models.association).find(cursor);
   if (knownSequence !== undefined) return knownSequence;
-  // Read models are folded from the local copy. Once one of them has the log's end, the copy has it too.
+  // Read models are folded from the local copy. So the copy is complete once a read model has reached the log's end.
   await models.status.waitFor([directory.name], await models.head(), maxWaitMs);
   const cursors = new Cursors(models.log, models.association);
   const sequence = cursors.find(cursor);

@@ -34,7 +34,7 @@ export const partyNames = defineField('Query', 'partyNames', {
     const { association, scopes } = await readers.admit(context);
     if (!scopes?.includes('NAMES')) throw forbidden('This needs a program’s key with the scope NAMES.');
     const { directory: parties, status, head } = models.of(association);
-    // The names include those of all events that the feed has given.
+    // The directory first catches up with the log, so that it knows every party that the feed has mentioned.
     await status.waitFor([directory.name], await head(), 2_000);
     const enterprises = ids ? await parties.enterprisesById(ids) : (await parties.enterprises(wholeList)).entries;
     const suppliers = ids ? await parties.suppliersById(ids) : (await parties.suppliers(wholeList)).entries;

@@ -1,6 +1,7 @@
-// The annual statement of a book, and the figures by which a second person judges a closing. A year's figures lie
-// between two cuts, `opening` and `closing`. A cut selects the entries with an accounting date before its `until` and,
-// for a closed year, only those that were recorded by the time of the closing.
+// Builds the annual statement of a book, and the figures that a second person checks before approving a closing. A
+// "cut" selects the entries whose accounting date is before the cut's `until`. The figures of a year are computed from
+// two cuts, one at its start (`opening`) and one at its end (`closing`). For a closed year, a cut also leaves out the
+// entries that were recorded after the year was closed.
 import { balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, subtractMoney } from '@jointly/kernel';
@@ -30,12 +31,13 @@ import { AnnualStatementArgs } from './year.args';
 export const loadBalancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
 
-/** The balance sheet shows what parties owe apart from what they are owed, without setting them off. */
-const withoutSetOff = async ({ queries }: Book, balances: Balances, { closing }: YearCuts) =>
+/** Splits the parties' balances, since the balance sheet shows their debts and their credits without netting them. */
+const separateDebtsFromCredits = async ({ queries }: Book, balances: Balances, { closing }: YearCuts) =>
   withDebtsApart(balances, await queries.debtsApart(closing));
 
-export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
-  const buildSectionOfClass = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
+export function buildSections({ currency }: Book, balances: Balances, previousBalances: Balances = new Map()) {
+  const buildSectionOfClass = (accountClass: AccountClass) =>
+    buildSection(accountClass, balances, previousBalances, currency);
   const income = buildSectionOfClass('INCOME');
   const expenses = buildSectionOfClass('EXPENSE');
   return {
@@ -53,10 +55,10 @@ export function buildSections({ currency }: Book, balances: Balances, before: Ba
 export async function presentSections(book: Book) {
   const cuts = cutsOfYear(book.yearAt(book.now), book.years);
   const balances = await loadBalancesBetween(book, cuts);
-  return buildSections(book, await withoutSetOff(book, balances, cuts));
+  return buildSections(book, await separateDebtsFromCredits(book, balances, cuts));
 }
 
-/** Compares a count with the books. Those of a closed year are the books at its closing. */
+/** Compares the counted cash with the cash in the books. For a closed year, later entries do not count. */
 export async function compareCashCount(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
   const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence } = closing;
   const inBooks = money(await book.queries.cashAtCount(closing, book.rule.timeZone), book.currency);
@@ -64,7 +66,11 @@ export async function compareCashCount(book: Book, closing: ProposedClosing & Pa
   return { countedAt, counted, inBooks, difference, countedById, note, evidence };
 }
 
-/** The year with the closing of this number, or else with the one that holds. @throws Fault FORBIDDEN, NOT_FOUND */
+/**
+ * Returns the requested year with its book, its closing, and the `period` that the viewer may read. A year that was
+ * reopened can have several closings. `args.number` chooses one. Without it, the closing in force is returned, or null.
+ * @throws Fault FORBIDDEN, NOT_FOUND
+ */
 export async function requireYear(viewer: Viewer, args: AnnualStatementArgs, models: ReadModels) {
   const { permitted: period, book } = await openBook(viewer, args, models);
   const requestedYear = yearEndingAt(book, args.yearEndsAt);
@@ -88,7 +94,8 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
     const previousYear = cutsBefore(cuts, book.rule, book.years);
-    // Of a year before the permit's period, only the balances at its end are shown, so both its cuts are that end.
+    // If an auditor's permit does not cover the previous year, only that year's final balances are shown. Both cuts are
+    // then placed at the year's end, which makes its income and expenses zero.
     const isPreviousYearPermitted = isYearWithin(period, book, { ...year, startsAt: previousYear.opening.until });
     const previousCuts = {
       opening: isPreviousYearPermitted ? previousYear.opening : previousYear.closing,
@@ -96,8 +103,12 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     };
 
     const balances = await loadBalancesBetween(book, cuts);
-    const previousBalances = await withoutSetOff(book, await loadBalancesBetween(book, previousCuts), previousCuts);
-    const sections = buildSections(book, await withoutSetOff(book, balances, cuts), previousBalances);
+    const previousBalances = await separateDebtsFromCredits(
+      book,
+      await loadBalancesBetween(book, previousCuts),
+      previousCuts,
+    );
+    const sections = buildSections(book, await separateDebtsFromCredits(book, balances, cuts), previousBalances);
     // A closing that still waits for approval has a cash count too.
     const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;
     const closingWithCount = closing ?? proposedClosing;

@@ -1,4 +1,5 @@
-// A book with its financial years, for people who keep it.
+// Loads a book with its financial years. A book is the accounts of the association or of a consortium. A year that has
+// ended can be closed and reopened. A closing is in force until its year is reopened.
 import {
   classInStatement,
   associationBook,
@@ -35,7 +36,11 @@ export async function requireBook(viewer: Viewer, { book }: BookArgs, models: Re
   return readBook(book ?? associationBook, models);
 }
 
-/** Reads the book, and moves the times in the arguments into the viewer's permit. @throws Fault FORBIDDEN */
+/**
+ * Reads the book for a bookkeeper or an auditor. `permitted` is a copy of the arguments, with their times limited to
+ * the period that the viewer may read.
+ * @throws Fault FORBIDDEN
+ */
 export async function openBook<Args extends BookPeriod>(viewer: Viewer, args: Args, models: ReadModels) {
   const permitted = await withinPermit(viewer, args);
   return { permitted, book: await readBook(args.book ?? associationBook, models) };
@@ -62,18 +67,18 @@ export async function readBook(id: string, models: ReadModels) {
   ]);
   const { timeZone, rules, currency } = orThrow(settings, 'the association');
   const rule = { timeZone, rules };
-  const closed = standingClosings(years);
-  const yearAt = (at: Instant): FinancialYear => findFinancialYear(at, rule, closed);
-  return { id, queries, years, firstDate, closed, rule, currency, now: models.clock.now(), yearAt };
+  const closingsInForce = standingClosings(years);
+  const yearAt = (at: Instant): FinancialYear => findFinancialYear(at, rule, closingsInForce);
+  return { id, queries, years, firstDate, closed: closingsInForce, rule, currency, now: models.clock.now(), yearAt };
 }
 
-/** The year that ends then; without a time, the present one. @throws Fault BAD_USER_INPUT */
+/** Returns the financial year that ends at `endsAt`, or the present year without it. @throws Fault BAD_USER_INPUT */
 export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | null): FinancialYear {
   const year = yearAt(endsAt ? momentBefore(endsAt) : now);
   if (!endsAt || year.endsAt === endsAt) return year;
-  // The rule may have changed since a year was reopened.
-  const former = years.closings.findLast((closing) => closing.endsAt === endsAt);
-  if (former) return { startsAt: former.startsAt, endsAt };
+  // The end of the financial year may have been changed since a year was reopened. Its old closing still has its dates.
+  const formerClosing = years.closings.findLast((closing) => closing.endsAt === endsAt);
+  if (formerClosing) return { startsAt: formerClosing.startsAt, endsAt };
   const message = `No financial year ends then. The next one ends at ${year.endsAt}.`;
   throw badInput(message, { field: 'yearEndsAt' });
 }
@@ -84,10 +89,10 @@ function determineStatus(endsAt: Instant, closedUntil: Instant | undefined, now:
 }
 
 export function describeYear(
-  { years, firstDate, closed, now }: Book,
+  { years, firstDate, closed: closingsInForce, now }: Book,
   { startsAt, endsAt }: FinancialYear,
 ): FinancialYearDocument {
-  const closedUntil = closed.at(-1)?.endsAt;
+  const closedUntil = closingsInForce.at(-1)?.endsAt;
   const status = determineStatus(endsAt, closedUntil, now);
   const followsLastClosing = closedUntil === undefined || closedUntil === startsAt;
   return {
@@ -95,6 +100,7 @@ export function describeYear(
     endsAt,
     status,
     isNextToClose: status === 'OPEN' && followsLastClosing,
+    // The book was kept in a year if its first entry is dated before that year's last day.
     wasKept: (firstDate ?? now) < daysBefore(endsAt, 1),
     isLatestClosed: endsAt === closedUntil,
     proposalId: years.waiting?.endsAt === endsAt ? proposalOn(years.waiting.yearChangeId) : null,

@@ -1,5 +1,6 @@
-// The checkpoint of the log at a closing. Each print of a statement has the same one, and it tells the officers of a
-// consortium nothing about what the association did later.
+// The checkpoint that is printed on the statement of a closed year. A checkpoint is the signed size and root hash of
+// the log's hash tree. It is taken at the year's closing, so every print of the statement has the same checkpoint. It
+// also tells the officers of a consortium nothing about what the association did later.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { shortCheckpoint, signCheckpoint } from '@jointly/audit';
@@ -22,19 +23,22 @@ const closingCheckpointShape = defineDocument(
   },
 );
 
-const leavesInTurn = 500;
+const leavesBetweenPauses = 500;
 
-/** The log stores only its latest root, so an earlier one is computed from all leaves. Other requests run meanwhile. */
+/**
+ * Computes the root hash of the first `size` events, since the log stores only its latest root. The loop pauses
+ * regularly, so that other requests are answered meanwhile.
+ */
 async function computeRootAt(size: number, { association, log }: ReadModels): Promise<Uint8Array> {
   let tree = emptyFrontier;
   for (const { leaf, sequence } of log.rows(association, 1, size)) {
     tree = withLeaf(tree, leaf);
-    if (sequence % leavesInTurn === 0) await nextTurn();
+    if (sequence % leavesBetweenPauses === 0) await nextTurn();
   }
   return calculateTreeRoot(tree);
 }
 
-/** Each root is computed once. */
+/** Caches the roots. `forceFetch` gets the function that computes a missing root as its `context`. */
 const roots = new LRUCache<string, Uint8Array, () => Promise<Uint8Array>>({
   max: 1000,
   fetchMethod: (_key, _stale, { context: compute }) => compute(),

@@ -8,7 +8,10 @@ import { toStoredBook } from '../accounts/book.args';
 import { loadBalancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
 import { readBook } from './book-years';
 
-/** @param event the event that opened a proposal that still waits */
+/**
+ * Returns the figures for a waiting proposal. They have the form of changed fields without an earlier value.
+ * @param event the event that opened the proposal
+ */
 export async function closingFigures(event: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (event.type === 'ItemEntered') return firstOpenDay(event, models);
   return event.type === 'YearClosingProposed' ? totalsOfYear(event, models) : [];

@@ -1,4 +1,5 @@
-// The savings that an annual statement shows.
+// The savings that an annual statement shows, for its year and for the year before. Hard and soft savings are shown
+// separately.
 import { partition } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
 import { addUpResults, addUpSavings } from '@jointly/indicators';
@@ -17,8 +18,8 @@ interface TwoYears {
 }
 
 /**
- * A closed statement must not change. So it counts only what was recorded until its closing, and one that an earlier
- * release closed (without `showsResults`) keeps the formula of that release.
+ * Reads the savings of both years. The statement of a closed year must not change. So a year that an earlier release
+ * closed keeps the formula of that release. The closing of such a year has no `showsResults`.
  */
 export async function readSavedInYear(book: Book, years: TwoYears, models: ReadModels): Promise<SavedInYear> {
   const read = years.closing && !years.closing.showsResults ? readRecordedSavings : readResults;
@@ -29,14 +30,15 @@ export async function readSavedInYear(book: Book, years: TwoYears, models: ReadM
   return { ...figures, membersSaved };
 }
 
+/** Adds up the savings with the present formula. For a closed year, only events up to its closing count. */
 async function readResults(book: Book, years: TwoYears, { results }: ReadModels): Promise<SavedInYear> {
   const listActionsInBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
   const scope = book.id === associationBook ? {} : { action: await listActionsInBook() };
   const period = { from: years.previousStartsAt, until: years.endsAt };
   const lines = await results.lines(scope, { period, upTo: years.closing?.sequence });
-  const [inYear, before] = partition(lines, ({ at }) => at >= years.startsAt);
-  const thisYear = addUpResults(inYear, book.currency);
-  const previousYear = addUpResults(before, book.currency);
+  const [ofThisYear, ofPreviousYear] = partition(lines, ({ at }) => at >= years.startsAt);
+  const thisYear = addUpResults(ofThisYear, book.currency);
+  const previousYear = addUpResults(ofPreviousYear, book.currency);
   const compareYears = (name: keyof SavedInYear | 'softSaved') => ({
     amount: thisYear[name],
     previous: previousYear[name],
@@ -51,7 +53,7 @@ async function readResults(book: Book, years: TwoYears, { results }: ReadModels)
   };
 }
 
-/** Earlier releases added up the savings against every baseline, by when they were recorded. */
+/** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
 async function readRecordedSavings(book: Book, years: TwoYears, { periods }: ReadModels): Promise<SavedInYear> {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
   // What was recorded at the very end of a year counts in it.
@@ -61,11 +63,11 @@ async function readRecordedSavings(book: Book, years: TwoYears, { periods }: Rea
   );
   const membersSaved = ['HARD', 'SOFT'].map((savingClass) => {
     const changesOfClass = changes.filter((change) => change.class === savingClass);
-    const [inYear, before] = partition(changesOfClass, ({ recordedAt }) => recordedAt > years.startsAt);
+    const [ofThisYear, ofPreviousYear] = partition(changesOfClass, ({ recordedAt }) => recordedAt > years.startsAt);
     return {
       isHard: savingClass === 'HARD',
-      amount: money(addUpSavings(inYear), book.currency),
-      previous: money(addUpSavings(before), book.currency),
+      amount: money(addUpSavings(ofThisYear), book.currency),
+      previous: money(addUpSavings(ofPreviousYear), book.currency),
     };
   });
   return { membersSaved, borneByAssociation: null, saved: null };

@@ -1,4 +1,5 @@
-// The names in an annual statement. A closed statement keeps those of the day of its closing.
+// Looks up the names in an annual statement: of the book, its joint actions, its categories, and the people who closed
+// the year. The statement of a closed year shows the names as they were at its closing.
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { isSealed, sealedAt, type SealedAt } from '@jointly/kernel';

@@ -1,4 +1,5 @@
-// Where a book stands: the figures that Home shows, and the debts by age. Both follow the annual statement.
+// Where a book stands: the summary on the home page, and the debts by age. Both agree with the annual statement.
+// An open item is a bill, credit or payment that is not settled yet. A party is whoever has an account in the book.
 import { Type } from '@sinclair/typebox';
 import {
   associationBook,
@@ -56,6 +57,7 @@ async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocum
   const filter = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
   const { entries } = await models.accounts.items(wholeList, filter);
   if (id !== associationBook) return entries.filter(({ isReserved }) => isReserved);
+  // In the association's book, a member's payment is also kept for the next bill, unless it is to be refunded.
   const refunds = new Set(await refundable(entries, models));
   return entries.filter((item) => item.isReserved || (item.partyId.startsWith('enterprise_') && !refunds.has(item)));
 }
@@ -70,6 +72,7 @@ export const bookSummary = defineField('Query', 'bookSummary', {
   async answer(viewer, args, models) {
     const book = await requireBook(viewer, args, models);
     const yearEndsAt = book.yearAt(book.now).endsAt;
+    // The cut selects all entries that are dated before the end of the present year.
     const cut = { until: yearEndsAt, sequence: null };
     const balances = [...(await book.queries.posted(cut))];
     if (balances.length === 0 && !book.firstDate) return null;
@@ -92,6 +95,8 @@ export const bookSummary = defineField('Query', 'bookSummary', {
       settledNextYear: debtsInStatement - receivables,
       payables: owedToParties - paidInAdvance,
       paidInAdvance,
+      // The parties' net balance is their debts less their credits, so the debts less that balance are all credits.
+      // The credits that are not open any more have paid bills of a later year.
       paidForNextYear: debtsInStatement - owedToParties - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
       // Loans and reserves are credit balances, which the ledger has below zero.
       loans: -sumGroups('LOANS'),
@@ -139,9 +144,9 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
   waitsFor,
   async answer(viewer, requestedArgs, models) {
     const { permitted: args, book } = await openBook(viewer, requestedArgs, models);
-    const open = await findOpenItems(book, args, models);
-    if (open.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
-    const debts = open.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
+    const openItems = await findOpenItems(book, args, models);
+    if (openItems.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
+    const debts = openItems.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
     const debtsByParty = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
     return pageToConnection({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
   },

@@ -7,8 +7,8 @@ import { describeYear, readBook } from './book-years';
 export const findYearsToClose = inKeptBooks(async (bookId, { models }) => {
   const id = bookId ?? associationBook;
   const book = await readBook(id, models);
-  const { closed, now, yearAt, currency } = book;
-  const momentInYear = closed.at(-1)?.endsAt ?? momentBefore(yearAt(now).startsAt);
+  const { closed: closingsInForce, now, yearAt, currency } = book;
+  const momentInYear = closingsInForce.at(-1)?.endsAt ?? momentBefore(yearAt(now).startsAt);
   // `wasKept` says whether the book already had entries in that year.
   const { endsAt, wasKept } = describeYear(book, yearAt(momentInYear));
   // The input only serves to find out whether the viewer may close the year, so the cash count is a placeholder.

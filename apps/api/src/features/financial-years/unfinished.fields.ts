@@ -15,7 +15,7 @@ import { defineField } from '../../core/fields/define-field';
 import { requireBook, waitsFor, yearEndingAt, type Book } from './book-years';
 import { FinancialYearArgs } from './year.args';
 
-/** The amounts of the invoices that wait for a second person. They may be dated in the year, whenever they came. */
+/** Lists the amounts of all the book's invoices that await approval. Even a recent invoice may be dated in the year. */
 async function listWaitingInvoiceAmounts({ id }: Book, models: ReadModels): Promise<number[]> {
   const { entries } = await models.proposals.open(wholeList);
   return entries
@@ -23,17 +23,17 @@ async function listWaitingInvoiceAmounts({ id }: Book, models: ReadModels): Prom
     .map(({ amount }) => amount?.minor ?? 0);
 }
 
-/** The purchases and rounds of the year that were ordered, and whose costs are not in the books yet. */
+/** Counts the purchases and order rounds of the year that were ordered, and whose costs are not in the books yet. */
 async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: ReadModels): Promise<number> {
   const phases = ['ORDERED', 'DELIVERING', 'SETTLING'] as const;
   const purchases = await models.bulkPurchases.actions(wholeList, { phases });
   const rounds = await models.orderRounds.rounds(wholeList, { phase: ['ORDERED', 'RECEIVED'] });
-  const ordered = [
+  const orderedActions = [
     ...purchases.entries.filter(({ openedAt }) => openedAt < endsAt),
     ...rounds.entries.filter(({ orderedAt }) => orderedAt !== null && orderedAt < endsAt),
   ];
-  const invoiced = new Set(await queries.actionIds('INVOICE'));
-  return ordered.filter((action) => bookOf(action.id) === id && !invoiced.has(action.id)).length;
+  const invoicedActionIds = new Set(await queries.actionIds('INVOICE'));
+  return orderedActions.filter((action) => bookOf(action.id) === id && !invoicedActionIds.has(action.id)).length;
 }
 
 const orderOfKinds = Object.keys(unfinishedShape.properties.kind.words);
@@ -55,18 +55,20 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
     });
     const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
     // The account of a joint action has a balance until its costs are shared out.
-    const unshared = balances.filter(([account]) => account.startsWith('action:')).map(([, minor]) => Math.abs(minor));
-    const overdrawn = balances
+    const unsharedAmounts = balances
+      .filter(([account]) => account.startsWith('action:'))
+      .map(([, minor]) => Math.abs(minor));
+    const overdrawnAmounts = balances
       .filter(([account, minor]) => isMoneyAccount(account) && minor < 0)
       .map(([, minor]) => -minor);
     const items = await book.queries.unfinishedItems(year.endsAt);
-    const unfinished: UnfinishedWork[] = [
+    const unfinishedEntries: UnfinishedWork[] = [
       ...items.map(({ kind, count, minor }) => summarize(kind, [minor], count)),
       summarize('UNAPPROVED_INVOICES', await listWaitingInvoiceAmounts(book, models)),
-      summarize('UNSHARED_COSTS', unshared),
-      summarize('NEGATIVE_MONEY', overdrawn),
+      summarize('UNSHARED_COSTS', unsharedAmounts),
+      summarize('NEGATIVE_MONEY', overdrawnAmounts),
       { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null },
     ];
-    return sortBy(unfinished, [({ kind }) => orderOfKinds.indexOf(kind)]).filter(({ count }) => count > 0);
+    return sortBy(unfinishedEntries, [({ kind }) => orderOfKinds.indexOf(kind)]).filter(({ count }) => count > 0);
   },
 });

@@ -29,7 +29,7 @@ import { withinPermit } from '../accounts/book-rights';
 import { BookArgs, BookPageArgs } from '../accounts/book.args';
 import { openBook, isYearWithin, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
 
-/** A mistyped date must not make a list of centuries. */
+/** Limits the list of years, since one entry with a mistyped date could otherwise make it span centuries. */
 const maxYears = 50;
 
 /** From the present year back to the earliest that has an entry or a closing. @throws Fault FORBIDDEN */
@@ -41,9 +41,9 @@ export const financialYears = defineField('Query', 'financialYears', {
   waitsFor,
   async answer(viewer, args, models): Promise<FinancialYearDocument[]> {
     const { permitted: period, book } = await openBook(viewer, args, models);
-    const { closings, waiting } = book.years;
-    const closedOrWaiting = waiting ? [...closings, waiting] : closings;
-    const lastMoments = closedOrWaiting.map(({ endsAt }) => momentBefore(endsAt));
+    const { closings, waiting: waitingChange } = book.years;
+    const yearChanges = waitingChange ? [...closings, waitingChange] : closings;
+    const lastMoments = yearChanges.map(({ endsAt }) => momentBefore(endsAt));
     const firstMoment = lastMoments.reduce(earliest, book.firstDate ?? book.now);
     let oldestYear = book.yearAt(book.now);
     const years = [oldestYear];
@@ -69,8 +69,8 @@ export const journal = defineField('Query', 'journal', {
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
-    const { permitted, book } = await openBook(viewer, args, models);
-    const { periodStartsAt, periodEndsAt } = permitted;
+    const { permitted: permittedArgs, book } = await openBook(viewer, args, models);
+    const { periodStartsAt, periodEndsAt } = permittedArgs;
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args), Boolean(args.byDay));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
@@ -97,9 +97,11 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models): Promise<AccountAmount[]> {
-    const { permitted, book } = await openBook(viewer, args, models);
-    const { periodStartsAt, periodEndsAt } = permitted;
+    const { permitted: permittedArgs, book } = await openBook(viewer, args, models);
+    const { periodStartsAt, periodEndsAt } = permittedArgs;
     const until = periodStartsAt ?? earliest(book.yearAt(book.now).startsAt, periodEndsAt ?? book.now);
+    // `balancesCounting` adds up all postings before a moment. `balancesOfYear` then moves the income and expenses of
+    // earlier years into the account for earlier results.
     const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
     const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
     return [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency)));

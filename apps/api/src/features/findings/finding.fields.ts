@@ -29,13 +29,13 @@ import { logEntry, permittedScope } from '../audit/log.fields';
 
 const maxInGroup = 200;
 
-/** The findings within the viewer's permit, after the look is recorded. @throws Fault FORBIDDEN */
+/** Loads the findings that the viewer may see. An auditor's access is recorded first. @throws Fault FORBIDDEN */
 async function loadVisibleFindings(viewer: Viewer, models: ReadModels) {
   const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
   return { isAcrossActions: !scope.actions, visibleFindings: await models.findings.all(scope) };
 }
 
-const underPermit =
+const whoMayRead =
   'For coordinators, treasurers, and auditors within their permit. Each look by an auditor is recorded.';
 
 const groupShape = defineDocument('FindingGroup', 'The findings of one rule.', {
@@ -57,7 +57,7 @@ const findingsShape = defineDocument('Findings', 'The unusual patterns in what t
 
 /** @throws Fault FORBIDDEN */
 export const findingsByRule = defineField('Query', 'findings', {
-  description: `Things to look at, grouped by rule. None is an accusation. ${underPermit}`,
+  description: `Things to look at, grouped by rule. None is an accusation. ${whoMayRead}`,
   type: findingsShape,
   cost: 5_000,
   waitsFor: [findings],
@@ -83,7 +83,7 @@ class FindingArgs {
 
 /** @throws Fault FORBIDDEN */
 export const findingById = defineField('Query', 'finding', {
-  description: `One thing to look at. Null if the rules do not find it any more, and it has no note. ${underPermit}`,
+  description: `One thing to look at. Null if the rules do not find it any more, and it has no note. ${whoMayRead}`,
   type: findingShape,
   args: FindingArgs,
   cost: 2_000,
@@ -105,7 +105,7 @@ export const isUnknownFinding = defineQuery({
     viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((finding) => hasId(finding, id)),
 });
 
-/** The look was recorded when the finding was read. */
+/** Loads the events behind a finding. An auditor's access was recorded already, when the finding itself was read. */
 const eventsOfFinding = defineQuery({
   waitsFor: logEntry.waitsFor,
   answer: (viewer, { sequences }: Pick<Finding, 'sequences'>, models) =>
@@ -114,15 +114,18 @@ const eventsOfFinding = defineQuery({
 
 type WaitingProposal = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
 
-/** Whether a finding is a warning for this waiting proposal. */
+/**
+ * Whether a finding is a warning for this waiting proposal. `since` is the number of the proposal's event, and
+ * `sequences` has the numbers of the events behind the finding.
+ */
 function isAbout({ kind, since, purchaseId }: WaitingProposal, { rule, parts, sequences }: Finding): boolean {
   if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
-  // The first part has the high baseline, and the second the price that it is compared with.
+  // Any other warning is about a baseline that is far above earlier prices. The finding's first part is that baseline.
   const highBaseline = orThrow(parts[0], 'the first part of a finding');
   return highBaseline.actionId === purchaseId && (kind === 'AWARD' || sequences.includes(since));
 }
 
-/** A warning names other purchases, so it is only for people who see the totals of them all. */
+/** Lists the warnings for a proposal. The viewer gets a warning only if they see the totals of each purchase in it. */
 const warningsOn = defineQuery({
   waitsFor: [findings],
   async answer(viewer, proposal: WaitingProposal, models) {
@@ -130,8 +133,8 @@ const warningsOn = defineQuery({
     const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
     if (!(await seesTotals(proposal.purchaseId))) return [];
     const warnings = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
-    const aboutProposal = warnings.filter((warning) => isAbout(proposal, warning));
-    return filterAsync(aboutProposal, async ({ parts }) => {
+    const warningsAboutProposal = warnings.filter((warning) => isAbout(proposal, warning));
+    return filterAsync(warningsAboutProposal, async ({ parts }) => {
       const seesEachPart = await mapAsync(parts, ({ actionId }) => seesTotals(actionId));
       return seesEachPart.every(Boolean);
     });

@@ -13,6 +13,7 @@ import { findMisdirected } from './misdirected-payments';
 
 export const reviewWaitsFor = [findings, accounts, ...waitsFor];
 
+/** Decrypts a sealed text. A plain text is returned as it is. */
 const unseal = (text: SealedAt | string | null | undefined, models: ReadModels) =>
   typeof text === 'string' ? text : models.name(text ?? null);
 
@@ -37,36 +38,42 @@ export async function loadReview(viewer: Viewer, requestedPeriod: RequestedPerio
 /** A process can react to what another process did, so a posting can be several events away from a person's command. */
 const maxCauses = 6;
 
-/** A change that waited for a second person takes effect right after its approval, and only that names both people. */
-function findApproval(numbered: NumberedEvent, models: ReadModels): number | undefined {
-  const approval = findApprovedChange(numbered, models);
-  return approval?.sequence === numbered.sequence - 1 ? approval.sequence : undefined;
+/**
+ * Returns the number of the approval that caused this event, if there is one. A change that waited for a second person
+ * is recorded right after its approval. Only the approval names both people.
+ */
+function findApproval(numberedEvent: NumberedEvent, models: ReadModels): number | undefined {
+  const approval = findApprovedChange(numberedEvent, models);
+  return approval?.sequence === numberedEvent.sequence - 1 ? approval.sequence : undefined;
 }
 
 /** Follows an automatic event back to what a person did, and returns that event's number. Null if no person did. */
 async function findCause(
   sequence: number,
-  loaded: LoadedEvents,
+  loadedEvents: LoadedEvents,
   models: ReadModels,
   stepsLeft = maxCauses,
 ): Promise<number | null> {
-  const numbered = { sequence, event: loaded.get(sequence) };
-  const { actor, causationId } = numbered.event.metadata;
-  if (actor !== systemActor) return findApproval(numbered, models) ?? sequence;
+  const numberedEvent = { sequence, event: loadedEvents.get(sequence) };
+  const { actor, causationId } = numberedEvent.event.metadata;
+  if (actor !== systemActor) return findApproval(numberedEvent, models) ?? sequence;
   const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
-  return cause && cause.sequence < sequence ? findCause(cause.sequence, loaded, models, stepsLeft - 1) : null;
+  return cause && cause.sequence < sequence ? findCause(cause.sequence, loadedEvents, models, stepsLeft - 1) : null;
 }
 
-/** Adds the events to the lines of one page, by the `since` of each line. */
+/**
+ * Loads the log entry, the cause and the purpose of each line. The result is a map whose key is a line's `since`, which
+ * is the number of the event that entered the line.
+ */
 export async function describeLines(lines: readonly ReviewLine[], models: ReadModels) {
-  const loaded = new LoadedEvents(models);
-  const causes = await mapAsync(lines, ({ since }) => findCause(since, loaded, models));
+  const loadedEvents = new LoadedEvents(models);
+  const causes = await mapAsync(lines, ({ since }) => findCause(since, loadedEvents, models));
   const sequences = new Set([...lines.map(({ since }) => since), ...causes.filter((cause) => cause !== null)]);
-  // An entry that is dated in the permit's period is in its books, also if it was entered later.
-  const entries = indexBy(await loadLogEntries([...sequences], { scope: {}, models }, loaded), 'since');
-  const described = lines.map((line, index) => {
+  // The empty scope hides nothing. An auditor may see an entry that is dated in the permit's period but recorded later.
+  const entries = indexBy(await loadLogEntries([...sequences], { scope: {}, models }, loadedEvents), 'since');
+  const lineDetails = lines.map((line, index) => {
     const entry = entries.get(line.since);
-    // A correction has the paper of the entry that it replaces, and a dismissal that of its notice.
+    // A correction shows the paper of the entry that it replaces. The dismissal of a notice shows the notice's paper.
     if (line.paper && entry?.papers.length === 0) Object.assign(entry, { papers: [line.paper] });
     // A line that a person entered is its own cause, which is not shown.
     const causeSequence = causes[index];
@@ -74,5 +81,5 @@ export async function describeLines(lines: readonly ReviewLine[], models: ReadMo
     const purpose = line.purpose ?? (unseal(line.sealedPurpose, models) || entry?.within?.name);
     return { since: line.since, entry, cause: cause ?? null, purpose: purpose ?? null };
   });
-  return indexBy(described, 'since');
+  return indexBy(lineDetails, 'since');
 }

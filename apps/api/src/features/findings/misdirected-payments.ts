@@ -1,4 +1,5 @@
-// Finds payments whose text names another member than the one on whose account they are.
+// Finds payments that may have been entered on the wrong member's account. The text of such a payment on the bank
+// statement names another member, either by name or by the payment reference of one of that member's bills.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, flatMapAsync, uniq } from 'es-toolkit';
 import { partyFinderAmong, significantWords, type KnownParty } from '@jointly/bank-statements';
@@ -8,7 +9,7 @@ import { groupBy } from '@jointly/kernel';
 import type { CheckedPayment } from '@jointly/read-models';
 import { loadKnownParties } from '../accounts/known-for-rows';
 
-/** A payment with the text of its row. If somebody corrected the row, it is the text that the bank gave. */
+/** A payment with its text from the bank statement. If somebody corrected the text, the bank's original is used. */
 interface Payment {
   readonly item: CheckedPayment;
   readonly text: string;
@@ -16,24 +17,24 @@ interface Payment {
   readonly references: readonly string[];
 }
 
-/** A guarantor may pay for a member. */
+/** Whether the party owns the payment's account, or is recorded as its payer, such as a guarantor. */
 const isExpectedPayer = ({ item }: Payment, partyId: string): boolean =>
   partyId === item.partyId || partyId === item.payerId;
 
 /** Other requests are answered after this many payments. */
-const paymentsInTurn = 1_000;
+const paymentsBetweenPauses = 1_000;
 
 function readText(item: CheckedPayment, models: ReadModels): Payment {
   const text = models.name(item.correctedFrom ?? item.reference) ?? '';
   return { item, text, references: item.inFavourOf === 'PARTY' ? findPaymentReferences(text) : [] };
 }
 
-/** The other member that each text names, by the id of its payment. */
+/** Returns a map from the id of each misdirected payment to the id of the other member that its text names. */
 export async function findMisdirected(items: readonly CheckedPayment[], models: ReadModels) {
   const namedMembers = new Map<string, string>();
   if (items.length === 0) return namedMembers;
   const findOtherMember = createNameChecker(await loadKnownParties(models));
-  for (const batch of chunk(items, paymentsInTurn)) {
+  for (const batch of chunk(items, paymentsBetweenPauses)) {
     await nextTurn();
     const payments = batch.map((item) => readText(item, models));
     const findOwners = await loadOwnerFinder(payments, models);
@@ -52,20 +53,20 @@ export async function findMisdirected(items: readonly CheckedPayment[], models: 
  * since "Seed order" does not name "Addis Seed Growers".
  */
 function createNameChecker(parties: readonly KnownParty[]): (payment: Payment) => string | undefined {
-  const findNamed = partyFinderAmong({ parties, payments: [], items: [], bills: [] });
-  const names = groupBy(parties, ({ id }) => id);
+  const findNamedParties = partyFinderAmong({ parties, payments: [], items: [], bills: [] });
+  const partiesById = groupBy(parties, ({ id }) => id);
   const isNamedClearly = (id: string, text: string) => {
     const textWords = new Set(significantWords(text));
-    return (names.get(id) ?? []).some(({ name }) => {
+    return (partiesById.get(id) ?? []).some(({ name }) => {
       const words = significantWords(name);
       const wordsInText = words.filter((word) => textWords.has(word));
       return words.length > 0 && wordsInText.length >= Math.min(2, words.length);
     });
   };
   return (payment) => {
-    const named = findNamed(payment.text);
-    if (named.some((id) => isExpectedPayer(payment, id))) return undefined;
-    return named.find((id) => id.startsWith('enterprise_') && isNamedClearly(id, payment.text));
+    const namedIds = findNamedParties(payment.text);
+    if (namedIds.some((id) => isExpectedPayer(payment, id))) return undefined;
+    return namedIds.find((id) => id.startsWith('enterprise_') && isNamedClearly(id, payment.text));
   };
 }
 
@@ -74,9 +75,9 @@ const paysNamedBill = ({ item, references }: Payment): boolean =>
 
 /** Returns a function that finds the parties whose bills a payment names by their payment references. */
 async function loadOwnerFinder(payments: readonly Payment[], { accounts }: ReadModels) {
-  const doubtful = payments.filter((payment) => payment.references.length > 0 && !paysNamedBill(payment));
-  const references = doubtful.flatMap((payment) => payment.references);
-  const books = uniq(doubtful.map(({ item }) => item.bookId ?? undefined));
+  const doubtfulPayments = payments.filter((payment) => payment.references.length > 0 && !paysNamedBill(payment));
+  const references = doubtfulPayments.flatMap((payment) => payment.references);
+  const books = uniq(doubtfulPayments.map(({ item }) => item.bookId ?? undefined));
   const bills = await flatMapAsync(books, (book) => accounts.billsReferredTo(references, book));
   const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
   return (payment: Payment): string[] => {

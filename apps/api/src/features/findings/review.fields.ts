@@ -77,20 +77,23 @@ const largestFirst = { keyOf: ({ amount }: ReviewLine) => amount && -amount.mino
 const loadCurrency = async ({ directory }: ReadModels) => (await directory.association())?.currency ?? '';
 
 async function pageOfLines(lines: readonly ReviewLine[], args: ReviewArgs, models: ReadModels) {
-  const chosen = lines.filter(({ marks }) => !args.isMarked || marks.length > 0);
-  const page = sortedPage(chosen, largestFirst, args);
-  const events = await describeLines(page.nodes, models);
+  const chosenLines = lines.filter(({ marks }) => !args.isMarked || marks.length > 0);
+  const page = sortedPage(chosenLines, largestFirst, args);
+  const detailsByLine = await describeLines(page.nodes, models);
   const currency = await loadCurrency(models);
   const edges = page.edges.map(({ cursor, node }) => {
     const figures = { moneyOut: money(node.moneyOut, currency), givenUp: money(node.givenUp, currency) };
-    return { cursor, node: { ...node, ...events.get(node.since), ...figures } };
+    return { cursor, node: { ...node, ...detailsByLine.get(node.since), ...figures } };
   });
   return { ...page, edges, nodes: edges.map(({ node }) => node) };
 }
 
 const lineConnection = connectionType(lineShape);
 
-/** Programs read `review` with this selection, so what only the ledger shows stays out. */
+/**
+ * Whether a line belongs to the field `review`. Programs rely on this selection, so the lines that are known only from
+ * the ledger appear in `fullReview` alone.
+ */
 const isInShortReview = ({ marks, kind, isOfLedgerOnly }: ReviewLine): boolean =>
   !isOfLedgerOnly && (marks.length > 0 || (kind !== 'OTHER' && kind !== 'PURCHASE'));
 
@@ -125,8 +128,8 @@ export const fullReview = defineField(accessShape, 'fullReview', {
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
     const { lines } = await loadReview(viewer, args, models);
-    const matching = lines.filter((line) => matchesFilters(line, args));
-    return pageOfLines(matching, args, models);
+    const matchingLines = lines.filter((line) => matchesFilters(line, args));
+    return pageOfLines(matchingLines, args, models);
   },
 });
 
@@ -172,7 +175,8 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
     const addUp = (summedLines: readonly ReviewLine[]) =>
       mapValues(addUpLines(summedLines, currency), (minor) => money(minor, currency));
     const names = await loadNames(books, viewer.permit?.scope ?? {}, models);
-    // A book that was opened after the permit's period has no name here, and no figure.
+    // A book that was opened after the period of an auditor's permit has no name and no money out, and is left out.
+    // The association's own book has the id null.
     const shownBooks = books.filter(({ book, moneyOut }) => book === null || names.has(book) || moneyOut > 0);
     return {
       ...addUp(lines),

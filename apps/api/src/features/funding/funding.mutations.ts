@@ -16,15 +16,15 @@ import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
 import { latestFunding } from './funding.queries';
 
-const funding: PayloadField = {
+const fundingField: PayloadField = {
   field: 'funding',
   type: fundingShape,
   read: ({ id }, ask) => ask(latestFunding, { id }),
 };
 
-export const returns = [funding];
+export const returns = [fundingField];
 
-/** Clients name only the grant. The server looks up the id in `follows`: that of its joint action. */
+/** The input names only the grant. The server looks up the id of the grant's joint action for the command. */
 const grantPart: Part = { field: 'grantId', follows: ['actionId'] };
 
 /** Mutations on the funding of any joint action: opening and ending it, pledges and grants. */

@@ -19,10 +19,10 @@ async function loadVisibleFundings(viewer: Viewer, { id }: Identified, models: R
   return documents.map((funding) => visiblePart(visibility, fundingShape, funding));
 }
 
-/** Returns the latest last. */
+/** Returns the fundings of a joint action, the oldest first. */
 export const actionFundings = defineQuery({ waitsFor, answer: loadVisibleFundings });
 
-/** Null if there was never a funding. */
+/** Returns the latest funding of a joint action, or null if there never was one. */
 export const latestFunding = defineQuery({
   waitsFor,
   answer: async (viewer, action: Identified, models): Promise<FundingDocument | null> =>

@@ -35,7 +35,10 @@ const sumPaidIn = (lines: readonly ResultLine[]): number =>
     invested === undefined ? 0 : invested - unpaid - writtenOff,
   );
 
-/** Somebody else's asset is not in the books, and is never depreciated. */
+/**
+ * Returns an asset's price less its depreciation, in minor units. An asset that somebody else owns is not in the books.
+ * Such an asset has no `depreciatedUntil`, and its book value is zero.
+ */
 function calculateBookValue(acquisition: Acquisition): number {
   const { price, acquiredAt, depreciatedUntil } = acquisition;
   return depreciatedUntil ? price.minor - depreciation(acquisition, acquiredAt, depreciatedUntil).minor : 0;
@@ -48,17 +51,17 @@ const calculateShare = (minor: number, part: number, whole: number): number =>
 async function valueInAsset({ enterprise, actionId, lines }: Holder, models: ReadModels): Promise<number> {
   const asset = await loadAsset(actionId, models);
   if (asset.status !== 'SHARED') return 0;
-  // What a cancelled funding did not return is lost.
+  // Only payments for fundings that reached their target count. What a cancelled funding did not return is lost.
   const reachedFundings = (await models.fundings.ofAction(actionId)).filter(({ outcome }) => outcome === 'REACHED');
-  const paid = sumPaidIn(lines.filter(({ action }) => reachedFundings.some(({ id }) => id === action.part)));
+  const paidMinor = sumPaidIn(lines.filter(({ action }) => reachedFundings.some(({ id }) => id === action.part)));
   const { acquisition, shares } = asset;
-  if (!acquisition) return paid;
-  const issued = sharesIssued(asset);
-  if (issued > 0) return calculateShare(calculateBookValue(acquisition), shares.get(enterprise, 0), issued);
-  // Without shares, the member's payments are set against what all members were asked to pay, which is the target less
-  // the grants. Setting them against what all have paid would show the member when a competitor pays.
-  const called = sumBy(reachedFundings, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
-  return calculateShare(calculateBookValue(acquisition), paid, Math.max(called, acquisition.price.minor));
+  if (!acquisition) return paidMinor;
+  const issuedShares = sharesIssued(asset);
+  if (issuedShares > 0) return calculateShare(calculateBookValue(acquisition), shares.get(enterprise, 0), issuedShares);
+  // Without shares, the member's part is what it paid, divided by what all members were asked to pay, or by the price
+  // if that is higher. Dividing by what all members have paid would show the member when a competitor pays.
+  const calledMinor = sumBy(reachedFundings, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
+  return calculateShare(calculateBookValue(acquisition), paidMinor, Math.max(calledMinor, acquisition.price.minor));
 }
 
 async function valueInConsortium({ enterprise, actionId }: Holder, models: ReadModels): Promise<number> {
@@ -72,7 +75,7 @@ const valueByKind = { sharedAsset: valueInAsset, consortium: valueInConsortium }
 async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise<Static<typeof stakeShape>[]> {
   const { currency } = await requireAssociation(models);
   const ownLines = await models.results.lines({ enterprise });
-  const byKind = await mapAsync(Object.entries(valueByKind), ([kind, calculateValue]) => {
+  const stakesByKind = await mapAsync(Object.entries(valueByKind), ([kind, calculateValue]) => {
     const linesOfKind = ownLines.filter(({ action }) => action.kind === kind);
     return mapAsync([...groupBy(linesOfKind, ({ action }) => action.id)], async ([actionId, lines]) => ({
       actionId,
@@ -80,7 +83,7 @@ async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise
       value: money(await calculateValue({ enterprise, actionId, lines }, models), currency),
     }));
   });
-  return byKind.flat().filter(({ paidIn, value }) => paidIn.minor !== 0 || value.minor !== 0);
+  return stakesByKind.flat().filter(({ paidIn, value }) => paidIn.minor !== 0 || value.minor !== 0);
 }
 
 export const stakes = defineField(enterpriseShape, 'stakes', {
@@ -93,6 +96,7 @@ export const stakes = defineField(enterpriseShape, 'stakes', {
   async answer(viewer, { id: enterpriseId }, models) {
     if (!(await viewer.sees(enterpriseId))) return null;
     const { start } = await requireScope(viewer, { enterpriseId }, models);
+    // Stakes are present values, so an auditor whose permit has a start or an end gets none.
     const isLimitedInTime = Boolean(start ?? permittedMoment(viewer, {}));
     return isLimitedInTime ? null : listStakes(enterpriseId as EnterpriseId, models);
   },

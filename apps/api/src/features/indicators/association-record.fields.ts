@@ -35,10 +35,10 @@ interface LocalYear {
 
 /** The period of `count` months that begins with the month `first`. January is 0, and the January before is -12. */
 function monthSpan({ year, timeZone }: LocalYear, { first, count }: { first: number; count: number }): Period {
-  // June is in the same year in every time zone, so the local January is found from it.
+  // The local 1 January is found from a day in June, because June is in the same year in every time zone.
   const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
-  const startOfMonth = (after: number): Instant =>
-    instant(january.add({ months: after }).startOfDay().epochMilliseconds);
+  const startOfMonth = (monthsAfterJanuary: number): Instant =>
+    instant(january.add({ months: monthsAfterJanuary }).startOfDay().epochMilliseconds);
   return { from: startOfMonth(first), until: startOfMonth(first + count) };
 }
 
@@ -51,7 +51,9 @@ const quartersOfYear = [0, 3, 6, 9].map((first) => ({ first, count: 3 }));
 async function findCases(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
   const items = await promptness.cases(period);
-  const invoices = items.filter(({ of }) => of === 'suppliersPaid');
+  const invoices = items.filter(({ of: caseKind }) => caseKind === 'suppliersPaid');
+  // A supplier's invoice concerns the members that committed in its joint action. A ratio is shown only if it concerns
+  // enough members, so `someCommitted` finds just that many.
   const listCommittedMembers = await associationRecord.someCommitted(
     invoices.flatMap(({ actionId }) => actionId ?? []),
   );
@@ -67,11 +69,11 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
 }
 
 async function computeLoyalty(localYear: LocalYear, models: ReadModels) {
-  const previous = monthSpan(localYear, yearBefore);
-  const present = monthSpan(localYear, wholeYear);
-  const participants = await models.indicators.participants(previous);
-  const stakes = await models.associationRecord.stakes(previous);
-  return yearRecord(participants, stakes, [previous, present]);
+  const previousYear = monthSpan(localYear, yearBefore);
+  const presentYear = monthSpan(localYear, wholeYear);
+  const participants = await models.indicators.participants(previousYear);
+  const stakes = await models.associationRecord.stakes(previousYear);
+  return yearRecord(participants, stakes, [previousYear, presentYear]);
 }
 
 export const record = defineField('Query', 'associationRecord', {

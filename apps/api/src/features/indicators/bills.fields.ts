@@ -21,8 +21,8 @@ const headingSchema = enumSchema('ResultHeading', 'A field of `ResultAccount` th
 type Item = Pick<ItemDocument, 'id' | 'partyId' | 'undoesId'>;
 
 async function findHeading({ id, partyId, undoesId }: Item, models: ReadModels): Promise<string | null> {
-  const [corrected] = undoesId ? await models.accounts.itemsById([undoesId]) : [];
-  if (corrected) return findHeading(corrected, models);
+  const [correctedItem] = undoesId ? await models.accounts.itemsById([undoesId]) : [];
+  if (correctedItem) return findHeading(correctedItem, models);
   const { items } = await models.results.account(partyId as EnterpriseId);
   return items.get(id)?.heading.toUpperCase() ?? null;
 }
@@ -66,10 +66,10 @@ export const billChanges = defineField(JointAction, 'billChanges', {
     if (!(await viewer.sees(enterpriseId))) return null;
     const { items, changesByDisputes } = await models.results.account(enterpriseId as EnterpriseId);
     const { currency } = await requireAssociation(models);
-    const lost = sumBy([...items.values()], (item) => (item.action.id === id ? Math.max(0, item.lost) : 0));
+    const writtenOffMinor = sumBy([...items.values()], (item) => (item.action.id === id ? Math.max(0, item.lost) : 0));
     return {
       byDisputes: money(sumMinor(changesByDisputes.filter(({ action }) => action.id === id)), currency),
-      writtenOff: money(lost, currency),
+      writtenOff: money(writtenOffMinor, currency),
     };
   },
 });

@@ -23,7 +23,7 @@ const asEnterpriseField = <Figure, Shown>(
 
 const ownOnly = 'Null for a viewer who may not see this enterprise’s figures.';
 
-/** Low enough that a page of 100 enterprises can show all figures. */
+/** The cost is low enough that one request can ask for all figures of 100 enterprises. */
 const commonOptions = { nullable: true, cost: 50 };
 
 export const enterpriseParticipation = defineField(enterpriseShape, 'participation', {

@@ -33,9 +33,9 @@ export const participation = defineField('Query', 'participation', {
   async answer(viewer, args, models): Promise<Participation & LogTime> {
     const scope = await requireScope(viewer, args, models);
     const asOf = permittedMoment(viewer, args);
-    // `time` names the last event that the figure includes, and when it was recorded.
-    const { figure, ...time } = await models.indicators.participation(scope, asOf);
-    return visibleFigure(viewer, scope, { ...figure, ...time });
+    // `logTime` names the last event that the figure includes, and when it was recorded.
+    const { figure, ...logTime } = await models.indicators.participation(scope, asOf);
+    return visibleFigure(viewer, scope, { ...figure, ...logTime });
   },
 });
 
@@ -59,12 +59,12 @@ export const participationRate = defineField('Query', 'participationRate', {
   waitsFor,
   async answer(viewer, { start, end, clusterId }, models): Promise<Ratio> {
     // Auditors get the rate of the part of the period that their permit covers.
-    const permitted = await requireScope(viewer, { clusterId: clusterId ?? null }, models);
-    const from = permitted.start ? latest(start, permitted.start) : start;
+    const permittedScope = await requireScope(viewer, { clusterId: clusterId ?? null }, models);
+    const from = permittedScope.start ? latest(start, permittedScope.start) : start;
     const until = limitToPermit(viewer, end);
     const members = clusterId && (await models.directory.enterprises(wholeList, { clusterId })).entries;
-    const among = members ? idsOf(members) : undefined;
-    return (await models.indicators.participationRate({ from, until }, among)).figure;
+    const memberIds = members ? idsOf(members) : undefined;
+    return (await models.indicators.participationRate({ from, until }, memberIds)).figure;
   },
 });
 
@@ -77,9 +77,9 @@ export const savings = defineField('Query', 'savings', {
   waitsFor,
   async answer(viewer, args, models) {
     const scope = await requireScope(viewer, args, models);
-    const { figure, ...time } = await models.indicators.savings(scope, permittedMoment(viewer, args));
+    const { figure, ...logTime } = await models.indicators.savings(scope, permittedMoment(viewer, args));
     const { formulaVersion } = savingsIndicator;
-    return figure.map((saving) => ({ ...saving, ...time, formulaVersion }));
+    return figure.map((saving) => ({ ...saving, ...logTime, formulaVersion }));
   },
 });
 
@@ -92,8 +92,8 @@ export class SavingsArgs {
 }
 
 /**
- * The savings of one enterprise in one joint action, or the viewer's own if none is named. Null for viewers who may not
- * see them.
+ * Returns the savings of one enterprise in a joint action. If no enterprise is named, a viewer who may see totals gets
+ * the savings of all members, and another viewer gets the savings of the viewer's own enterprise.
  */
 export const savingsInAction = defineField(JointAction, 'savings', {
   description: 'The savings of one member or of all, by basis. Null if the viewer may not see them.',
@@ -134,8 +134,8 @@ export const reliability = defineField('Query', 'reliability', {
       const [pastFigure] = await models.records.overTime(enterpriseId as EnterpriseId, [asOf]);
       return orThrow(pastFigure, 'the reliability at the requested time');
     }
-    const { figure, ...time } = await models.indicators.reliability(enterpriseId as EnterpriseId);
-    return { ...figure, ...time };
+    const { figure, ...logTime } = await models.indicators.reliability(enterpriseId as EnterpriseId);
+    return { ...figure, ...logTime };
   },
 });
 

@@ -55,11 +55,11 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
     // Reliability is shown only for one enterprise over all its joint actions.
     const isWholeRecord =
       enterprise !== undefined && Object.keys(otherLimits).length === 0 && (await viewer.sees(enterprise));
-    const trend = isWholeRecord ? await models.records.overTime(enterprise, monthEnds) : [];
+    const reliabilityByMonth = isWholeRecord ? await models.records.overTime(enterprise, monthEnds) : [];
     const months = await models.indicators.overTime(scope, monthEnds);
-    return months.map(({ asOf, sequence, ...figures }, month) => ({
+    return months.map(({ asOf, sequence, ...figures }, monthIndex) => ({
       asOf,
-      reliability: trend[month] ?? null,
+      reliability: reliabilityByMonth[monthIndex] ?? null,
       participation: visibleFigure(viewer, scope, { ...figures.participation, asOf, sequence }),
       savings: figures.savings.map((saving) => ({ ...saving, asOf, sequence, formulaVersion })),
     }));

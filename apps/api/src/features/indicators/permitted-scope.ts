@@ -10,8 +10,9 @@ import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import type { ScopeArgs } from './scope.args';
 
 /**
- * The figures of one enterprise are for viewers who may see it. Those of all members together are for people with a
- * role. @throws Fault
+ * Checks the viewer's rights, and returns the scope, which says whose figures are added up. The figures of one
+ * enterprise are for viewers who may see that enterprise. The totals of all members are for people with a role. @throws
+ * Fault
  */
 export async function requireScope(person: Viewer, args: ScopeArgs, models: ReadModels): Promise<Scope> {
   const { enterpriseId, actionId, clusterId } = args;
@@ -34,7 +35,7 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
   return scope;
 }
 
-/** An auditor's permit hides everything after its end. Undefined for a viewer who is not limited by one. */
+/** Returns the end of an auditor's permit, after which everything is hidden. Undefined if no permit applies. */
 function findPermitEnd({ permit, seesTotals, isAuditing }: Viewer): Instant | undefined {
   const seesTotalsByRole = seesTotals && !isAuditing;
   return seesTotalsByRole ? undefined : permit?.scope.end;

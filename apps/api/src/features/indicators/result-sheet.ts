@@ -20,7 +20,11 @@ import { maxYears, type ResultsArgs } from './results.args';
 const onlyOfficers =
   'Only coordinators and treasurers can see the results of a period. For your own figures, give your enterpriseId.';
 
-/** Every filter narrows the answer, so the rights in the narrowest one are enough. @throws Fault */
+/**
+ * Returns the times unchanged for a coordinator or a treasurer, and limits them to the permit for an auditor. Every
+ * filter narrows the answer, so the viewer needs rights only in the narrowest filter: joint action, book or cluster.
+ * @throws Fault
+ */
 async function limitTimesToPermit(person: Viewer, args: ResultsArgs, times: ResultTimes): Promise<ResultTimes> {
   const { actionId, book, clusterId, enterpriseId } = args;
   // Roles that are limited to other clusters do not count. Without a filter, no limited role counts.
@@ -33,7 +37,7 @@ async function limitTimesToPermit(person: Viewer, args: ResultsArgs, times: Resu
   );
 }
 
-/** @throws Fault NOT_FOUND */
+/** Turns the filters into a scope: the enterprise and the joint actions that count. @throws Fault NOT_FOUND */
 async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels): Promise<Scope> {
   const { clusterId, book, kind, actionId, enterpriseId } = args;
   const memberScope = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
@@ -41,12 +45,12 @@ async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels):
   if (clusterId) await requireCluster(clusterId, models);
   if (actionId) await requireAction(actionId, models);
   const cluster = clusterId ? await findClusterScope(await person.within(clusterId), clusterId, models) : {};
-  const fits = (action: ActionRef): boolean =>
+  const matchesFilters = (action: ActionRef): boolean =>
     kindOfAction(action) !== null &&
     (!kind || kindOfAction(action) === kind) &&
     (!book || bookOf(action.id) === book) &&
     (!actionId || action.id === actionId);
-  return { ...memberScope, action: idsOf((await models.results.actions(cluster.action)).filter(fits)) };
+  return { ...memberScope, action: idsOf((await models.results.actions(cluster.action)).filter(matchesFilters)) };
 }
 
 async function requireAction(id: string, { association, load }: ReadModels): Promise<void> {
@@ -54,7 +58,10 @@ async function requireAction(id: string, { association, load }: ReadModels): Pro
   if (!stream || (await load(stream)).revision < 0) throw notFound('joint action');
 }
 
-/** The enterprises that participation is measured against. Those of a consortium hold its shares now. @throws Fault */
+/**
+ * Lists the enterprises that participation is measured against. For a consortium, these are its present shareholders.
+ * @throws Fault
+ */
 export async function listEnterprises(args: ResultsArgs, models: ReadModels): Promise<readonly EnterpriseDocument[]> {
   const { clusterId, actionId, enterpriseId } = args;
   const book = args.book ?? (actionId && bookOf(actionId));
@@ -67,16 +74,21 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
   return consortium ? enterprises.filter(({ id }) => consortium.shares.has(id)) : enterprises;
 }
 
-/** What was asked for, as far as the viewer may see it. @throws Fault */
+/**
+ * Works out the scope and the period of a request, as far as the viewer may see them. `period` limits when something
+ * happened, and `asOf` limits when it was recorded. `args.end` sets both: what was recorded after it does not count.
+ * @throws Fault
+ */
 export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {
   const { timeZone, currency } = await requireAssociation(models);
-  const isOwn = args.enterpriseId && (await viewer.actsFor(args.enterpriseId));
-  const permitEnd = viewer.isCoordinatorOrTreasurer || isOwn ? undefined : viewer.permit?.scope.end;
-  // An auditor's last 12 months are those of the permit.
+  const isOwnEnterprise = args.enterpriseId && (await viewer.actsFor(args.enterpriseId));
+  const permitEnd = viewer.isCoordinatorOrTreasurer || isOwnEnterprise ? undefined : viewer.permit?.scope.end;
+  // The default period is the 12 months up to `now`. For an auditor, `now` is at most the last moment of the permit.
   // The end of a permit is exclusive, so its last moment is a millisecond earlier.
   const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
   const times = await limitTimesToPermit(viewer, args, chooseTimes(args, timeZone, now));
   const { periodStartsAt: start, periodEndsAt: end } = times;
+  // A period that lies wholly outside the permit has shrunk to a single moment.
   if (viewer.permit && start === end)
     throw badInput('An auditor must ask within the permit’s period.', { field: args.end ? 'end' : 'periodEndsAt' });
   const { from, until } = requirePeriod({ start, end, isAsRecorded: Boolean(args.end) }, maxYears * 366);
@@ -93,15 +105,18 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
 }
 export type ResultsQuestion = Awaited<ReturnType<typeof permitQuestion>>;
 
-/** A permit opens its joint actions from beginning to end, but dues only as they stood at its own end. */
+/**
+ * Reads the result lines. An auditor sees the lines of joint actions with all that was recorded later, but sees dues
+ * only as they stood at the end of the permit.
+ */
 async function readLines({ scope, period, asOf, permitEnd }: ResultsQuestion, { results }: ReadModels) {
   const lines = await results.lines(scope, { period, asOf });
   if (!permitEnd) return lines;
-  const atEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
+  const linesAtPermitEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
   // Lines without a kind of joint action are those of dues.
   return [
     ...lines.filter(({ action }) => kindOfAction(action)),
-    ...atEnd.filter(({ action }) => !kindOfAction(action)),
+    ...linesAtPermitEnd.filter(({ action }) => !kindOfAction(action)),
   ];
 }
 

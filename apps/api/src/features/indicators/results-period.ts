@@ -22,6 +22,7 @@ export function chooseTimes(args: ResultsArgs, timeZone: string, now: Instant): 
   return { periodStartsAt, periodEndsAt, ...(args.asOf && { asOf: args.asOf }) };
 }
 
+/** Reads the arguments `start` and `end`, which ask for a period as it was known at its end. */
 function recordedTimes({ start, end, periodStartsAt, periodEndsAt, asOf }: ResultsArgs): ResultTimes {
   if (start && end && !periodStartsAt && !periodEndsAt && !asOf) return { periodStartsAt: start, periodEndsAt: end };
   const message =

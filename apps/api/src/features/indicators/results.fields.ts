@@ -1,4 +1,6 @@
-// Savings, participation and trust in one query.
+// The query `results`, which has savings, participation and trust for a period. The query itself only checks the rights
+// and returns an `Answer`. The fields below it, such as `total` and `byMonth`, load the sheet of result lines when the
+// first of them needs it, and add up the lines in their own grouping.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { memoize, once } from 'es-toolkit';
@@ -52,15 +54,15 @@ interface Answer {
   readonly details: () => Promise<PeriodResults>;
 }
 
-/** Adds up one grouping after another. Other requests are answered before each. */
-function addUpInTurns(sheet: () => Promise<ResultSheet>): Answer['addUp'] {
-  let previous: Promise<unknown> | undefined;
+/** Returns a function that adds up a grouping. Its calls run one at a time, and other requests go first before each. */
+function addUpInTurns(loadSheet: () => Promise<ResultSheet>): Answer['addUp'] {
+  let previousGrouping: Promise<unknown> | undefined;
   return (grouping) => {
-    const rows = Promise.all([sheet(), previous]).then(async ([loadedSheet]) => {
+    const rows = Promise.all([loadSheet(), previousGrouping]).then(async ([loadedSheet]) => {
       await nextTurn();
       return grouping(loadedSheet);
     });
-    previous = rows;
+    previousGrouping = rows;
     return rows;
   };
 }
@@ -77,13 +79,14 @@ export const results = defineField('Query', 'results', {
     const question = await permitQuestion(viewer, args, models);
     const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
     const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
+    // With `known`, the details count by when they happened. With `args.end`, they count by when they were recorded.
     const detailOptions = { currency, members, ...(!args.end && { known: { asOf } }) };
-    const sheet = once(() => readSheet(question, models));
+    const loadSheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
       formulaVersion: resultsFormulaVersion,
-      addUp: memoize(addUpInTurns(sheet)),
+      addUp: memoize(addUpInTurns(loadSheet)),
       details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
     };
   },
@@ -153,7 +156,8 @@ export const resultsInAction = defineField(JointAction, 'results', {
     if (!args.enterpriseId && viewer.seesTotals) {
       const row = await readRow(viewer, { actionId }, models);
       if (viewer.seesMembers) return row;
-      // The total of a small group would show whose bill was reduced or written off.
+      // The total of a small group would show whose bill was reduced or written off. `participants` is a ratio, and its
+      // `k` is the number of members that took part.
       return row.participants.k < smallestGroup ? null : { ...row, account: null };
     }
     const enterpriseId = args.enterpriseId ?? (await viewer.ownEnterprises())[0];

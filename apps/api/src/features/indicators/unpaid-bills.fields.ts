@@ -1,4 +1,5 @@
-// A record counts what was written off as unpaid. These fields tell it apart from what a member still has to pay.
+// A member's record of reliability counts a bill as unpaid even after the bill was written off. These fields tell
+// written-off amounts apart from the amounts that the member still has to pay.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { recordShape, type MemberRecord } from '@jointly/indicators';
@@ -31,7 +32,10 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   },
 });
 
-/** A bill that was issued again can have several items. Those with the same due date are one commitment. */
+/**
+ * Whether an item counts as the same commitment as a bill. A bill that was issued again can have several items. Items
+ * with the same joint action, booking and due date are one commitment.
+ */
 function isOneCommitment(bill: ItemDocument, item: ItemDocument): boolean {
   if (item.id === bill.id) return true;
   if (bill.actionId === null) return false;
@@ -44,8 +48,8 @@ const writtenOffOfBill = defineQuery({
   async answer(_viewer, { id }: Identified, models): Promise<number> {
     const [bill] = await models.accounts.itemsById([id]);
     if (!bill) return 0;
-    const unpaid = await models.accounts.unpaidBills(bill.partyId, models.clock.now());
-    return sumBy(unpaid, (item) => (isOneCommitment(bill, item) ? item.writtenOff.minor : 0));
+    const unpaidItems = await models.accounts.unpaidBills(bill.partyId, models.clock.now());
+    return sumBy(unpaidItems, (item) => (isOneCommitment(bill, item) ? item.writtenOff.minor : 0));
   },
 });
 

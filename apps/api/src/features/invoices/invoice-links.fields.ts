@@ -1,4 +1,5 @@
-// What account items and purchases show about members' invoices.
+// What account items and purchases show about members' invoices. A bill that was issued again can consist of several
+// items, which are its parts. `wholeBillId` turns the id of a part into the id of the bill.
 import { Type } from '@sinclair/typebox';
 import {
   associationBook,
@@ -53,7 +54,10 @@ export const furtherParts = defineField(itemShape, 'furtherParts', {
   },
 });
 
-/** The items of a page are looked up together. */
+/**
+ * Returns the loader that looks up the invoice numbers of many items in one query. `oncePerState` keeps one loader for
+ * each viewer object, so the items of one request share a loader.
+ */
 const getNumberLoader = oncePerState(
   (_viewer: object, { memberInvoices: invoices }: ReadModels) =>
     new DataLoader((ids: readonly string[]) => invoices.numbersOfItems(ids), { cache: false }),
@@ -84,17 +88,17 @@ export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape].map((sh
     waitsFor: [memberInvoices],
     async answer(viewer, { id }, { memberInvoices: invoices, load }) {
       if (!viewer.seesMembers) return [];
-      const { entries: issued } = await invoices.list({ first: 1 }, { actionId: id });
-      if (issued.length > 0) return [];
+      const { entries: issuedInvoices } = await invoices.list({ first: 1 }, { actionId: id });
+      if (issuedInvoices.length > 0) return [];
 
       const { address, taxNumber, paymentAccount } = (await invoices.party(bookOf(id))) ?? {};
       const { salesTax } = getRules(await load<AssociationState>(associationStream(viewer.association)));
       const isOwnBook = bookOf(id) === associationBook;
-      const missing: string[] = [];
-      if (!address) missing.push('address');
-      if (isOwnBook && Number(salesTax) > 0 && !taxNumber) missing.push('taxNumber');
-      if (isOwnBook && !paymentAccount) missing.push('paymentAccount');
-      return missing;
+      const missingDetails: string[] = [];
+      if (!address) missingDetails.push('address');
+      if (isOwnBook && Number(salesTax) > 0 && !taxNumber) missingDetails.push('taxNumber');
+      if (isOwnBook && !paymentAccount) missingDetails.push('paymentAccount');
+      return missingDetails;
     },
   }),
 );

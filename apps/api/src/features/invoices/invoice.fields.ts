@@ -1,4 +1,5 @@
-// Members' invoices are seen by the member itself and by people who keep the book, whatever a purchase discloses.
+// The queries for members' invoices. Only the member itself and the people who keep the book see an invoice, even if
+// the purchase shows its members each other's figures.
 import { ID } from '@nestjs/graphql';
 import { associationBook } from '@jointly/domain';
 import {
@@ -76,7 +77,7 @@ export const buyerDetails = defineField(enterpriseShape, 'buyerDetails', {
   },
 });
 
-/** For people who keep the book. Members find the same on their invoices. @throws Fault FORBIDDEN */
+/** Only bookkeepers may ask for the seller's details. Members find them on their invoices. @throws Fault FORBIDDEN */
 export const sellerDetails = defineField('Query', 'sellerDetails', {
   description: 'What the next invoice of a book states about the seller.',
   type: billingDetailsShape,

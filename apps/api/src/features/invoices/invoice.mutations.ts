@@ -11,14 +11,16 @@ const findInvoices = defineQuery({
   answer: (viewer, { ids }: { readonly ids: string[] }, models) => invoicesShownTo(viewer, ids, models),
 });
 
+/** Looks up the invoice, and sends `ReplaceMemberInvoice` with the invoice's joint action and enterprise. */
 const replaceInvoice: MutationHandler = async (work, data) => {
   const [invoice] = await work.ask(findInvoices, { ids: [data['invoiceId'] as string] });
-  // For an unknown invoice, the placeholders let the command be rehearsed below.
+  // For an unknown invoice, placeholders complete the command for the dry run below.
   const { actionKind: kind = 'orderRound', actionId: id = 'none', enterpriseId = 'none' } = invoice ?? {};
   const command = { ...data, action: { kind, id }, enterpriseId };
   // A note that cancels an invoice has no item on the account, and can't be replaced itself.
   if (invoice?.itemId) return work.send(ReplaceMemberInvoice, command);
-  // The rehearsal records nothing. It tells a person who may replace no invoice that first.
+  // This dry run records nothing. It throws if the sender may not replace invoices at all. That refusal takes
+  // precedence over the one for an unknown id.
   await work.rehearsed().send(ReplaceMemberInvoice, command);
   throw unknownId('invoice', 'invoiceId');
 };
