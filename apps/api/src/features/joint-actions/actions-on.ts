@@ -1,4 +1,6 @@
-// Finds out which commands a person may send now.
+// Finds out which commands a person may send on a joint action. Each command is tried with an input that has only ids,
+// and nothing is recorded. A command that is allowed now is also tried on the states after the coming deadlines. The
+// first deadline after which it is refused becomes its `dueAt`.
 import { compact, mapAsync } from 'es-toolkit';
 import { systemOnly } from '@jointly/domain';
 import {
@@ -70,9 +72,9 @@ export async function actionsOn(
   const { definition } = firstCandidate;
   const now = models.clock.now();
   const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
-  const atDeadlines = statesAtDeadlines(state as object, aggregate, stream);
+  const futureStatesAtDeadlines = statesAtDeadlines(state as object, aggregate, stream);
   const actions = await mapAsync(candidates, (candidate) =>
-    checkCandidate(candidate, { due: now, state }, atDeadlines, viewer, models),
+    checkCandidate(candidate, { due: now, state }, futureStatesAtDeadlines, viewer, models),
   );
   return compact(actions);
 }
@@ -93,23 +95,24 @@ function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly
   return [...(partIds[partField] ?? [])].map((partId) => ({ ...ids, [partField]: partId, ...signedPaper }));
 }
 
-/** Undefined if the command is only for others, since the viewer could never send it. */
+/** Tries a command now and after each deadline. Returns undefined if the viewer has no right to send the command. */
 async function checkCandidate(
   { definition, inputs }: Candidate,
-  now: FutureState,
-  atDeadlines: readonly FutureState[],
+  presentState: FutureState,
+  futureStatesAtDeadlines: readonly FutureState[],
   viewer: Viewer,
   models: ReadModels,
 ): Promise<ViewerAction | undefined> {
-  /** The command is possible if it is possible with one of the inputs. */
+  /** Returns undefined if any of the inputs is accepted, and otherwise the refusal of the first input. */
   const findRefusal = async (state: FutureState): Promise<Refusal | undefined> => {
     const refusals = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
     return refusals.includes(undefined) ? undefined : refusals[0];
   };
   const command = fieldName(definition.type);
-  const refusal = await findRefusal(now);
+  const refusal = await findRefusal(presentState);
   if (refusal?.code === 'NOT_PERMITTED') return undefined;
   if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
-  for (const state of atDeadlines) if (await findRefusal(state)) return { command, dueAt: state.due, refusal: null };
+  for (const state of futureStatesAtDeadlines)
+    if (await findRefusal(state)) return { command, dueAt: state.due, refusal: null };
   return { command, dueAt: null, refusal: null };
 }

@@ -1,3 +1,5 @@
+// The list of all joint actions. Each kind, such as bulk purchases, has its own list. This file filters these lists,
+// and merges them into one.
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
@@ -74,10 +76,10 @@ export const jointActions = defineField('Query', 'jointActions', {
   waitsFor: [readModelsOfKinds()],
   async answer(viewer, args, models): Promise<Connection<Listed>> {
     const { orderBy, descending } = args;
-    const read = (page: PageArgs) => readNewestFirst(viewer, args, page, models);
-    if (!orderBy) return pageToConnection(await read(args));
-    if (orderBy === 'OPENED') return pageToConnection(await read(descending ? args : reversed(args)));
-    const actions = await readToSort(read);
+    const readPage = (page: PageArgs) => readNewestFirst(viewer, args, page, models);
+    if (!orderBy) return pageToConnection(await readPage(args));
+    if (orderBy === 'OPENED') return pageToConnection(await readPage(descending ? args : reversed(args)));
+    const actions = await readToSort(readPage);
     const order: Order<Listed> =
       orderBy === 'DUE'
         ? { keyOf: findStageDeadline }
@@ -90,13 +92,16 @@ export const jointActions = defineField('Query', 'jointActions', {
   },
 });
 
-/** Cursors contain titles and deadlines, so what is closed to the viewer is left out before sorting. */
+/**
+ * Leaves out the joint actions that an auditor or a former member may not see. Only these viewers have a `limit`. This
+ * happens before the sorting, since the cursors of a sorted page contain titles and deadlines.
+ */
 async function keepWithinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
   const { limit } = await findPart(viewer, models);
   return limit ? ((await limitedTo(limit, actions, false)) as Listed[]) : actions;
 }
 
-/** Whether a joint action passes all filters but those by type and by supplier, which depend on its kind. */
+/** Whether a joint action passes the filters. The filters `types` and `supplierId` are applied separately. */
 function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadModels): boolean {
   const { stages, book, clusterId, start, end, search } = filter;
   const openedAt = () => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
@@ -117,6 +122,7 @@ async function readNewestFirst(viewer: Viewer, filter: JointActionsArgs, page: P
     .filter(({ type }) => !types?.length || types.includes(type))
     .filter(({ supplierOf }) => !supplierId || supplierOf);
   const pages = await mapAsync(wantedKinds, (kind) => readPageOfKind(kind, viewer, filter, page, models));
+  // `since` is the number of a joint action's first event, so a higher number is newer.
   return mergePages<Listed>(pages, page, (left, right) => right.since - left.since);
 }
 
@@ -129,16 +135,16 @@ async function readPageOfKind(
 ) {
   const { supplierId } = filter;
   const readList = async (pageArgs: PageArgs) => {
-    const listed = await kind.list.answer(viewer, pageArgs, models);
+    const kindPage = await kind.list.answer(viewer, pageArgs, models);
     if (supplierId && (!viewer.seesTotals || viewer.permit)) throw forbidden('Only officers can filter by supplier.');
-    return listed;
+    return kindPage;
   };
   const isWanted = async (action: Listed) => {
     if (!matchesFilter(action, filter, models)) return false;
     return !supplierId || (await kind.supplierOf?.(action as never, models)) === supplierId;
   };
-  // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
-  // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
+  // `Infinity` lets `matchingPage` read on until the page is full or the list has ended. If it stopped early, the next
+  // merged page could begin after entries that were never read, and would skip them.
   const { nodes, pageInfo } = await matchingPage(readList, page, isWanted, Infinity);
   return {
     entries: nodes.map((action) => ({ __typename: kind.type, ...action })),

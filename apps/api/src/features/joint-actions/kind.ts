@@ -26,18 +26,18 @@ export const actionStageSchema = enumSchema(
 export type ActionStage = Static<typeof actionStageSchema>;
 
 /**
- * The mutations that are due in a joint action, the most urgent first. One that does not apply is `false`. Two of them
- * are no commands on the joint action: `decide` says that an approval is awaited, and `enterPayments`, which comes last,
- * that it has open items.
+ * The names of the mutations that are due in a joint action, the most urgent first. A step that is not due is `false`.
+ * Two names are not commands on the joint action. `decide` means that a proposal waits for approval. `enterPayments`
+ * comes last, and means that something is still unpaid.
  */
 export type Steps = readonly (string | false)[];
 
-/** Commands on a joint action. */
+/** An aggregate whose commands act on a joint action, with the ids that are needed to try these commands. */
 export interface CommandTarget {
   readonly aggregate: AnyAggregate;
   /** The field by which its commands name the joint action. */
   readonly id: string;
-  /** The parts that its commands can name, such as a delivery or an offer, by field. */
+  /** Lists the ids of the parts that the commands can name, by input field, such as `{ deliveryId: [...] }`. */
   readonly parts?: (
     id: string,
     models: ReadModels,
@@ -53,24 +53,27 @@ export interface Listed {
   readonly clusterId: string;
   /** Absent for kinds that are opened by their first event, and never on an earlier day. */
   readonly openedAt?: Instant;
-  /** The number of the first event about it. */
+  /** The number of the joint action's first event in the log. */
   readonly since: number;
 }
 
-/** What the API needs to know about a kind of joint action: its list, the stage of each phase, and its commands. */
+/**
+ * What the API needs to know about a kind of joint action: its list, the stage of each phase, and its commands.
+ * The parameters `action` get an entry of the kind's list. Their type is `never`, so that each kind can use its own.
+ */
 export interface Kind {
   /** The name of the entity that its module registers. */
   readonly type: string;
   readonly targets: readonly CommandTarget[];
   readonly list: QueryDefinition<PageArgs, Connection<Listed>>;
   readonly stages: Readonly<Record<string, ActionStage>>;
-  /** What a viewer may see of one. Needed by kinds with `fundingCommands` or `sharingOutCommands`. */
+  /** Returns what a viewer may see of a joint action. Kinds with `fundingCommands` or `sharingOutCommands` need it. */
   readonly visibility?: (viewer: Viewer, id: string, models: ReadModels) => Promise<Visibility>;
-  /** When its current stage ends by itself. */
+  /** Returns the deadline of a joint action's present stage. */
   readonly dueAt?: (action: never) => Instant | null;
-  /** The id of the supplier that was chosen for it. */
+  /** Returns the id of the supplier that was chosen for a joint action. */
   readonly supplierOf?: (action: never, models: ReadModels) => Promise<string | undefined>;
-  /** What is due in one, whoever has to do it. Officers' tasks and the next step on its page both follow from it. */
+  /** Lists the due steps of a joint action, for all people. Officers' tasks and the page's next step use this list. */
   readonly steps?: (id: string, models: ReadModels, action: never) => Steps | Promise<Steps>;
   /** What people have to do in joint actions of this kind. */
   readonly tasks: readonly FindTasks[];

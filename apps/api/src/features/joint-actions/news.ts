@@ -1,21 +1,22 @@
-// What features use to say what has happened to a member.
+// Types and helpers with which features find news. News is something that happened to a member within the last week,
+// and that is sent to the member in a message.
 import type { News } from '@jointly/console-contract';
 import type { ReadModels } from '@jointly/installation';
 import { daysBefore, type EnterpriseId, type Instant, type JsonObject } from '@jointly/kernel';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import type { Viewer } from '../../core/rights/viewer';
 
-/** Something that happened. `version` tells it apart from earlier news of its kind about the same thing. */
+/** One piece of news. `version` tells it apart from earlier news of the same kind about the same subject. */
 export interface FoundNews extends Omit<News, 'enterpriseId'> {
   readonly version?: string;
-  /** A command for after the message was sent. It also gets the receiver, as `personId`. */
+  /** A command that is executed after the message was sent. The receiver is added to its data as `personId`. */
   readonly whenSent?: { readonly type: string; readonly data: JsonObject };
 }
 
 /** Finds what happened to one member within the last week. */
 export type FindNews = (member: EnterpriseId, models: ReadModels, viewer: Viewer) => Promise<FoundNews[]>;
 
-/** News is told for a week. */
+/** Returns the moment one week ago. What happened before that is not news any more. */
 export const startOfNews = ({ clock }: ReadModels): Instant => daysBefore(clock.now(), 7);
 
 export const isRecent = (at: Instant | null, models: ReadModels): boolean =>

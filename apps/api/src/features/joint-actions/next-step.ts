@@ -9,21 +9,24 @@ import { kindOf, stageOf } from './kinds';
 import { isNoObstacle, type TaskSearch, type ToDo } from './tasks';
 import { listWaitingMutations } from './waiting-commands';
 
-/** The mutations that are due in a joint action, whoever has to send them. `decide` stands for one that waits for approval. */
+/**
+ * Lists the mutations that are due in a joint action, whoever has to send them. A mutation that was sent already and
+ * waits for approval is replaced by `decide`.
+ */
 export async function listDueSteps(action: Listed, models: ReadModels): Promise<string[]> {
   const steps = compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
-  const waiting = steps.length > 0 ? await listWaitingMutations(action.id, models) : [];
-  return uniq(steps.map((step) => (waiting.includes(step) ? 'decide' : step)));
+  const waitingMutations = steps.length > 0 ? await listWaitingMutations(action.id, models) : [];
+  return uniq(steps.map((step) => (waitingMutations.includes(step) ? 'decide' : step)));
 }
 
 /** Keeps the steps that the viewer may take now. */
 export async function keepOwnSteps(steps: readonly string[], id: string, viewer: Viewer, models: ReadModels) {
-  const person = await withOfficeIn(viewer, id);
-  // An inspector may send a lot, but does not see the members' deliveries to choose from, and so is not asked.
-  const relevantSteps = steps.filter((step) => step !== 'sendSaleLot' || person.seesMembers);
+  const viewerInAction = await withOfficeIn(viewer, id);
+  // An inspector may dispatch a sale's lot, but can't see the members' deliveries for it, and so gets no such task.
+  const relevantSteps = steps.filter((step) => step !== 'sendSaleLot' || viewerInAction.seesMembers);
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await flatMapAsync(kindOf(id).targets, (target) =>
-    actionsOn(target, { [target.id]: id }, person, models, steps),
+    actionsOn(target, { [target.id]: id }, viewerInAction, models, steps),
   );
   return relevantSteps.filter((step) =>
     actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)),

@@ -1,4 +1,5 @@
-// Released programs may rely on the place of an action in `viewerActions`. So actions that came later stand last.
+// Keeps the order of the list `viewerActions` stable, since clients may rely on an action's position. The actions that
+// were added in later releases are moved to the end of the list.
 import { partition } from 'es-toolkit';
 import type { ViewerAction } from './actions-on';
 
@@ -65,6 +66,6 @@ const laterActions = new Set([
 ]);
 
 export function inReleasedOrder(actions: readonly ViewerAction[]): ViewerAction[] {
-  const [later, earlier] = partition(actions, ({ command }) => laterActions.has(command));
-  return [...earlier, ...later];
+  const [addedActions, originalActions] = partition(actions, ({ command }) => laterActions.has(command));
+  return [...originalActions, ...addedActions];
 }

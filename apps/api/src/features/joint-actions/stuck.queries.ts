@@ -20,19 +20,19 @@ interface Stuck extends ToDo {
 const maxPeople = 50;
 
 /**
- * The tasks of other people with a role that have no deadline or a past one, the longest wait first. What enterprises
- * have to do is left out, since not everybody with a role may see it. Covers the people who have had their roles longest.
+ * Lists other officers' tasks that are overdue or have no deadline, the longest wait first. A task that several
+ * officers have is listed once. The tasks of enterprises are left out, since not every officer may see them.
  */
 export const stuck = defineQuery({
   waitsFor: [...toDo.waitsFor, history],
   async answer(viewer, _args: object, models): Promise<Stuck[]> {
     if (!viewer.seesTotals && !viewer.isLimited) return [];
     const otherOfficers = uniq(viewer.officers).filter((person) => person !== viewer.person);
-    // Roles are in the order in which they took effect.
+    // The officers are in the order in which their roles took effect, so the longest-serving officers are searched.
     const tasks = await mapAsync(otherOfficers.slice(0, maxPeople), (person) => findWaitingTasks(person, models));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
-    const byTask = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
-    const stuckTasks = await mapAsync([...byTask.values()], async (sameTasks) => {
+    const tasksBySubjectAndCommand = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
+    const stuckTasks = await mapAsync([...tasksBySubjectAndCommand.values()], async (sameTasks) => {
       const task = orThrow(sameTasks[0], 'the first task of a group');
       const beganAt = task.dueAt ?? (await findLastChange(task.subjectId, models));
       return { ...task, beganAt, personIds: sameTasks.map(({ personId }) => personId) };
@@ -41,7 +41,7 @@ export const stuck = defineQuery({
   },
 });
 
-/** Viewers see the proposals that they may read, and other tasks where their role reaches. */
+/** Whether the viewer may see a task's subject. A subject other than a proposal needs the right to see its totals. */
 async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Promise<boolean> {
   if (subject.startsWith('proposal_')) return (await nodesShownTo(viewer, [subject], models)).length > 0;
   return (await viewer.within(subject)).seesTotals;
@@ -57,6 +57,6 @@ async function findWaitingTasks(personId: PersonId, models: ReadModels) {
 
 async function findLastChange(subject: string, models: ReadModels): Promise<string> {
   const [proposal] = await models.proposals.byIds([subject]);
-  const last = await models.history.lastAbout(subject);
-  return proposal?.proposedAt ?? (last ? eventAt(last, models).event.recordedAt : models.clock.now());
+  const lastSequence = await models.history.lastAbout(subject);
+  return proposal?.proposedAt ?? (lastSequence ? eventAt(lastSequence, models).event.recordedAt : models.clock.now());
 }

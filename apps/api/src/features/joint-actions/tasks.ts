@@ -1,4 +1,5 @@
-// What features use to say which tasks a person has.
+// Types and helpers with which features find a person's tasks. A feature returns either a finished `ToDo`, or a
+// `PossibleTask`, whose command is tried first to see whether the person may send it.
 import { CloseFunding, Pledge } from '@jointly/domain';
 import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -36,14 +37,14 @@ export interface TaskSearch {
 export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
 
 /**
- * The number of entries that are read of a list whose tasks are at its start, such as the next bookings. A list that
- * can have tasks anywhere is read whole.
+ * The number of entries that a search reads if all tasks are at the start of a list, such as the next bookings. Other
+ * lists are read completely.
  */
 export const searchLimit = 50;
 
 /**
- * Whether a command that was checked in advance can be sent. It may be refused for lack of a meter reading or a buyer,
- * since its page asks for these.
+ * Whether a command can be offered after it was tried. It can if there was no refusal, or if only a meter reading or a
+ * buyer is missing, since the command's form asks for these.
  */
 export const isNoObstacle = (refusal?: { readonly code: string; readonly path?: string | null } | null): boolean =>
   !refusal || refusal.code === 'READING_NEEDED' || refusal.path === 'buyerId';

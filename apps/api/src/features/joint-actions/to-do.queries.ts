@@ -22,7 +22,7 @@ const shape = {
 };
 export const toDoShape = defineDocument('ToDo', 'A task of the viewer or of others.', shape);
 
-const registered: { readonly waitsFor: WaitsFor; readonly finders: readonly FindTasks[] }[] = [];
+const registrations: { readonly waitsFor: WaitsFor; readonly finders: readonly FindTasks[] }[] = [];
 
 /**
  * Puts the tasks of a feature's module on people's home pages and into their messages. A kind of joint action lists
@@ -30,12 +30,13 @@ const registered: { readonly waitsFor: WaitsFor; readonly finders: readonly Find
  */
 export function RegisterTasks(waitsFor: WaitsFor, ...finders: readonly FindTasks[]): ClassDecorator {
   return () => {
-    registered.push({ waitsFor, finders });
+    registrations.push({ waitsFor, finders });
   };
 }
 
-/** Returns the task in a list. The list is empty if the task's command would be refused, or waits for approval. */
+/** Returns a list with the task, or an empty list if the task's command would be refused or waits for approval. */
 async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
+  // A task with `command` is a finished `ToDo`. Any other task has a command's definition that has to be tried.
   if ('command' in task) return [task];
   const { definition, input, ...details } = task;
   const refusal = await refusalNow(definition, input, viewer, models);
@@ -54,13 +55,13 @@ const afterEveryDate = '~';
 
 /** The viewer's tasks, sorted by due date. Tasks without one come last. */
 export const toDo = defineQuery({
-  waitsFor: [directory, fundings, readModelsOfKinds(), () => registered.flatMap(({ waitsFor }) => waitsFor)],
+  waitsFor: [directory, fundings, readModelsOfKinds(), () => registrations.flatMap(({ waitsFor }) => waitsFor)],
   // People can ask this even if they have no part in the association, since it is only about themselves.
   isAboutViewer: () => true,
   async answer(viewer, _args: object, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises();
     const finders = [
-      ...registered.flatMap((feature) => feature.finders),
+      ...registrations.flatMap((feature) => feature.finders),
       findFundingTasks,
       ...kinds().flatMap(({ tasks }) => tasks),
     ];

@@ -17,7 +17,7 @@ export const listWaitingMutations = (id: string, { association, load }: ReadMode
     return listChanges(state).map(({ command }) => fieldName(command));
   });
 
-/** Whether the command waits for a second person already, about the same things. */
+/** Whether a command of the same type, and with the same ids in its input, waits for a second person already. */
 export async function isWaiting(definition: AnyCommandDefinition, input: object, sender: Who, models: ReadModels) {
   const { state } = await models.load(definition.stream(draftCommand(definition, input, sender, models.clock.now())));
   const hasSameIds = (waitingInput: JsonObject) =>

@@ -1,3 +1,5 @@
+// The queries for joint sales. A member's "part" is its own share in a sale, such as the goods that it promised.
+// A lot is one shipment of the members' goods to the buyer.
 import { jointSaleStream, listShares, memberIdSchema, proceedsFields, type Sale } from '@jointly/domain';
 import { described, idsOf, moneySchema } from '@jointly/kernel';
 import {
@@ -105,17 +107,20 @@ export const saleShares = defineField(jointSaleShape, 'shares', {
 });
 
 /**
- * The members with which commands are tried: two with a promise, and one without. Two are needed, since officers can't
- * weigh the goods of their own enterprises.
+ * Chooses the members with which commands are tried: two that have promised goods, and one that has not. Two with a
+ * promise are needed, since one may be the viewer's own enterprise, whose goods the viewer may not weigh.
  */
 async function listMembersToTry({ promises }: Sale, viewer: Viewer, models: ReadModels): Promise<string[]> {
   const own = await viewer.ownEnterprises();
   const { entries } = await models.directory.enterprises({ first: 20 }, { membership: 'MEMBER' });
-  const withoutPromise = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
-  return [...promises.keySeq().take(2), ...idsOf(withoutPromise.slice(0, 1))];
+  const membersWithoutPromise = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
+  return [...promises.keySeq().take(2), ...idsOf(membersWithoutPromise.slice(0, 1))];
 }
 
-/** The ids that commands on a sale can name, to find out which commands are possible. */
+/**
+ * Lists the ids that commands on a sale can name, under the names of their input fields. The API tries each command
+ * with these ids, to find out what the viewer can do now.
+ */
 export async function partsOfSale(id: string, models: ReadModels, viewer: Viewer) {
   const state = await loadSale(id, models);
   const { entries } = await models.directory.suppliers({ first: 100 });
@@ -123,7 +128,8 @@ export async function partsOfSale(id: string, models: ReadModels, viewer: Viewer
   const lotsAwaitingResult = state.lots.filter(({ result, correctedContract }) => !result || !!correctedContract);
   const lotsToTry = lotsAwaitingResult.isEmpty() ? state.lots : lotsAwaitingResult;
   return {
-    // Without an active supplier, the sale's id stands in for one. That still shows who may record offers.
+    // Buyers are registered as suppliers. If no supplier is active, the sale's id is a placeholder. A trial with the
+    // placeholder still shows who may record offers.
     buyerId: [...state.offers.keys(), activeSupplier?.id ?? id],
     lotId: [...lotsToTry.keys()],
     enterpriseId: viewer.seesTotals ? await listMembersToTry(state, viewer, models) : [],

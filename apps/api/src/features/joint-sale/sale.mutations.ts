@@ -14,7 +14,7 @@ import { changedEntity } from '../../core/commands/payload';
 
 export const returns = [changedEntity(jointSaleShape)];
 
-/** Clients name only the lot. The server looks up the id in `follows`: that of its sale. */
+/** The input names only the lot. The server looks up the id of the lot's sale, and adds it to the command. */
 const lotPart: Part = { field: 'lotId', follows: ['saleId'] };
 
 /** The mutations of a joint sale. Proposals that result from them are approved or rejected with `decide`. */

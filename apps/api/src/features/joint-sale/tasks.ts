@@ -12,12 +12,12 @@ export const saleCommands: CommandTarget = { aggregate: jointSale, id: 'saleId',
 
 /** Open sales that one of the viewer's enterprises has not answered, and the next steps of officers. */
 export const findSaleTasks: FindTasks = async (search) => {
-  const { viewer, own, models } = search;
+  const { viewer, own: ownEnterprises, models } = search;
   const { entries } = await models.jointSales.sales(wholeList);
   const openSales = entries.filter(({ phase }) => phase === 'OPEN');
   const promiseTasks = await flatMapAsync(openSales, async ({ id }) => {
-    const parts = await models.jointSales.memberParts(id, own);
-    return askToAnswer(own, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
+    const parts = await models.jointSales.memberParts(id, ownEnterprises);
+    return askToAnswer(ownEnterprises, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
   });
   const dateTasks = await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search));
   const isInReach = await reachOfOffices(viewer, models);
@@ -25,13 +25,13 @@ export const findSaleTasks: FindTasks = async (search) => {
   return [...promiseTasks, ...dateTasks, ...(await findNextSteps(salesInReach, search))];
 };
 
-/** Members answer again only if the deadline for handing over has become earlier. */
+/** Asks the viewer's enterprises to agree to a moved delivery deadline. Only an earlier deadline needs agreement. */
 async function findDateToAgreeTo(
   { id, movedAt, contract }: JointSaleDocument,
-  { own, models }: TaskSearch,
+  { own: ownEnterprises, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
   if (!movedAt || !contract || contract.deliveryDueAt <= models.clock.now()) return [];
-  const parts = await models.jointSales.memberParts(id, own);
+  const parts = await models.jointSales.memberParts(id, ownEnterprises);
   return parts
     .filter(({ dateStanding }) => dateStanding === 'MUST_AGREE')
     .map(({ enterpriseId }) => ({

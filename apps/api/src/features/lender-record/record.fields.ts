@@ -1,4 +1,5 @@
-// A member's latest record for a lender, and its file with the proof.
+// A member can issue a record of how it paid its bills, to show to a lender. These queries return the latest record,
+// and the same record as a file with a proof that the association's log contains it.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
@@ -20,7 +21,10 @@ import { defineField } from '../../core/fields/define-field';
 import { loadConsortium } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 
-/** Who a record is about. The salt keeps anybody from guessing it by its hash after an erasure. */
+/**
+ * The member that a record is about. The hash of the identity stays in the log after the member is erased. The salt
+ * keeps anybody from guessing the identity from that hash.
+ */
 export interface Identity {
   readonly association: string;
   readonly member: string;
@@ -41,6 +45,7 @@ async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModel
 async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: ReadModels) {
   const { state } = await models.load<LenderRecordState>(lenderRecordStream(viewer.association, enterpriseId));
   if (state.status === 'ABSENT') return undefined;
+  // `shownTo` is the id of the consortium to which the member shows the record.
   const maySee =
     (await viewer.sees(enterpriseId)) || (state.shownTo && (await belongsTo(viewer, state.shownTo, models)));
   if (!maySee) return undefined;
@@ -93,11 +98,11 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
   async answer(viewer, { enterpriseId }, models) {
     const record = await loadLatestRecord(viewer, enterpriseId, models);
     if (!record) return null;
-    const { identity, issued, shownTo } = record;
-    const sequence = models.log.sequenceOf(issued);
+    const { identity, issued: issuedEvent, shownTo } = record;
+    const sequence = models.log.sequenceOf(issuedEvent);
     return {
       ...identity,
-      figures: issued.data.figures,
+      figures: issuedEvent.data.figures,
       sequence,
       key: formatPublicKey(models),
       consortiumId: shownTo ?? null,
@@ -105,17 +110,17 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
   },
 });
 
-const leavesInTurn = 1000;
+const leavesBetweenPauses = 1000;
 
 /** Proves that the log contains the record. This reads every leaf, so other requests are answered meanwhile. */
-async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
-  const associationsTree = log.trees().find(({ association }) => association === issued.association);
+async function proveRecord(issuedEvent: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
+  const associationsTree = log.trees().find(({ association }) => association === issuedEvent.association);
   const tree = orThrow(associationsTree, 'the hash tree of the association');
-  const sequence = orThrow(log.sequenceOf(issued), 'the event of a record in the log');
+  const sequence = orThrow(log.sequenceOf(issuedEvent), 'the event of a record in the log');
   const prover = new EventProver(sequence, signedCheckpoint(log, tree, { signingKey }).note);
-  for (const row of log.rows(issued.association, 1, tree.size)) {
+  for (const row of log.rows(issuedEvent.association, 1, tree.size)) {
     prover.add(row);
-    if (row.sequence % leavesInTurn === 0) await nextTurn();
+    if (row.sequence % leavesBetweenPauses === 0) await nextTurn();
   }
   return prover.proof();
 }
@@ -137,10 +142,10 @@ export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
   async answer(viewer, { enterpriseId }, models) {
     const record = await loadLatestRecord(viewer, enterpriseId, models);
     if (!record) return null;
-    const { identity, issued } = record;
+    const { identity, issued: issuedEvent } = record;
     // The keys are in the order in which they were hashed.
-    const signed = JSON.parse(canonicalJson({ identity, figures: issued.data.figures })) as object;
-    const file = { ...signed, key: formatPublicKey(models), proof: await proveRecord(issued, models) };
+    const signedContent = JSON.parse(canonicalJson({ identity, figures: issuedEvent.data.figures })) as object;
+    const file = { ...signedContent, key: formatPublicKey(models), proof: await proveRecord(issuedEvent, models) };
     return { text: JSON.stringify(file, null, 2) };
   },
 });

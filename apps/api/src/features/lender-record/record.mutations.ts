@@ -16,7 +16,10 @@ const input = objectSchema({
   ),
 });
 
-/** What the register says of an enterprise. No rights are checked, as the command refuses all who don't act for it. */
+/**
+ * Reads an enterprise's entry in the register. No rights are checked here, since `IssuePaymentRecord` refuses everybody
+ * who does not act for the enterprise.
+ */
 const registerEntry = defineQuery({
   waitsFor: [directory],
   async answer(_viewer, enterpriseId: string, models) {
@@ -30,7 +33,10 @@ const registerEntry = defineQuery({
   },
 });
 
-/** Adds the enterprise's identity to the command. The record states it, and its hash stays in the log. */
+/**
+ * Sends `IssuePaymentRecord` with the enterprise's identity, which the record states. The identity's hash stays in the
+ * log after an erasure, so a salt keeps anybody from guessing the identity from the hash.
+ */
 const issue: MutationHandler = async ({ ask, send, keys, association, actor, idempotencyKey }, data) => {
   const { enterpriseId, registrationNumber = null } = data as { enterpriseId: string; registrationNumber?: string };
   // A request that is sent again gets the same salt.
@@ -40,6 +46,7 @@ const issue: MutationHandler = async ({ ask, send, keys, association, actor, ide
     registrationNumber,
     salt,
   } satisfies Identity);
+  // This is the hash of the registration number, which is checked against the hash that the association keeps.
   const legalIdentity = registrationNumber && keys.secrets.legalIdentityKey(association, registrationNumber);
   return send(IssuePaymentRecord, {
     enterpriseId,

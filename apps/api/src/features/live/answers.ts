@@ -6,8 +6,8 @@ import { Fault, readKnown, type FaultCode } from '../../core/http/fault';
 import type { Read } from './watch';
 
 /**
- * Faults that pass by themselves. The server tries again and does not send them: they occur only after a write, so they
- * would reveal that somebody has written.
+ * The codes of temporary faults. The server tries again and does not send such a fault to the subscriber. The fault
+ * occurs only after a write, so sending it would reveal that somebody has written.
  */
 const transientCodes: readonly FaultCode[] = ['PROJECTION_BEHIND', 'OVERLOADED', 'UNAVAILABLE'];
 
@@ -21,17 +21,21 @@ export function knownFault(error: unknown): Fault | undefined {
 export const isTransientFault = (error: unknown): boolean =>
   transientCodes.some((code) => code === knownFault(error)?.code);
 
-/** As over HTTP, a part that the viewer may not see is null. @throws every other error, which ends the subscription */
+/**
+ * Executes a subscription's document once. As over HTTP, a field that the viewer may not see is null, and is listed in
+ * `extensions.withheld`.
+ * @throws every other error, which ends the subscription
+ */
 export async function answerOnce(args: ExecutionArgs, context: RequestContext): ReturnType<Read> {
   const { data, errors = [] } = await execute({ ...args, contextValue: context });
-  const withheld = errors.map((error) => {
+  const withheldParts = errors.map((error) => {
     const fault = knownFault(error);
     const isWithheld = fault?.code === 'NOT_FOUND' || fault?.code === 'FORBIDDEN';
     if (!data || !fault || !isWithheld) throw error;
     return { path: error.path, reason: fault.code, message: fault.message };
   });
-  // Errors come in the order in which they happen, which may differ between two equal answers.
-  withheld.sort((a, b) => String(a.path).localeCompare(String(b.path)));
-  const result = { data: data ?? null, ...(withheld.length > 0 && { extensions: { withheld } }) };
+  // The order of errors can vary. They are sorted, so that an unchanged answer is recognised and not sent again.
+  withheldParts.sort((a, b) => String(a.path).localeCompare(String(b.path)));
+  const result = { data: data ?? null, ...(withheldParts.length > 0 && { extensions: { withheld: withheldParts } }) };
   return { result, ...ifSet({ progress: context.progress }) };
 }

@@ -1,4 +1,5 @@
-// Reads and checks the documents of subscriptions.
+// Parses and validates the GraphQL documents of subscriptions. Besides GraphQL's own rules, a document must have only
+// subscriptions, must not reveal when other members act, and must keep to the limits on depth and cost.
 import {
   getNamedType,
   GraphQLError,
@@ -77,7 +78,7 @@ function notTooDeep(context: ValidationContext): ASTVisitor {
 
 const rules = [...specifiedRules, onlySubscriptions, noTraceOfOthers, notTooDeep, costRule(limits.cost)];
 
-/** All users of an app send the same texts, so they share the parsed documents. */
+/** Parses documents and caches the valid ones, since all users of an app send the same texts. */
 export class Documents {
   private readonly valid = new LRUCache<string, DocumentNode>({
     maxSize: 200_000,

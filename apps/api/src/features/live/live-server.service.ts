@@ -63,12 +63,15 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
       socket.close(closeCodes.stopping, 'This server is stopping. Connect again.', 1_000);
   }
 
-  /** The HTTP status for a request that gets no WebSocket. Browsers do not apply CORS to it, so the server does. */
+  /**
+   * Returns the HTTP status with which a request for a WebSocket is refused, or undefined if it is accepted. Browsers
+   * do not apply CORS to WebSockets, so the server checks the origin itself.
+   */
   private refusalOf({ url = '', headers: { origin, host } }: IncomingMessage): number | undefined {
     const { corsOrigins = '', publicUrl } = this.settings;
-    const allowed = [...corsOrigins.split(','), `http://${host}`, `https://${host}`, publicUrl];
+    const allowedOrigins = [...corsOrigins.split(','), `http://${host}`, `https://${host}`, publicUrl];
     if (url.split('?')[0] !== graphqlPath) return 404;
-    if (origin !== undefined && !allowed.includes(origin)) return 403;
+    if (origin !== undefined && !allowedOrigins.includes(origin)) return 403;
     return this.connections.size < maxConnections ? undefined : 503;
   }
 

@@ -39,7 +39,7 @@ interface Parts {
 
 const costOfConnecting = 100;
 
-/** A phone may have to refresh its token first. */
+/** The milliseconds in which a new connection has to send its token. A phone may have to refresh the token first. */
 const connectionInitWaitTimeout = 15_000;
 
 export class Protocol {
@@ -79,7 +79,10 @@ export class Protocol {
     return false;
   }
 
-  /** Browsers can't set headers on a WebSocket, so they send them as `connectionParams`. */
+  /**
+   * Checks the token of a new connection, and registers its subscriber. Browsers can't set headers on a WebSocket, so
+   * the headers may also come as `connectionParams`.
+   */
   private async admit(connection: Connection, params: Readonly<Record<string, unknown>>): Promise<boolean> {
     const { socket, headers } = connection;
     const header = (name: string): string | undefined => {
@@ -113,10 +116,11 @@ export class Protocol {
     const { schema, budget } = this.parts;
     try {
       const document = this.documents.read(query, () => budget.spend(subscriber.holder, query.length));
-      // Later answers are not charged. Otherwise the budget would show how much others write.
+      // The work budget is charged once, and not for later answers. Otherwise it would show how much others write.
       budget.spend(subscriber.holder, costOfDocument(document));
       return { schema, document, variableValues, operationName, contextValue: subscriber };
     } catch (error) {
+      // graphql-ws passes this wrapper to `onError`, which sends the original error to the client.
       return [new GraphQLError('refused', { originalError: error as Error })];
     }
   }
@@ -137,7 +141,7 @@ export class Protocol {
     return watch;
   }
 
-  /** The token and the rights are checked again for every answer. */
+  /** Computes one answer, and checks the token and the rights again. Returns undefined if no answer is possible now. */
   private async read(subscriber: Subscriber, args: ExecutionArgs, cursor: string | undefined): ReturnType<Read> {
     const { socket, token, association } = subscriber;
     try {

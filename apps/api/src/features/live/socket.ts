@@ -2,7 +2,7 @@
 import type { WebSocket as ProtocolSocket } from 'graphql-ws';
 import { WebSocket } from 'ws';
 
-/** Clients of graphql-ws connect again after each of these. */
+/** The codes with which this server closes a connection. Clients of graphql-ws connect again after each of them. */
 export const closeCodes = { stopping: 1001, tryLater: 1013, forbidden: 4403 } as const;
 
 const maxWaitingBytes = 1_024 * 1_024;
@@ -10,7 +10,7 @@ const maxWaitingBytes = 1_024 * 1_024;
 /** The close code that WebSocket defines for a message that is too long. */
 const messageTooBig = 1009;
 
-/** The time that a client has to take the reason before the connection is cut. */
+/** The time that a client has to receive the close message before the connection is cut. */
 const closeTimeoutMs = 10_000;
 
 const tooSlow = 'This client reads too slowly. Connect again.';
@@ -19,7 +19,7 @@ export const maxMessageBytes = 32 * 1_024;
 
 const tooLong = `A message can have ${maxMessageBytes / 1_024} kB at most. Send a shorter one.`;
 
-/** `ws` closes a connection by itself after a message that is too long, and gives no reason. */
+/** Adds a reason when the library `ws` closes a connection because of a message that is too long. */
 export class ExplainingWebSocket extends WebSocket {
   override close(code?: number, reason?: string | Buffer): void {
     super.close(code, code === messageTooBig ? tooLong : reason);
@@ -54,7 +54,7 @@ export class Socket implements ProtocolSocket {
     if (this.isOpen) await new Promise((sent) => this.ws.send(text, sent));
   }
 
-  /** A reason has room for 123 bytes. */
+  /** Closes the connection. A long reason is shortened, since WebSocket allows only 123 bytes for it. */
   close(code?: number, reason = '', withinMs = closeTimeoutMs): void {
     this.ws.close(code, Buffer.byteLength(reason) > 123 ? `${reason.slice(0, 40)}…` : reason);
     setTimeout(() => this.ws.terminate(), withinMs).unref();

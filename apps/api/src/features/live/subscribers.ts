@@ -17,6 +17,7 @@ export interface Subscriber {
   readonly association: AssociationId;
   /** The id of the person or the key. */
   readonly id: string;
+  /** The running subscriptions of this connection. */
   readonly watches: Set<Watch>;
 }
 
@@ -24,7 +25,7 @@ export interface Subscriber {
 interface Audience {
   /** The connections of each person or key. */
   readonly byId: Map<string, Set<Subscriber>>;
-  /** The size of the association's log and the minute, when they were last looked at. */
+  /** The size of the association's log and the minute of the last beat, joined into one text for comparing. */
   seen?: string;
   /** A consistency token for the end of the log at that time. */
   atLeast?: string;
@@ -55,20 +56,22 @@ export class Subscribers {
   /** @throws Fault RATE_LIMITED */
   requireRoom({ association, id }: Subscriber, cost: number): void {
     const connections = this.audiences.get(association)?.byId.get(id) ?? [];
-    const running = [...connections].flatMap(({ watches }) => [...watches]);
-    const totalCost = cost + sumBy(running, (watch) => watch.cost);
-    if (running.length < quota.subscriptions && totalCost <= quota.cost) return;
+    const runningWatches = [...connections].flatMap(({ watches }) => [...watches]);
+    const totalCost = cost + sumBy(runningWatches, (watch) => watch.cost);
+    if (runningWatches.length < quota.subscriptions && totalCost <= quota.cost) return;
     const limit = `${quota.subscriptions} subscriptions that cost ${quota.cost} together`;
     throw new Fault('RATE_LIMITED', `You can have ${limit}. End one, or select fewer fields.`, 429);
   }
 
+  /** Returns the consistency token of the last beat. An answer has to include all events up to that token. */
   atLeastIn(association: AssociationId): string | undefined {
     return this.audiences.get(association)?.atLeast;
   }
 
   /**
-   * Marks the subscriptions of an association as outdated if its log has grown. This server's copy of the log has what
-   * other servers wrote too. Rights and answers also change with time, so everything is read again each minute.
+   * Runs several times a second, and marks an association's subscriptions as outdated if its log has grown. The local
+   * copy of the log includes other servers' events. Rights and answers also change with time, so all subscriptions are
+   * also marked once a minute.
    */
   async beat(): Promise<void> {
     const { models, tokens } = this.installation;

@@ -2,11 +2,12 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
 import { clamp } from 'es-toolkit';
 
-/** A turn starts no further job after this time. It is also the shortest rest. */
+/** A turn starts no further job after this many milliseconds. A rest between turns lasts at least as long. */
 const turnMs = 5;
 
 /**
- * A turn waits this long at most. A slower job, such as one that waits for a read model, goes on beside the next ones.
+ * A turn waits at most this long for its jobs. A slower job, such as one that waits for a read model, continues in the
+ * background.
  */
 const maxWaitForJobMs = 50;
 

@@ -1,10 +1,11 @@
-// One running subscription.
+// One running subscription, as an async iterator from which graphql-ws takes the answers. A subscription is either a
+// value, which is sent whenever it has changed, or a feed, which is sent page by page after a cursor.
 import { createHash } from 'node:crypto';
 import type { ExecutionResult } from 'graphql';
 import type { Progress } from '../../core/graphql/context';
 import type { Turns } from './turns';
 
-/** The answer at present. Undefined if the server can't give it yet. */
+/** Computes the present answer. Only a feed has `progress`. Returns undefined if the server can't answer yet. */
 export type Read = (
   cursor: string | undefined,
 ) => Promise<{ result: ExecutionResult; progress?: Progress } | undefined>;
@@ -14,8 +15,9 @@ type Next = IteratorResult<ExecutionResult, undefined>;
 const ended: Next = { done: true, value: undefined };
 
 /**
- * Reads an answer again when it may be outdated, and passes it on only if it differs from the last one. So a person
- * hears nothing of what they may not see. It reads only once the last message is on its way, so no messages pile up.
+ * Reads the answer again when it may be outdated, and sends it only if it differs from the last answer. So a subscriber
+ * learns nothing about changes that the subscriber may not see. The next answer is read only after graphql-ws has asked
+ * for it, so no messages pile up.
  */
 export class Watch implements AsyncIterableIterator<ExecutionResult, undefined> {
   /** Whether it has to be read again at the next periodic check (`Subscribers.beat`), even if the log has not grown. */
@@ -85,7 +87,8 @@ export class Watch implements AsyncIterableIterator<ExecutionResult, undefined> 
     const hash = createHash('sha256').update(JSON.stringify(result)).digest('base64');
     if (hash === this.lastSent) return;
     this.lastSent = hash;
-    // A value that changes with the clock is thus sent at a steady pace, and not when somebody else acts.
+    // A changed value is read again at the next beat. So a value that changes with the clock is sent at every beat, and
+    // the timing of its messages does not reveal when somebody else acts.
     this.wantsNextBeat = true;
     this.send(result);
   }

@@ -19,32 +19,37 @@ import { defineField } from '../../core/fields/define-field';
 import { inspectOnce } from '../../core/rights/inspect';
 
 /** One request checks this many events at most, and lets other requests go first after each step. */
-const mostEvents = 25_000;
+const maxEventsPerRequest = 25_000;
 const eventsInStep = 500;
 
 interface Progress {
   readonly startedAt: Instant;
-  /** The tree of the events that were found to be right. */
+  /** The hash tree of the events that have passed the check. */
   readonly tree: Frontier;
+  /** The number of the event at which a fault was found. */
   readonly faultAt?: number;
 }
 
 /** Checks further events, from where the last check ended. Sets `faultAt` if an event or the tree's root is wrong. */
-export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree, from: Progress): Promise<Progress> {
-  const { association, size, root } = stored;
-  const last = Math.min(size, from.tree.size + mostEvents);
-  let { tree } = from;
-  for (const row of log.rows(association, tree.size + 1, last)) {
+export async function continueCheck(
+  log: Pick<LogRows, 'rows'>,
+  storedTree: LogTree,
+  startingProgress: Progress,
+): Promise<Progress> {
+  const { association, size, root } = storedTree;
+  const lastSequence = Math.min(size, startingProgress.tree.size + maxEventsPerRequest);
+  let { tree } = startingProgress;
+  for (const row of log.rows(association, tree.size + 1, lastSequence)) {
     if (row.sequence !== tree.size + 1 || findFaultInRow(association, row)) break;
     tree = withLeaf(tree, row.leaf);
     if (tree.size % eventsInStep === 0) await nextTurn();
   }
-  if (tree.size < last) return { ...from, tree, faultAt: tree.size + 1 };
+  if (tree.size < lastSequence) return { ...startingProgress, tree, faultAt: tree.size + 1 };
   const hasOtherRoot = tree.size === size && !Buffer.from(calculateTreeRoot(tree)).equals(root);
-  return { ...from, tree, ...(hasOtherRoot && { faultAt: size }) };
+  return { ...startingProgress, tree, ...(hasOtherRoot && { faultAt: size }) };
 }
 
-/** How far each association's check has come. It is kept in memory only. */
+/** Returns the progress of each association's check. `oncePerState` keeps one such map for each log, in memory only. */
 const getProgressByAssociation = oncePerState((_log: LogRows) => new Map<AssociationId, Progress>());
 
 const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {
@@ -68,16 +73,23 @@ export const logCheck = defineField('Query', 'logCheck', {
     const { association } = viewer;
     const { log, clock } = models;
     const progressByAssociation = getProgressByAssociation(log);
-    const earlier = progressByAssociation.get(association);
+    const earlierProgress = progressByAssociation.get(association);
     const now = clock.now();
-    const isRecent = earlier !== undefined && now < daysAfter(earlier.startedAt, 1);
-    const from = isRecent ? earlier : { startedAt: now, tree: emptyFrontier };
-    const stored = orThrow(
+    const isRecent = earlierProgress !== undefined && now < daysAfter(earlierProgress.startedAt, 1);
+    const startingProgress = isRecent ? earlierProgress : { startedAt: now, tree: emptyFrontier };
+    const storedTree = orThrow(
       log.trees().find((tree) => tree.association === association),
       'the tree of the association',
     );
-    const progress = from.faultAt ? from : await continueCheck(log, stored, from);
+    const progress = startingProgress.faultAt
+      ? startingProgress
+      : await continueCheck(log, storedTree, startingProgress);
     progressByAssociation.set(association, progress);
-    return { size: stored.size, checked: progress.tree.size, faultAt: progress.faultAt, startedAt: progress.startedAt };
+    return {
+      size: storedTree.size,
+      checked: progress.tree.size,
+      faultAt: progress.faultAt,
+      startedAt: progress.startedAt,
+    };
   },
 });

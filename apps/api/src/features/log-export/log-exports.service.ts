@@ -28,8 +28,11 @@ import { inspect, isFull } from '../../core/rights/inspect';
 /** Other requests are answered after this many characters were written. */
 const stepLength = 200_000;
 
-/** An event takes some 30 µs. The longest log costs half of the budget that a person can save up. */
-const exportCost = (events: number): number => Math.min(2_000 + 3 * events, 250_000);
+/**
+ * Returns what an export costs of a person's work budget, which limits the load that the person can cause. An event
+ * takes about 30 µs. The cost is capped at half of the budget that a person can save up.
+ */
+const exportCost = (eventCount: number): number => Math.min(2_000 + 3 * eventCount, 250_000);
 
 interface Contents {
   readonly trees: readonly LogTree[];
@@ -60,12 +63,12 @@ const contentsOfExport = defineQuery({
   },
 });
 
-/** In GraphQL, a withheld answer has the status 200. Here the whole request is refused. */
-function withStatus(error: unknown): never {
+/** Throws the error again. The fault FORBIDDEN has the HTTP status 200 for GraphQL, and gets 403 for this download. */
+function rethrowWithHttpStatus(error: unknown): never {
   throw error instanceof Fault && error.code === 'FORBIDDEN' ? new Fault(error.code, error.message, 403) : error;
 }
 
-/** Sends the log as `jointly audit export` writes it, without keys to names. */
+/** Sends the log in the format of `jointly audit export`. The keys that decrypt names are not included. */
 @Injectable()
 export class LogExports {
   constructor(
@@ -74,11 +77,16 @@ export class LogExports {
     @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
-  /** The header `jointly-events` has the number of events, for a progress bar. @throws Fault FORBIDDEN, RATE_LIMITED */
+  /**
+   * Streams the export as a download. The header `jointly-events` has the number of events, for a progress bar.
+   * @throws Fault FORBIDDEN, RATE_LIMITED
+   */
   async send(context: RequestContext, reply: FastifyReply): Promise<FastifyReply> {
     this.budget.spend(context.holder, exportCost(0));
-    const { events, readContents } = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
-    this.budget.spend(context.holder, exportCost(events));
+    const { events: eventCount, readContents } = await this.queries
+      .ask(context, contentsOfExport, {})
+      .catch(rethrowWithHttpStatus);
+    this.budget.spend(context.holder, exportCost(eventCount));
     const contents = await readContents();
     const { association, size } = orThrow(contents.trees.at(-1), 'the tree of the exported association');
     return reply
