@@ -43,7 +43,7 @@ interface Notice {
   /** Identifies the notice, so that a supplier gets it only once. */
   readonly key: string;
   readonly supplierIds: readonly string[];
-  /** Why it is sent, unless it is the reminder. */
+  /** The reason for the notice: the time of a restore, or of a move of the deadline. A plain reminder has none. */
   readonly cause?: Pick<BidReminderParts, 'restoredAt' | 'movedAt'>;
   /** Runs after sending, to record the notice in the tender. Without it, `key` alone prevents a repeat. */
   readonly onSent?: (supplierId: string) => Promise<unknown>;
@@ -51,23 +51,26 @@ interface Notice {
 
 type SentMessage = Readonly<{ personId: string; messageId: string; channel: Contact }>;
 
+/** A notice with a function that writes its text. */
 type WrittenNotice = Notice & { readonly letter: () => Letter };
 
+/** Lists the notices about a tender, each with the suppliers who are to get it. That may be no supplier at all. */
 function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModels): Notice[] {
   const { tenderId, closesAt, supplierIds, move } = tender;
   const now = models.clock.now();
   const restoredAt = restoredWhileSealed(tender, models);
-  const unawareOfMove = listUntoldSuppliers(tender, now);
+  const suppliersUnawareOfMove = listUntoldSuppliers(tender, now);
+  // Each move of the deadline gives new keys, so that suppliers are notified and reminded again.
   const deadlineKey = move ? `${tenderId} ${closesAt} ${move.at}` : tenderId;
   const moveNotice: Notice = {
     key: `${deadlineKey} moved`,
-    supplierIds: unawareOfMove,
+    supplierIds: suppliersUnawareOfMove,
     cause: ifSet({ movedAt: move?.at }),
     onSent: (id) => sendAsSystem(RecordBidDeadlineTold, { purchaseId, supplierIds: [id], closesAt }, models),
   };
   const reminder: Notice = {
     key: deadlineKey,
-    supplierIds: difference(listSuppliersToRemind(tender, now), unawareOfMove),
+    supplierIds: difference(listSuppliersToRemind(tender, now), suppliersUnawareOfMove),
     onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models),
   };
   if (!restoredAt || closesAt <= now) return [moveNotice, reminder];
@@ -76,8 +79,8 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
 }
 
 /**
- * Tells invited suppliers of a moved deadline for bids, reminds them on the day before it, and asks them to bid again
- * after a restore. Officers tell those whom no message reaches.
+ * Tells invited suppliers of a moved deadline for bids, reminds them on the day before the deadline, and asks them to
+ * bid again after a restore. If no message reaches a supplier, an officer has to tell that supplier.
  */
 export async function remindSuppliers(settings: AssociationDocument, dependencies: Dependencies): Promise<void> {
   const { id: association, name, locale, timeZone } = settings;
@@ -87,8 +90,9 @@ export async function remindSuppliers(settings: AssociationDocument, dependencie
   for (const { id: purchaseId, title } of entries) {
     const state = await loadPurchase(purchaseId, models);
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
-    const [owner] = await models.consortia.consortiaById([bookOf(purchaseId)]);
-    const letterParts = { association: owner?.title ?? name, title, closesAt: state.tender.closesAt, timeZone };
+    // If the purchase is in the book of a consortium, the letter comes in the name of that consortium.
+    const [consortium] = await models.consortia.consortiaById([bookOf(purchaseId)]);
+    const letterParts = { association: consortium?.title ?? name, title, closesAt: state.tender.closesAt, timeZone };
     for (const notice of listNotices(state, state.tender, models)) {
       const letter = () => letters.bidReminder(locale ?? 'en', { ...letterParts, ...notice.cause });
       for (const supplier of await models.directory.suppliersById(notice.supplierIds))
@@ -111,7 +115,7 @@ async function sendNotice(
 ) {
   const { id: association, timeZone } = settings;
   const models = dependencies.models.of(association);
-  // Only people can stop messages. So none of the supplier's contacts is left out.
+  // The empty list stands for the stopped contacts, since a supplier can't stop messages.
   const [firstContact] = contactsFor(supplier, [], models);
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
@@ -119,38 +123,42 @@ async function sendNotice(
   const messages = await loadMessages(personId, models);
   if (firstContact?.contact !== dependencies.channel) return;
   if (!isTimeForMessage(messages, now, localTime(now, timeZone).hour)) return;
-  // Only the last message is known, so its `about` also has the keys of the notices that were sent before it.
-  const { last } = messages;
-  const wasRefused = last?.isRefused && last.about.includes(notice.key);
+  // The state keeps no list of all messages. So each message carries the keys in `about`: first the key of its own
+  // notice, and then the keys of the notices that were sent earlier.
+  const { last: lastMessage } = messages;
+  const wasRefused = lastMessage?.isRefused && lastMessage.about.includes(notice.key);
   if (wasRefused) return;
-  // A message that is still open was not delivered, so its own key, the first, does not count as sent.
-  const sentKeys = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
-  const wasSent = sentKeys.includes(notice.key) && (!notice.onSent || last?.isDone);
+  // An open message is not delivered yet, so the key of its own notice does not count as sent.
+  const sentKeys = lastMessage && isOpen(lastMessage, now) ? lastMessage.about.slice(1) : (lastMessage?.about ?? []);
+  // A notice with `onSent` is recorded in the tender. It counts as sent only if the last message is done.
+  const wasSent = sentKeys.includes(notice.key) && (!notice.onSent || lastMessage?.isDone);
   if (wasSent) return;
   const about = uniq([notice.key, ...sentKeys]).slice(0, mostInMessage);
   const [claimEvent] = (await sendAsSystem(ClaimMessage, { personId, about }, models)).events;
-  // Without an event, another server has claimed the message.
+  // A server claims a message in the log before it sends it. If no event comes back, another server was faster.
   if (!claimEvent) return;
   const { contact: channel, address } = firstContact;
   const messageId = claimEvent.data['messageId'] as string;
   await deliver(notice, address, { personId, channel, messageId }, models, dependencies);
 }
 
+/** Hands a notice to the channel, and records that the message was sent or that the address was refused. */
 async function deliver(
   notice: WrittenNotice,
   address: string,
-  sent: SentMessage,
+  sentMessage: SentMessage,
   models: ReadModels,
   dependencies: Dependencies,
 ) {
-  const { personId, channel, messageId } = sent;
+  const { personId, channel, messageId } = sentMessage;
   const send = orThrow(dependencies.channels[channel], 'the channel of a message');
   const sending = send(address, messageId, notice.letter());
   const { doubt } = await sending.catch(async (error: unknown) => {
-    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sent, models, messageId);
+    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sentMessage, models, messageId);
     throw error;
   });
+  // `doubt` is the channel's reason to think that the message may not have arrived.
   if (doubt) dependencies.log.warn({ why: doubt }, 'a text message to a supplier may be lost; it is not sent again');
   else await notice.onSent?.(personId);
-  await sendAsSystem(RecordMessageSent, sent, models, messageId);
+  await sendAsSystem(RecordMessageSent, sentMessage, models, messageId);
 }

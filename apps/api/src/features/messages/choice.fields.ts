@@ -20,6 +20,7 @@ export const myMessages = defineField('Query', 'myMessages', {
   description: 'On which ways, at which hour and in which language the viewer gets messages.',
   type: choiceShape,
   waitsFor: [],
+  // A person may ask this even if they have no role or mandate in the association.
   isAboutViewer: () => true,
   async answer({ person }, _args, models): Promise<Static<typeof choiceShape>> {
     const state = await loadMessages(person, models);

@@ -10,14 +10,18 @@ import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { describeFailure } from './outbox';
 
-/** The seconds before each try to send a code. Somebody waits for it, so they are short. */
+/** The pause before each try to send a code, in seconds. The pauses are short, since a person waits for the code. */
 const secondsBeforeTries = [0, 2, 10, 60, 240];
 
+/** One sign-in code on its way to one person. */
 interface Delivery {
   readonly association: AssociationId;
   readonly personId: PersonId;
   readonly contact: Contact;
   readonly address: string;
+  /**
+   * Each code belongs to a sign-in sheet, even if it is not printed. The sheet's id also serves as the message's id.
+   */
   readonly sheetId: string;
   readonly letter: Letter;
 }
@@ -31,26 +35,27 @@ export class CodeDeliveries {
    */
   readonly brokenChannels = new Map<string, string>();
   /** The codes that are not delivered yet, each with the reason why its last try failed. */
-  private readonly pending = new Map<Delivery, string | undefined>();
+  private readonly pendingDeliveries = new Map<Delivery, string | undefined>();
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
   ) {}
 
-  /** Why the codes that are still being tried have failed. */
+  /** The reasons why the codes that are still being tried have failed so far, as sentences for the health report. */
   get faults(): string[] {
-    return uniq(compact([...this.pending.values()])).map(
+    return uniq(compact([...this.pendingDeliveries.values()])).map(
       (reason) => `A code to sign in is not delivered yet: ${reason}`,
     );
   }
 
+  /** Tries to deliver a code until a try succeeds. If all tries fail, the failure is recorded in the log. */
   async send(delivery: Delivery): Promise<void> {
-    this.pending.set(delivery, undefined);
+    this.pendingDeliveries.set(delivery, undefined);
     try {
       for (const seconds of secondsBeforeTries) {
         if (seconds > 0) await sleep(seconds * 1_000, undefined, { ref: false });
-        const isGivenUp = !this.pending.has(delivery);
+        const isGivenUp = !this.pendingDeliveries.has(delivery);
         if (isGivenUp) return;
         const isDone = await this.tryOnce(delivery);
         if (isDone) return;
@@ -58,25 +63,27 @@ export class CodeDeliveries {
       }
       await this.giveUp(delivery);
     } finally {
-      this.pending.delete(delivery);
+      this.pendingDeliveries.delete(delivery);
     }
   }
 
-  /** The tries end with the server, so the log has to say which codes were not sent. */
+  /**
+   * Records all undelivered codes as failed. It is called when the server stops, since the tries end with the server.
+   */
   async giveUpAll(): Promise<void> {
-    await mapAsync([...this.pending.keys()], (delivery) => this.giveUp(delivery));
+    await mapAsync([...this.pendingDeliveries.keys()], (delivery) => this.giveUp(delivery));
   }
 
   private async giveUp(delivery: Delivery): Promise<void> {
     const { association, personId, contact: sentTo, sheetId } = delivery;
-    if (!this.pending.delete(delivery)) return;
+    if (!this.pendingDeliveries.delete(delivery)) return;
     const models = this.installation.models.of(association);
     await sendAsSystem(RecordSignInCodeFailed, { sheetId, personId, sentTo }, models).catch((err: unknown) =>
       this.log.warn({ err, personId }, 'a code to sign in was not sent, and this could not be recorded'),
     );
   }
 
-  /** Returns whether no further try is needed. */
+  /** Sends the code once. Returns true if no further try is needed: the code was sent, or the address was refused. */
   private async tryOnce(delivery: Delivery): Promise<boolean> {
     const { association, personId, contact, address, sheetId, letter } = delivery;
     try {
@@ -84,12 +91,12 @@ export class CodeDeliveries {
     } catch (error) {
       if (!(error instanceof AddressRefused)) {
         const reason = describeFailure(error as Error);
-        if (this.pending.has(delivery)) this.pending.set(delivery, reason);
+        if (this.pendingDeliveries.has(delivery)) this.pendingDeliveries.set(delivery, reason);
         this.log.warn({ personId, why: reason }, 'a code to sign in could not be sent');
         return false;
       }
-      const refused = { personId, messageId: sheetId, channel: contact, isFinal: true };
-      await sendAsSystem(RecordMessageRefused, refused, this.installation.models.of(association));
+      const refusedMessage = { personId, messageId: sheetId, channel: contact, isFinal: true };
+      await sendAsSystem(RecordMessageRefused, refusedMessage, this.installation.models.of(association));
     }
     return true;
   }

@@ -13,10 +13,13 @@ import { openConsole } from '../../core/pages/console';
 import type { Settings } from '../../core/settings/settings';
 import type { Topic } from './tasks';
 
-/** The end of a person's id in a link, which says to whom a code is sent if they have to sign in. */
+/**
+ * Returns the last eight characters of a person's id. The links in messages carry them, so that the server knows to
+ * whom it has to send a sign-in code if the reader is not signed in.
+ */
 export const shortId = (person: string): string => person.slice(-8);
 
-/** A short link has this many characters of the person's id, and then a random code. */
+/** The number of characters from the end of a person's id that a short link contains. A random code follows them. */
 export const personInLink = 4;
 
 /** Eight random digits and lower-case letters. */
@@ -30,10 +33,14 @@ interface Addressee {
   readonly personId: PersonId;
   readonly state: MessagesState;
   readonly language: string;
+  /** False if the letter must not name amounts of money, because several people share the address. */
   readonly withAmounts: boolean;
 }
 
-/** Writes letters in the words of the console, with the rights of the person who gets them. */
+/**
+ * Writes the texts of messages, which are called letters. The console (the web pages) has the wording. It reads the
+ * data for a letter with the rights of the person who gets the letter.
+ */
 @Injectable()
 export class Letters {
   /** The address at which people reach this server. The settings require one if messages are sent. */
@@ -48,14 +55,16 @@ export class Letters {
   }
 
   /**
-   * The message about those of the topics that are new to the person, what its short link stands for, and the commands
-   * for after it was sent. Undefined if there is nothing to say.
+   * Writes the message about the topics that are new to the person. Returns undefined if there is nothing to say.
+   * - `letter` is the text to send.
+   * - `whenSent` lists the commands to carry out after the letter was sent.
+   * - `link` has the hash of the short link's code, and the path of the page that the short link opens.
    */
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
     const { origin, installation } = this;
     const now = installation.time.now();
     const newTopics = newAmong(topics, state, now);
-    const toldKeys = lastTold(state)?.about ?? [];
+    const keysOfLastMessage = lastTold(state)?.about ?? [];
     const code = newLinkCode();
     const links = await this.linksOf(association, person);
     const letter = await openConsole().messageOf(
@@ -70,7 +79,9 @@ export class Letters {
         isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
         printedLinkIds: newTopics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
         news: newTopics.flatMap(({ news }) => news ?? []),
-        tasks: newTopics.flatMap(({ key, task }) => (task ? [{ ...task, isRepeated: toldKeys.includes(key) }] : [])),
+        tasks: newTopics.flatMap(({ key, task }) =>
+          task ? [{ ...task, isRepeated: keysOfLastMessage.includes(key) }] : [],
+        ),
       },
     );
     if (!letter) return undefined;
@@ -79,7 +90,10 @@ export class Letters {
     return { letter, whenSent, link: { code: links.hashOf(code), path } };
   }
 
-  /** What makes the links in a person's messages valid. It changes when they are signed out everywhere. */
+  /**
+   * Derives the secret parts of the links in a person's messages. These parts change when the person is signed out
+   * everywhere, so older links stop working.
+   */
   async linksOf(association: AssociationId, person: PersonId) {
     const { models, keys } = this.installation;
     const { state } = await models.load<PersonState>(personStream(association, person));
@@ -87,7 +101,10 @@ export class Letters {
     return {
       /** The end of the address of the page on which a person stops messages without signing in. */
       choicePage: `${association}.${person}.${keys.secrets.messagesPage(association, holder)}`,
-      /** What the log has in place of a short link's code. With the code, a reader could stop the person's messages. */
+      /**
+       * Hashes the code of a short link. The log stores only this hash, since a reader of the log could stop the
+       * person's messages with the code itself.
+       */
       hashOf: (code: string) => keys.secrets.fingerprint(`short link of ${association} ${holder} ${code}`).slice(0, 16),
     };
   }
@@ -95,9 +112,11 @@ export class Letters {
   /** Returns a function that sends GraphQL queries with the person's rights. */
   private askingAs(association: AssociationId, person: PersonId): Asker['ask'] {
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();
-    // `signInBy` is who recorded the login and could sign in as the person. Here nobody signs in, so it names nobody else.
+    // `signInBy` names whoever recorded a person's login, and so could sign in as that person. No login is used here,
+    // so it names the person themselves.
     const reader: AssociationPerson = { association, person, signInBy: person };
-    // `reader` gives the request the person's rights. With a login of its own, it does not use up their work budget.
+    // `reader` gives the request the person's rights. `holder` is the login whose work budget the request uses up. It
+    // is a separate login, so that writing messages does not use up the person's own budget.
     const holder = { issuer: 'urn:jointly:messages', subject: person };
     return (document, variables = {}) =>
       http.graphql(
@@ -107,14 +126,14 @@ export class Letters {
       ) as Promise<Answer>;
   }
 
-  /** Reminds a supplier of the deadline for bids. */
+  /** Writes the letter that reminds a supplier of the deadline for bids. */
   bidReminder(language: string, parts: BidReminderParts): Letter {
     return openConsole().bidReminder(language, parts);
   }
 
-  /** A code to sign in, with a link that then opens the page that the person wanted to see. */
-  code(language: string, then: string, parts: Omit<CodeParts, 'link'>): Letter {
-    const link = `${this.origin}/enter/${parts.code}?then=${encodeURIComponent(then)}`;
+  /** Writes the letter with a sign-in code. Its link signs the person in, and then opens the page at `targetPath`. */
+  code(language: string, targetPath: string, parts: Omit<CodeParts, 'link'>): Letter {
+    const link = `${this.origin}/enter/${parts.code}?then=${encodeURIComponent(targetPath)}`;
     return openConsole().codeMessage(language, { ...parts, link });
   }
 }

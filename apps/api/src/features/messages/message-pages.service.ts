@@ -19,7 +19,10 @@ import { personInLink, shortId, Letters } from './letters.service';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { contactsFor, listPeople } from './people';
 
-/** The cost of asking for a code. It is high, since all contacts are decrypted to find the person. */
+/**
+ * What a request for a code takes from the work budget, which limits the rate of requests. The cost is high, since all
+ * contacts are decrypted to find the person.
+ */
 const costOfCode = 20 * costOfMillisecond;
 
 /** Matches the start of "<association>.<person>.<secret>", which names a person's page about messages. */
@@ -37,22 +40,24 @@ export class MessagePages implements MessageServer {
   ) {}
 
   /**
-   * Sends a code to everybody whom `to` names: a telephone number, an e-mail address, or the end of the id in a link.
-   * Each code is for one person, since several may share a telephone. The caller does not learn who is known here.
-   * @param then the path of the page that the person wanted to see. It begins with the association's id, or is "/" for
-   * the first page, which belongs to none.
+   * Sends a sign-in code to everybody whom `recipient` names. Each person gets a code of their own, since several
+   * people may share a telephone. Nothing is returned, so the caller does not learn who is known here.
+   * @param recipient a telephone number, an e-mail address, or the end of a person's id from the link in a message
+   * @param targetPath the path of the page that the person wanted to see. It begins with the association's id. The path
+   * "/" belongs to no association, so the person is then searched in all associations.
    */
-  sendCodes(to: string, then: string): void {
+  sendCodes(recipient: string, targetPath: string): void {
     this.budget.spend(anonymousHolder, costOfCode);
-    const association = then.split('/')[1] as AssociationId;
-    const sending = then === '/' ? this.sendEverywhere(to) : this.sendTo(association, to, then);
+    const association = targetPath.split('/')[1] as AssociationId;
+    const sending =
+      targetPath === '/' ? this.sendEverywhere(recipient) : this.sendTo(association, recipient, targetPath);
     sending.catch(this.logFailure);
   }
 
   private readonly logFailure = ({ code, name }: Error & { readonly code?: string }): void =>
     this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
 
-  /** Sends each person on an approved sheet one whole code, as soon as they have a confirmed contact. */
+  /** Sends each person on an approved sign-in sheet their code, once, as soon as they have a confirmed contact. */
   async sendCodesOfSheets(): Promise<void> {
     for await (const { association, person, sheet } of this.peopleOnSheets())
       await this.sendCode(association, person, `/${association.id}`, [], `${sheet.sheetId} ${person.id}`);
@@ -63,13 +68,16 @@ export class MessagePages implements MessageServer {
     for await (const { association, person, sheet } of this.peopleOnSheets()) {
       const models = this.installation.models.of(association.id);
       const { failedCodes = [] } = await loadSignIn(models);
-      const failed = failedCodes.find(({ personId }) => personId === person.id);
-      if (!failed || (await loadSignedIn([sheet], models)).has(person.id)) continue;
-      await this.sendCode(association, person, `/${association.id}`, [], `${failed.sheetId} again`);
+      const failedCode = failedCodes.find(({ personId }) => personId === person.id);
+      if (!failedCode || (await loadSignedIn([sheet], models)).has(person.id)) continue;
+      await this.sendCode(association, person, `/${association.id}`, [], `${failedCode.sheetId} again`);
     }
   }
 
-  /** A sheet lists people who get sign-in codes. Yields the people on all sheets whose codes are valid. */
+  /**
+   * Yields the people on all sign-in sheets whose codes are valid. A sign-in sheet lists people who get sign-in codes.
+   * A sheet that a person requested for themselves (`isOwn`) is left out.
+   */
   private async *peopleOnSheets() {
     for (const id of await this.installation.models.acrossAssociations.associationIds()) {
       const models = this.installation.models.of(id);
@@ -83,7 +91,11 @@ export class MessagePages implements MessageServer {
     }
   }
 
-  /** The page that a short link in a text message stands for. Undefined if no person has this link. */
+  /**
+   * Finds the page that a short link in a text message stands for. Returns undefined if no person has this link.
+   * @param id the association's id
+   * @param token the end of the person's id, followed by the link's random code
+   */
   async behindShortLink(id: string, token: string) {
     const association = id as AssociationId;
     const models = this.installation.models.of(association);
@@ -101,37 +113,41 @@ export class MessagePages implements MessageServer {
     return undefined;
   }
 
-  /** Each further association costs as much as a request of its own. */
-  private async sendEverywhere(to: string): Promise<void> {
+  /** Sends codes to the matching people in all associations. Each association costs as much as a request of its own. */
+  private async sendEverywhere(recipient: string): Promise<void> {
     const associationIds = await this.installation.models.acrossAssociations.associationIds();
     for (const [index, association] of associationIds.entries()) {
       if (index > 0) this.budget.spend(anonymousHolder, costOfCode);
-      await this.sendTo(association, to, `/${association}`);
+      await this.sendTo(association, recipient, `/${association}`);
     }
   }
 
-  private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {
+  /** Sends a code to each person of one association whom `recipient` names. */
+  private async sendTo(association: AssociationId, recipient: string, targetPath: string): Promise<void> {
     const models = this.installation.models.of(association);
-    // While the directory is behind the log, it may still have a number that was replaced.
+    // The directory has to catch up with the log first, or it may still have a telephone number that was replaced.
     await models.status.waitFor([directory.name], await models.head(), 60_000);
     const associationDocument = await models.directory.association();
     if (!associationDocument) return;
-    // Brings a telephone number or an e-mail address into the form in which contacts are stored. A number
-    // without a country code gets that of the association's country.
-    const typedContacts = await withContacts({ phone: to, email: to }, () =>
+    // `withContacts` brings the typed text into the form in which contacts are stored, once as a telephone number and
+    // once as an e-mail address. Its second argument supplies the association, whose country completes a number that
+    // has no country code.
+    const typedContacts = await withContacts({ phone: recipient, email: recipient }, () =>
       Promise.resolve(associationDocument as never),
     );
-    // `models.name` opens any sealed text, here a number or an address.
+    // `models.name` decrypts any personal text, here a telephone number or an e-mail address.
     const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
-      to === shortId(id) ||
+      recipient === shortId(id) ||
       models.name(phone) === typedContacts['phone'] ||
       models.name(email) === typedContacts['email'];
     const people = (await listPeople(models)).filter(isNamed);
-    await mapAsync(people, (person) => this.sendCode(associationDocument, person, then, Object.values(typedContacts)));
+    await mapAsync(people, (person) =>
+      this.sendCode(associationDocument, person, targetPath, Object.values(typedContacts)),
+    );
   }
 
   /**
-   * How messages reach a person, after a change if there is one.
+   * Returns a person's choices about messages. If `change` is given, it is recorded first.
    * @param pageId the end of the address of the person's page about messages
    * @returns undefined if this server did not issue the address, or the person was signed out everywhere since
    */
@@ -154,7 +170,7 @@ export class MessagePages implements MessageServer {
   private async sendCode(
     associationDocument: AssociationDocument,
     person: PersonDocument,
-    then: string,
+    targetPath: string,
     typedContacts: readonly unknown[],
     sheetKey?: string,
   ): Promise<void> {
@@ -164,20 +180,22 @@ export class MessagePages implements MessageServer {
     const { id: personId } = person;
     const state = await loadPerson(personId, models);
     const messages = await loadMessages(personId, models);
-    const refused = await refusedContacts(personId, messages, models);
+    const unusableContacts = await refusedContacts(personId, messages, models);
     // A person who asks for a code gets it, even if they stopped other messages.
     const confirmedContacts = contactsFor(person, [], models).filter(({ contact }) =>
       isContactConfirmed(state, contact),
     );
-    // Somebody who lost their telephone types their e-mail address.
-    const chosen =
+    // The contact that the person typed is preferred, since somebody who lost their telephone types their e-mail
+    // address.
+    const chosenContact =
       confirmedContacts.find(({ address }) => typedContacts.includes(address)) ??
-      confirmedContacts.find(({ contact }) => !refused.includes(contact));
-    if (!chosen) return;
-    const { contact, address } = chosen;
-    // After a refusal, the sheet's code goes once more: to the other contact, or to the corrected one.
-    const afterRefusal = messages.refusedAt ? ` ${contact} ${messages.refusedAt[contact] ?? ''}` : '';
-    const idempotencyKey = sheetKey && sheetKey + afterRefusal;
+      confirmedContacts.find(({ contact }) => !unusableContacts.includes(contact));
+    if (!chosenContact) return;
+    const { contact, address } = chosenContact;
+    // If an address was refused, the idempotency key changes. So the code of a sheet is sent once more: to the other
+    // contact, or to the corrected one.
+    const keySuffixAfterRefusal = messages.refusedAt ? ` ${contact} ${messages.refusedAt[contact] ?? ''}` : '';
+    const idempotencyKey = sheetKey && sheetKey + keySuffixAfterRefusal;
     const [codeEvent] = (await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey)).events;
     if (!codeEvent) return;
     // Each code belongs to a sheet, even if it is the only one and is not printed.
@@ -185,8 +203,8 @@ export class MessagePages implements MessageServer {
     const code = keys.secrets.signInCode(association, sheetId, personId).join('');
     const { language = locale ?? 'en' } = messages.choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
-    const letter = this.letters.code(language, then, parts);
-    // The codes of other associations do not wait for this one.
+    const letter = this.letters.code(language, targetPath, parts);
+    // The delivery is not awaited, so that the codes of other associations do not wait for its retries.
     this.deliveries.send({ association, personId, contact, address, sheetId, letter }).catch(this.logFailure);
   }
 }

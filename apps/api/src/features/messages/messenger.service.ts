@@ -28,13 +28,17 @@ const maxPause = 60_000;
 /** A channel that failed at the start is tried rarely, since providers lock an account after many wrong passwords. */
 const pauseAfterFailedStart = 15 * 60_000;
 
+/** Starts and stops the loops that send messages, and reports their health. */
 @Injectable()
 export class Messenger implements OnModuleDestroy {
   private readonly stopping = new AbortController();
   private running: Promise<unknown> = Promise.resolve();
   private outboxes: readonly Outbox[] = [];
-  /** Set when a channel has passed its check, until the codes that failed earlier were sent again. */
+  /**
+   * True from the moment that a channel passes its check until the sign-in codes that failed earlier are sent again.
+   */
   private shouldResendCodes = false;
+  /** The call of `begin` that is under way, if there is one. */
   private beginning: Promise<void> | undefined;
 
   constructor(
@@ -46,6 +50,7 @@ export class Messenger implements OnModuleDestroy {
   ) {}
 
   get health(): NamedHealth {
+    // The fault of an outbox counts only while a retry is planned.
     const outboxFaults = this.outboxes.flatMap(({ fault, retryAt }) => (fault && retryAt !== never ? [fault] : []));
     const sendingFaults = [...outboxFaults, ...this.codes.faults];
     const faults = sendingFaults.length > 0 ? sendingFaults : [...this.codes.brokenChannels.values()];
@@ -53,7 +58,7 @@ export class Messenger implements OnModuleDestroy {
     return { name: 'messages', ...healthy, ...(error && { state: 'retrying', error }) };
   }
 
-  /** Does nothing if the installation has no way to send messages, such as e-mail. */
+  /** Starts one loop for each channel. It does nothing if the installation has no channel, such as e-mail. */
   start(): void {
     const { installation, log, letters, stopping } = this;
     if (installation.models.contacts.length === 0) return;
@@ -66,13 +71,17 @@ export class Messenger implements OnModuleDestroy {
 
   async onModuleDestroy(): Promise<void> {
     this.stopping.abort();
-    // A silent mail server can hold the loops up until the server is killed, and they can begin further codes.
+    // Undelivered codes are recorded as failed twice. The first time is at once, because a silent mail server can hold
+    // up the loops until this server is killed. The second time covers the codes that the loops began meanwhile.
     await this.codes.giveUpAll();
     await this.running;
     await this.codes.giveUpAll();
   }
 
-  /** Shows a wrong password at the start, before the first message fails. The server does not wait for it. */
+  /**
+   * Checks a channel again and again until it works. So a wrong password shows when the server starts, before the first
+   * message fails. The start of the server does not wait for this check.
+   */
   private async tryChannel(name: string, channel: Channel): Promise<void> {
     const { signal } = this.stopping;
     while (!signal.aborted) {
@@ -93,18 +102,19 @@ export class Messenger implements OnModuleDestroy {
     }
   }
 
+  /** The loop of one channel: it sends what is due and pauses, until the server stops. */
   private async run(outbox: Outbox): Promise<void> {
     const { signal } = this.stopping;
     let mark = '';
     while (!signal.aborted) {
-      outbox.searched = 0;
+      outbox.searchCount = 0;
       try {
         mark = await this.sendDueMessages(outbox, mark);
       } catch (err) {
-        // Messages wait for read models that are late.
+        // A read model that is behind the log is no error. The next round tries again.
         if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
       }
-      const pause = Math.min(minPause + pausePerPerson * outbox.searched, maxPause);
+      const pause = Math.min(minPause + pausePerPerson * outbox.searchCount, maxPause);
       await sleep(pause, undefined, { signal }).catch(() => undefined);
     }
   }
@@ -140,7 +150,10 @@ export class Messenger implements OnModuleDestroy {
     return mark;
   }
 
-  /** The first round on a new or restored log notes the tasks that wait already, and sends nothing about them. */
+  /**
+   * Runs once on a new or restored log. It records the tasks that are open already as known to their people, so that no
+   * messages are sent about these old tasks.
+   */
   private async begin(): Promise<void> {
     const { models, identity, executor } = this.installation;
     const log = `${identity.logId}_${identity.restoreEpoch}`;

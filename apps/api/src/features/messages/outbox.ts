@@ -46,9 +46,10 @@ interface AssociationContext extends AssociationDocument {
 }
 
 /**
- * Writes about the tasks that wait now, so that no message is about a task that was done already. Before a server sends
- * a message, it claims it in the log, so that no other server sends it. If the server is killed or the receiver does not
- * answer, the message is sent again later with the same id.
+ * Writes and sends the messages of one channel. There is no queue: each message is written from the tasks that are open
+ * at that moment, so no message is about a task that is done already.
+ * Before a server sends a message, it claims the message in the log, so that no other server sends it. If the server is
+ * killed or the receiver does not answer, the message is sent again later with the same id.
  */
 export class Outbox {
   /** When the next message that could not be sent is tried again. */
@@ -56,7 +57,7 @@ export class Outbox {
   /** Why the last message that failed was not delivered. */
   fault?: string;
   /** The number of people whose tasks were searched. */
-  searched = 0;
+  searchCount = 0;
   private lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -73,7 +74,7 @@ export class Outbox {
     }
   }
 
-  /** Records what waits now as told, without sending it. */
+  /** Records all open tasks and news as known to their people, without sending a message. */
   async noteAll(): Promise<void> {
     for (const association of await this.associations())
       await this.forEveryone(association, async ({ models }, { personId }) => {
@@ -88,7 +89,7 @@ export class Outbox {
     return mapAsync(ids, async (id) => orThrow(await models.of(id).directory.association(), 'a listed association'));
   }
 
-  /** Calls `visit` for each person whose preferred channel this is. A failure is noted, and the others go on. */
+  /** Calls `visit` for each person who prefers this channel. A failure is kept in `fault`, and stops no other visit. */
   private async forEveryone(
     association: AssociationDocument,
     visit: (context: AssociationContext, to: Recipient) => Promise<void>,
@@ -109,6 +110,7 @@ export class Outbox {
     });
   }
 
+  /** Writes, claims and delivers one person's message, if a message is due. */
   private async writeTo(context: AssociationContext, { personId, state, contacts }: Recipient): Promise<void> {
     const { id: association, models, hour, locale } = context;
     const now = models.clock.now();
@@ -120,20 +122,30 @@ export class Outbox {
     const { language = locale ?? 'en' } = state.choice;
     // Amounts are left out if several people share one of the addresses.
     const withAmounts = !contacts.some(({ address }) => context.isShared(address));
-    const written = await this.parts.letters.about(topics, { association, personId, state, language, withAmounts });
-    const link = this.channel === 'PHONE' && written?.link;
-    // If nothing is left to say, the claim only closes a message that could not be sent.
+    const writtenMessage = await this.parts.letters.about(topics, {
+      association,
+      personId,
+      state,
+      language,
+      withAmounts,
+    });
+    // Only a text message uses the short link.
+    const link = this.channel === 'PHONE' && writtenMessage?.link;
+    // If nothing is left to say, the claim has `isOld`. It then only closes an earlier message that could not be sent.
+    // `seen` describes the state that this server saw. The claim has no effect if that state has changed since.
     const claim = {
       personId,
       about: topics.map(({ key }) => key),
       ...(link && { link }),
-      ...(!written && { isOld: true }),
+      ...(!writtenMessage && { isOld: true }),
       seen: sendingMark(state),
     };
-    // The key is random. If two servers used the same key, both would get the event as the result of their own command.
+    // No idempotency key is passed, so the command gets a random one. If two servers used the same key, both would get
+    // the event as the result of their own command, and both would send the message.
     const { events } = await sendAsSystem(ClaimMessage, claim, models);
     // Without an event, another server has claimed the message.
-    if (written && events[0]) await this.deliver(written, context, personId, events[0].data['messageId'] as string);
+    if (writtenMessage && events[0])
+      await this.deliver(writtenMessage, context, personId, events[0].data['messageId'] as string);
   }
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
@@ -142,7 +154,10 @@ export class Outbox {
     if (now < retryAt && retryAt < this.retryAt) this.retryAt = retryAt;
   }
 
-  /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
+  /**
+   * Sends a message and records the result. The person is read again first, since they may have changed their address
+   * or stopped messages in the meantime.
+   */
   private async deliver(
     { letter, whenSent }: WrittenMessage,
     context: AssociationContext,
@@ -152,8 +167,8 @@ export class Outbox {
     const { models } = context;
     const [person] = await models.directory.personsById([personId]);
     const { contacts, isWarned } = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
-    const [preferred, ...otherContacts] = contacts;
-    if (!preferred) return;
+    const [preferredContact, ...otherContacts] = contacts;
+    if (!preferredContact) return;
     // A warning about a lost phone also goes to the person's other contacts.
     if (isWarned) {
       for (const { contact, address } of otherContacts) {
@@ -161,16 +176,17 @@ export class Outbox {
         sendCopy(address, messageId, letter).catch(() => this.parts.log.warn('a copy of a warning was not sent'));
       }
     }
-    const sent = { personId, messageId, channel: preferred.contact };
+    const sentMessage = { personId, messageId, channel: preferredContact.contact };
+    // `doubt` is the channel's reason to think that the message may not have arrived.
     let doubt: string | undefined;
     try {
-      const send = this.requireChannel(preferred.contact);
-      const receipt = await send(preferred.address, messageId, letter);
+      const send = this.requireChannel(preferredContact.contact);
+      const receipt = await send(preferredContact.address, messageId, letter);
       doubt = receipt.doubt;
     } catch (error) {
       if (!(error instanceof AddressRefused)) throw error;
-      // The key is random, since a message can be refused on both channels.
-      await sendAsSystem(RecordMessageRefused, { ...sent, isFinal: true }, models);
+      // The message's id can't be the idempotency key here, since one message can be refused on both channels.
+      await sendAsSystem(RecordMessageRefused, { ...sentMessage, isFinal: true }, models);
       return;
     }
     if (doubt) {
@@ -179,7 +195,7 @@ export class Outbox {
     } else {
       for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
     }
-    await sendAsSystem(RecordMessageSent, sent, models, messageId);
+    await sendAsSystem(RecordMessageSent, sentMessage, models, messageId);
   }
 
   private requireChannel(contact: Contact) {
@@ -189,18 +205,24 @@ export class Outbox {
   /** Finds the tasks and news of a person, and counts the search. */
   private async search(person: PersonId, models: ReadModels) {
     await this.nextTurn();
-    this.searched++;
+    this.searchCount++;
     return topicsFor(person, models);
   }
 
-  /** Lets requests be answered in between, since messages to several people are written at the same time. */
+  /**
+   * Waits for a turn of the event loop, after all earlier callers have had theirs. Messages to several people are
+   * written at the same time, and the server has to answer requests in between.
+   */
   private nextTurn(): Promise<unknown> {
     this.lastTurn = this.lastTurn.then(() => turn());
     return this.lastTurn;
   }
 }
 
-/** Why sending failed. `fetch` has the code in its cause. A mail server may repeat the address, which is left out. */
+/**
+ * Describes why sending failed. An error of `fetch` has its code in `cause`, so that code is added. E-mail addresses
+ * are removed, since a mail server may repeat the recipient's address in its error.
+ */
 export function describeFailure({ message, cause }: Error): string {
   const { code } = (cause ?? {}) as { readonly code?: string };
   const why = code ? `${message}: ${code}` : message;

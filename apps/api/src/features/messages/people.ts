@@ -1,3 +1,5 @@
+// Finds the people who get messages, and the telephone numbers and e-mail addresses at which they get them.
+
 import { countBy, once } from 'es-toolkit';
 import { lostPhoneStatus, type Contact } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
@@ -6,17 +8,20 @@ import type { ReadModels } from '@jointly/installation';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { loadPerson } from '../../core/queries/states';
 
-/** The contacts to which messages for a person or supplier are sent, the preferred one first, without stopped ones. */
+/**
+ * Lists the contacts at which a person or a supplier can get messages, the preferred one first.
+ * @param excludedContacts the kinds of contact to leave out, such as those on which the person stopped messages
+ */
 export function contactsFor(
   { phone = null, email = null }: Pick<SupplierDocument, 'phone' | 'email'> | PersonDocument,
-  stopped: readonly Contact[],
+  excludedContacts: readonly Contact[],
   models: ReadModels,
 ) {
   // `name` decrypts every kind of personal text.
   const addresses = { PHONE: models.name(phone), EMAIL: models.name(email) };
   return models.contacts.flatMap((contact) => {
     const address = addresses[contact];
-    return address && !stopped.includes(contact) ? [{ contact, address }] : [];
+    return address && !excludedContacts.includes(contact) ? [{ contact, address }] : [];
   });
 }
 
@@ -24,7 +29,9 @@ export function contactsFor(
 export const listPeople = async ({ directory }: ReadModels): Promise<PersonDocument[]> =>
   (await directory.people()).filter(({ originalId }) => !originalId);
 
-/** Whether two people say that the person has lost their phone, and the person can still object. */
+/**
+ * Whether two people have reported that this person lost their phone, and the person can still object to the report.
+ */
 async function isPhoneReportedLost(person: PersonId, models: ReadModels) {
   const { lostPhone } = await loadPerson(person, models);
   return lostPhone !== undefined && lostPhoneStatus(lostPhone, models.clock.now()) === 'CONFIRMED';
@@ -33,8 +40,8 @@ async function isPhoneReportedLost(person: PersonId, models: ReadModels) {
 export type Recipient = Awaited<ReturnType<typeof loadRecipient>>;
 
 /**
- * A person with the contacts to which their next message can go. A person who `isWarned` that their phone is reported
- * lost gets it at all contacts, even at those on which they stopped messages.
+ * Loads a person's state of messages, and the contacts to which their next message can go. `isWarned` is true while the
+ * person's phone is reported as lost. The contacts then include those on which the person stopped messages.
  */
 export async function loadRecipient(
   { lostPhoneIds = [] }: AssociationDocument,
@@ -43,8 +50,11 @@ export async function loadRecipient(
 ) {
   const state = await loadMessages(person.id, models);
   const isWarned = lostPhoneIds.includes(person.id) && (await isPhoneReportedLost(person.id, models));
-  const unusable = [...(isWarned ? [] : state.choice.stopped), ...(await refusedContacts(person.id, state, models))];
-  return { personId: person.id, state, isWarned, contacts: contactsFor(person, unusable, models) };
+  const unusableContacts = [
+    ...(isWarned ? [] : state.choice.stopped),
+    ...(await refusedContacts(person.id, state, models)),
+  ];
+  return { personId: person.id, state, isWarned, contacts: contactsFor(person, unusableContacts, models) };
 }
 
 /**

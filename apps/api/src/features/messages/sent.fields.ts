@@ -33,13 +33,18 @@ const sentShape = defineDocument('MessagesToPerson', 'How messages reach a perso
   subjectIds: described(Type.Array(idSchema), 'What it is about.'),
 });
 
-/** What keeps messages from a person, the most lasting obstacle first. */
+/**
+ * Finds why messages do not reach a person, or returns null if they do. If several obstacles apply, the first one in
+ * the table below is returned. The table begins with the most lasting obstacles.
+ */
 function findObstacle(
   person: PersonDocument,
   { stopped, refused }: Readonly<Record<'stopped' | 'refused', readonly Contact[]>>,
-  last: Message | undefined,
+  lastMessage: Message | undefined,
   models: ReadModels,
 ) {
+  // `hasNoAddress` means that the person has no confirmed contact for which this installation has a channel. `newPhone`
+  // and `newEmail` are contacts that still wait for confirmation.
   const hasNoAddress = contactsFor(person, [], models).length === 0;
   const applies: Partial<Record<Obstacle, boolean>> = {
     NO_SERVICE: models.contacts.length === 0,
@@ -49,7 +54,7 @@ function findObstacle(
     NO_ADDRESS: hasNoAddress,
     STOPPED: contactsFor(person, stopped, models).length === 0,
     REFUSED: contactsFor(person, [...stopped, ...refused], models).length === 0,
-    NOT_DELIVERED: last?.isDone === false,
+    NOT_DELIVERED: lastMessage?.isDone === false,
   };
   return (Object.keys(applies) as Obstacle[]).find((obstacle) => applies[obstacle]) ?? null;
 }
@@ -72,17 +77,17 @@ export const messages = defineField('Query', 'messages', {
     const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
     const rows = await mapAsync(people, async (person) => {
       const state = await loadMessages(person.id, models);
-      const { last, choice } = state;
+      const { last: lastMessage, choice } = state;
       const refused = await refusedContacts(person.id, state, models);
       // A message that `isOld` was only noted and never sent.
-      const written = last?.isOld ? undefined : last;
-      const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, written, models);
+      const writtenMessage = lastMessage?.isOld ? undefined : lastMessage;
+      const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, writtenMessage, models);
       return {
         personId: person.id,
         isReached: obstacle === null,
         obstacle,
-        writtenAt: written?.since ?? null,
-        subjectIds: uniq(written?.about.map(parseSubjectId) ?? []),
+        writtenAt: writtenMessage?.since ?? null,
+        subjectIds: uniq(writtenMessage?.about.map(parseSubjectId) ?? []),
       };
     });
     return sortBy(rows, ['isReached']);

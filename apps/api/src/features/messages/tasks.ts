@@ -33,11 +33,16 @@ import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia'
 import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
 import { newsOfBookings, newsOfEnteredUses, newsOfRuns } from './news/bookings';
 
-/** One thing that a message can tell. Its key begins with the id of what it is about. */
+/**
+ * One thing that a message can tell. Its key begins with the id of what it is about. Exactly one of the four fields
+ * below is set.
+ */
 export interface Topic extends Task {
   readonly news?: FoundNews & News;
   readonly task?: MessageInput['tasks'][number];
+  /** The id of a report that somebody has lost their phone. */
   readonly lostPhone?: string;
+  /** The id of a sign-in link that was newly printed. */
   readonly printedLinkId?: string;
 }
 
@@ -45,7 +50,7 @@ export interface Topic extends Task {
 export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
   const viewer = await Viewer.of(person, models);
   const ownEnterprises = await viewer.ownEnterprises();
-  // Everybody is told of a lost phone while they can object.
+  // All delegates and officers are told of a confirmed report of a lost phone, as long as an objection is possible.
   const reports = ownEnterprises.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
   const lostPhones = reports
     .filter(({ status }) => status === 'CONFIRMED')
@@ -62,7 +67,10 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-/** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
+/**
+ * The functions that find news, in the order in which a message names the news. A short message has room only for the
+ * first topics. Orders by phone come first, since such an order becomes binding unless the member objects.
+ */
 const newsFinders = [
   newsOfPhoneOrders,
   newsOfRoundPrices,
@@ -102,7 +110,7 @@ const newsFinders = [
   newsOfMarks,
 ];
 
-/** What has happened to these members. */
+/** Finds all news of these members, as topics. */
 const findNewsTopics = (members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>
   flatMapAsync(newsFinders, (findNews) =>
     flatMapAsync(members, async (member) => {
@@ -117,24 +125,26 @@ const toNewsTopic = ({ version, ...news }: FoundNews, enterpriseId: EnterpriseId
   news: { ...news, enterpriseId },
 });
 
-/** Returns the topic of a task in a list. The list is empty if no message tells of the task. */
-async function toTopics(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
-  const { subjectId, command, enterpriseId, dueAt } = waiting;
+/** Returns a list with the task's topic, or an empty list if no message is to mention the task. */
+async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
+  const { subjectId, command, enterpriseId, dueAt } = openTask;
   // A task without a command is a bill to pay.
   const [bill] = command === null ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];
   const decidesWithoutOffice = command === 'decide' && !viewer.hasOfficeAnywhere;
-  const role = decidesWithoutOffice ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
-  if (role === 'NONE') return [];
-  // A bill is named once more when it has become overdue.
+  const partInDecision = decidesWithoutOffice ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
+  if (partInDecision === 'NONE') return [];
+  // The key changes when a bill becomes overdue, so a message names the bill once more.
   const isOverdue = bill !== undefined && dueAt !== null && dueAt <= models.clock.now();
   const key = joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
-  return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: role === 'STANDS_IN' } }];
+  return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' } }];
 }
 
 /**
- * Why a person without an office is told of a proposal. OWN: they are among its deciders, such as the custodian of its
- * asset. STANDS_IN: no officer can decide. NONE: others decide, so the person is not told.
+ * Finds the part that a person without an office has in deciding on a proposal.
+ * - OWN: the person is among those who decide, for example as the custodian of the asset concerned.
+ * - STANDS_IN: no officer can decide, so the person decides in place of one.
+ * - NONE: others decide, so the person gets no message about the proposal.
  */
 async function findPartInDecision(
   proposalId: string,

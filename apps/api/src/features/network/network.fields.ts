@@ -7,7 +7,7 @@ import { pageToConnection } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 
-/** Everybody in an association may know the leaders of its networks. */
+/** Finds the networks with these ids. Nothing is hidden, since everybody in an association may know their leaders. */
 export const networksShownTo = async (_viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   (await models.networks.networks()).filter(({ id }) => ids.includes(id));
 

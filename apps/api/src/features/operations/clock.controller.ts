@@ -19,13 +19,13 @@ export class ClockController {
     return { now: this.clock.now() };
   }
 
-  /** `{"to": "2026-03-01T00:00:00.000Z"}` */
+  /** Moves the clock forward to the time in the body, such as `{"to": "2026-03-01T00:00:00.000Z"}`. */
   @Post()
   @NeedsToken()
   @HttpCode(200)
   async move(@Body() body: { to?: unknown } | null): Promise<{ now: Instant }> {
     try {
-      // `instant` refuses an empty text like any other that is not a time.
+      // A missing time becomes an empty text, for which `instant` throws a RangeError as for any invalid time.
       await this.clock.advance(instant(typeof body?.to === 'string' ? body.to : ''));
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;

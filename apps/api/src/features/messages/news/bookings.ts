@@ -8,17 +8,22 @@ const lostStatuses = ['DISPLACED', 'DECLINED', 'LAPSED', 'NO_SHOW'] as const;
 export const newsOfBookings: FindNews = async (enterpriseId, models, viewer) => {
   const filter = { enterprise: enterpriseId, statuses: lostStatuses };
   const { entries } = await models.bookings.bookings({ first: 50, backward: true }, filter);
-  const recent = entries.filter(({ ending }) => isRecent(orThrow(ending, 'the ending of a lost booking').at, models));
-  return mapAsync(recent, async ({ id: version, assetId: subjectId, status, start: at }): Promise<FoundNews> => {
-    const title = await loadActionTitle(subjectId, viewer, models);
-    return {
-      subjectId,
-      title,
-      became: status === 'NO_SHOW' ? 'BOOKING_MISSED' : 'BOOKING_LOST',
-      version,
-      at,
-    };
-  });
+  const recentlyLostBookings = entries.filter(({ ending }) =>
+    isRecent(orThrow(ending, 'the ending of a lost booking').at, models),
+  );
+  return mapAsync(
+    recentlyLostBookings,
+    async ({ id: version, assetId: subjectId, status, start: at }): Promise<FoundNews> => {
+      const title = await loadActionTitle(subjectId, viewer, models);
+      return {
+        subjectId,
+        title,
+        became: status === 'NO_SHOW' ? 'BOOKING_MISSED' : 'BOOKING_LOST',
+        version,
+        at,
+      };
+    },
+  );
 };
 
 export const newsOfEnteredUses: FindNews = async (member, models, viewer) => {

@@ -5,12 +5,16 @@ import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/new
 
 export const newsOfConsortia: FindNews = async (member, models) => {
   const { entries } = await models.consortia.newest(wholeList);
-  const signed = entries.filter(({ signatures }) => signatures.some(({ enterpriseId }) => enterpriseId === member));
-  return signed.flatMap(({ id: subjectId, title, calledOffAt, movedAt, registrationDueAt: dueAt }): FoundNews[] => {
-    if (calledOffAt) return isRecent(calledOffAt, models) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
-    const isMoved = movedAt !== undefined && isRecent(movedAt, models);
-    return isMoved ? [{ subjectId, title, became: 'REGISTRATION_MOVED', version: movedAt, dueAt }] : [];
-  });
+  const signedConsortia = entries.filter(({ signatures }) =>
+    signatures.some(({ enterpriseId }) => enterpriseId === member),
+  );
+  return signedConsortia.flatMap(
+    ({ id: subjectId, title, calledOffAt, movedAt, registrationDueAt: dueAt }): FoundNews[] => {
+      if (calledOffAt) return isRecent(calledOffAt, models) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
+      const isMoved = movedAt !== undefined && isRecent(movedAt, models);
+      return isMoved ? [{ subjectId, title, became: 'REGISTRATION_MOVED', version: movedAt, dueAt }] : [];
+    },
+  );
 };
 
 /** Tells those who signed that the statutes were edited. A member that has to sign again also gets a task for that. */
@@ -23,7 +27,7 @@ export const newsOfStatutes: FindNews = async (member, models) => {
   });
 };
 
-/** Further shares come with a bill, which is told like any other. */
+/** Tells a member that its shares were corrected. Buying further shares is no news, since the member gets a bill. */
 export const newsOfShares: FindNews = async (member, models) => {
   const { entries } = await models.consortia.newest(wholeList);
   return entries.flatMap(({ id: subjectId, title, sharesCorrectedAt }): FoundNews[] => {

@@ -1,4 +1,5 @@
 // Tells the members who take part that the required quality of goods, or a campaign's rule for sales, was edited.
+// In each piece of news, `became` names what happened. `version` is the time of the edit, so each edit is told once.
 import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -12,6 +13,7 @@ export const newsOfPurchaseQuality: FindNews = async (member, models) => {
     const { qualityEditedAt: version } = (await models.bulkPurchases.purchase(subjectId)) ?? {};
     if (!version || !isRecent(version, models)) return [];
     const { demand, commitment } = (await models.bulkPurchases.participant(subjectId, member)) ?? {};
+    // A member takes part with a binding commitment or, if it has made no commitment yet, with a demand.
     const takesPart = commitment ? commitment.status === 'BINDING' : demand;
     return takesPart ? [{ subjectId, title, became: 'QUALITY_EDITED', version, wording: item.specification }] : [];
   });

@@ -8,20 +8,23 @@ export const hasPledged = (member: string, { pledges }: FundingDocument): boolea
 
 export const newsOfFundings: FindNews = async (member, models, viewer) => {
   const endedFundings = await models.fundings.endedSince(startOfNews(models));
-  const pledgedTo = endedFundings.filter((funding) => hasPledged(member, funding));
-  return mapAsync(pledgedTo, async ({ action, outcome }) => ({
+  const pledgedFundings = endedFundings.filter((funding) => hasPledged(member, funding));
+  return mapAsync(pledgedFundings, async ({ action, outcome }) => ({
     subjectId: action.id,
     title: await loadActionTitle(action.id, viewer, models),
     became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
   }));
 };
 
-/** Only those who pledged are told. Other members are asked to pledge, and that request names the new deadline. */
+/**
+ * Tells the members who pledged that the deadline of a funding was moved. Other members learn the new deadline from the
+ * message that asks them to pledge.
+ */
 export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) => {
-  const moved = (await models.fundings.open()).filter(
+  const movedFundings = (await models.fundings.open()).filter(
     (funding) => isRecent(funding.movedAt ?? null, models) && hasPledged(member, funding),
   );
-  return mapAsync(moved, async ({ action, closesAt }) => ({
+  return mapAsync(movedFundings, async ({ action, closesAt }) => ({
     subjectId: action.id,
     title: await loadActionTitle(action.id, viewer, models),
     became: 'FUNDING_MOVED' as const,
@@ -31,10 +34,10 @@ export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) =
 };
 
 export const newsOfFundingTargets: FindNews = async (member, models, viewer) => {
-  const corrected = (await models.fundings.open()).filter(
+  const correctedFundings = (await models.fundings.open()).filter(
     (funding) => isRecent(funding.targetCorrectedAt ?? null, models) && hasPledged(member, funding),
   );
-  return mapAsync(corrected, async ({ action, targetCorrectedAt: version = '' }) => ({
+  return mapAsync(correctedFundings, async ({ action, targetCorrectedAt: version = '' }) => ({
     subjectId: action.id,
     title: await loadActionTitle(action.id, viewer, models),
     became: 'TARGET_CORRECTED' as const,

@@ -3,6 +3,9 @@ import type { MeetingDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
+/**
+ * Tells shareholders that a coming meeting was cancelled, or what a meeting decided once all its items have a result.
+ */
 export const newsOfMeetings: FindNews = async (member, models) => {
   const meetings = await models.consortia.meetingsUntil(startOfNews(models));
   const isMember = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === member;
@@ -43,6 +46,7 @@ export const newsOfChangedAgendas: FindNews = async (member, models) => {
     const holdings = await models.consortia.capTable(meeting.consortiumId);
     if (!holdings.some(({ enterpriseId }) => enterpriseId === member)) return [];
     const hasProxy = meeting.proxies.some(({ enterpriseId }) => enterpriseId === member);
+    // A change of the agenda can end a proxy. The member is told so, unless it has named a proxy again.
     const lostProxy = !hasProxy && changedAgenda.endedProxies.includes(member);
     return [{ subjectId, title, became: lostProxy ? 'PROXY_ENDED' : 'AGENDA_CHANGED', version: changedAgenda.at }];
   });

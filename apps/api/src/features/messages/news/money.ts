@@ -13,6 +13,7 @@ const formatAmount = ({ minor, currency }: Money) => ({
   currency,
 });
 
+/** The kinds of account item that a member is told of, each with the code of its news. */
 const newsOfKind = {
   PAYMENT_IN: 'PAYMENT_RECEIVED',
   DEPOSIT: 'PAYMENT_RECEIVED',
@@ -28,13 +29,13 @@ const kinds = Object.keys(newsOfKind) as (keyof typeof newsOfKind)[];
 function isWorthTelling({ id, kind, actionId, inFavourOf }: ItemDocument): boolean {
   switch (kind) {
     case 'CREDIT':
-      // Purchases and rounds tell of a credit with its credit note.
+      // A credit from a purchase or an order round is left out, since the member is told of its credit note.
       return !actionId?.startsWith('purchase_') && !actionId?.startsWith('round_');
     case 'CORRECTION':
       // A correction is told only if a funding gives money back.
       return id.startsWith('return_') && inFavourOf === 'PARTY';
     case 'WRITE_OFF':
-      // Only the write-off of a credit is told, and that is in the association's favour.
+      // The member is told only if its own credit was written off. Such a write-off is in the association's favour.
       return inFavourOf === 'ASSOCIATION';
     default:
       return true;
@@ -71,9 +72,9 @@ export const newsOfDismissedNotices: FindNews = async (party, models) => {
 
 export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => {
   const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
-  const recent = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));
+  const recentInvoices = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));
   return mapAsync(
-    recent,
+    recentInvoices,
     async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
       const invoicesOfAction = entries.filter((invoice) => invoice.actionId === actionId);
       const title = await loadActionTitle(actionId, viewer, models);
@@ -95,7 +96,8 @@ async function arePaid(
 ): Promise<boolean> {
   const filter = { party, actionId, kinds: ['CHARGE'] } as const;
   const { entries } = await accounts.items({ first: pageSize, backward: true }, filter);
-  const settled = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
-  // Fees for a machine are charges too, and no invoice lists them.
-  return entries.every(({ open }) => open.minor === 0) && settled >= sumBy(invoices, ({ total }) => total.minor);
+  const paidAmount = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
+  // Both checks are needed, since charges and invoices need not match: a fee for a machine is a charge without an
+  // invoice.
+  return entries.every(({ open }) => open.minor === 0) && paidAmount >= sumBy(invoices, ({ total }) => total.minor);
 }

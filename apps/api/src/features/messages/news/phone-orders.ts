@@ -10,7 +10,7 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
   return flatMapAsync(entries, async ({ id: roundId, title }): Promise<FoundNews[]> => {
     const { round, articles } = await loadRound(roundId, models);
-    // A `word` is a command that an officer entered for a member, and `said` is its input.
+    // `round.words` are the commands that officers entered on behalf of members. `said` is the input of such a command.
     const order = round.words.find((word) => word.enterpriseId === enterpriseId && isByPhone(word));
     if (!order) return [];
     const { wordId } = order;
@@ -19,7 +19,9 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
       const { name, unit } = getOrThrow(articles, article);
       return { name, quantity: { value, unit } };
     });
+    // The amount is the most that the order can cost the member, with tax.
     const amount = { amount: formatMoney(limitWithTax(round, articles, lines)), currency: round.currency };
+    // After the message was sent, this command records in the round that the member was told.
     const whenSent = { type: NotePhoneOrderTold.type, data: { roundId, enterpriseId, wordId } };
     return [{ subjectId: roundId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent }];
   });

@@ -1,4 +1,5 @@
-// Tells the members of a round with several places that theirs has changed, is gone, or has to be chosen.
+// Some order rounds have several places to collect goods. This file tells a member with a basket in such a round that
+// its place has changed, that its place was removed, or that it still has to choose a place.
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 import { describeOwnPlace } from '../../order-round/places';

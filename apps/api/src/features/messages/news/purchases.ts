@@ -7,24 +7,30 @@ import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/new
 
 const phases = ['ORDERED', 'FAILED', 'CANCELLED', 'DELIVERING', 'SETTLING', 'CLOSED'] as const;
 
+/** Tells a member that a purchase goes ahead, goes ahead without it, or has ended, and later of the deliveries. */
 export const newsOfPurchases: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases });
-  const recent = entries.filter(({ phase, phaseSince }) => phase === 'DELIVERING' || isRecent(phaseSince, models));
-  return flatMapAsync(recent, async (action): Promise<FoundNews[]> => {
+  const recentPurchases = entries.filter(
+    ({ phase, phaseSince }) => phase === 'DELIVERING' || isRecent(phaseSince, models),
+  );
+  return flatMapAsync(recentPurchases, async (action): Promise<FoundNews[]> => {
     const { id: subjectId, title, phase } = action;
-    const part = await models.bulkPurchases.participant(subjectId, member);
-    const status = part?.commitment?.status;
-    // If nothing is ordered, members that only registered a demand learn it too.
+    const participant = await models.bulkPurchases.participant(subjectId, member);
+    const status = participant?.commitment?.status;
+    // The news of a failed or cancelled purchase also goes to members that only registered a demand.
     if (phase === 'FAILED' || phase === 'CANCELLED')
-      return status === 'BINDING' || part?.demand ? [{ subjectId, title, became: phase }] : [];
+      return status === 'BINDING' || participant?.demand ? [{ subjectId, title, became: phase }] : [];
     if (phase === 'ORDERED' && status === 'RELEASED') return [{ subjectId, title, became: 'LEFT_OUT' }];
-    if (!part?.commitment || status !== 'BINDING') return [];
+    if (!participant?.commitment || status !== 'BINDING') return [];
     if (phase === 'ORDERED') return [{ subjectId, title, became: 'GOES_AHEAD' }];
-    return findDeliveryNews(part, part.commitment.quantity, action, models);
+    return findDeliveryNews(participant, participant.commitment.quantity, action, models);
   });
 };
 
-/** Officers corrected the member's order, or moved one to it or away from it. The purchase may be long closed. */
+/**
+ * Tells a member that officers corrected its order, or moved an order to it or away from it. All its purchases are
+ * searched, since an order can be corrected long after the purchase was closed.
+ */
 export const newsOfMendedOrders: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.partsOf(member, wholeList);
   return flatMapAsync(entries, async ({ purchaseId: subjectId, mended }): Promise<FoundNews[]> => {
@@ -34,15 +40,18 @@ export const newsOfMendedOrders: FindNews = async (member, models) => {
   });
 };
 
-/** Members that have yet to answer learn a moved deadline from their task. The others are told here. */
+/**
+ * Tells members that have answered that a deadline or the day of delivery was moved. Members that have yet to answer
+ * learn the new deadline from their task.
+ */
 export const newsOfMovedDates: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });
   return flatMapAsync(entries, async (action): Promise<FoundNews[]> => {
     const { movedAt = {} } = (await models.bulkPurchases.purchase(action.id)) ?? {};
     const comingDate = comingDates[action.phase as keyof typeof comingDates];
     if (!isRecent(movedAt[comingDate] ?? null, models)) return [];
-    const part = await models.bulkPurchases.participant(action.id, member);
-    const news = part && findMovedDate(part, action);
+    const participant = await models.bulkPurchases.participant(action.id, member);
+    const news = participant && findMovedDate(participant, action);
     return news ? [{ subjectId: action.id, title: action.title, ...news }] : [];
   });
 };
@@ -50,7 +59,7 @@ export const newsOfMovedDates: FindNews = async (member, models) => {
 /** The date that members wait for in each phase. */
 const comingDates = {
   OPEN: 'demandClosesAt',
-  // Commitments stay while a withdrawn award is made again.
+  // A purchase returns to the next phases if its award is withdrawn. The commitments and their deadline remain then.
   POOLED: 'commitmentsCloseAt',
   TENDERING: 'commitmentsCloseAt',
   AWARDED: 'commitmentsCloseAt',
@@ -60,36 +69,45 @@ const comingDates = {
 } as const;
 const movablePhases = Object.keys(comingDates) as (keyof typeof comingDates)[];
 
-/** The date that concerns the member now. It is the version of the news, so that each date is told once. */
+/**
+ * Builds the news of the date that the member waits for now. Returns nothing if no date concerns the member. The date
+ * itself is the `version` of the news, so that each new date is told once.
+ */
 function findMovedDate({ demand, commitment }: ParticipantDocument, action: ActionDocument) {
   const { phase, answersCountFrom, demandClosesAt, commitmentsCloseAt, deliveryAt } = action;
   const deadline = (dueAt: string) => ({ became: 'DEADLINE_MOVED', dueAt, version: dueAt }) as const;
+  // A demand counts only if it was made under a version of the terms from `answersCountFrom` on.
   if (phase === 'OPEN') return demand && demand.termsVersion >= answersCountFrom ? deadline(demandClosesAt) : undefined;
   if (commitment?.status !== 'BINDING') return undefined;
   if (phase !== 'ORDERED' && phase !== 'DELIVERING') return deadline(commitmentsCloseAt);
   return deliveryAt && ({ became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const);
 }
 
-/** Goods are announced once they have passed the inspection, so that nobody comes for goods that are sent back. */
+/**
+ * Finds the news that a member's goods have arrived, and that the member gets less than it ordered. Goods are announced
+ * only after they have passed the inspection, so that nobody comes for goods that are sent back.
+ */
 async function findDeliveryNews(
-  part: ParticipantDocument,
+  participant: ParticipantDocument,
   ordered: Quantity,
   action: ActionDocument,
   models: ReadModels,
 ): Promise<FoundNews[]> {
   const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
-  const { acceptedQuantity: gets, isHandedOut } = part;
+  const { acceptedQuantity: gets, isHandedOut } = participant;
   const deliveries = (await models.bulkPurchases.purchase(subjectId))?.deliveries ?? [];
-  const lastAccepted = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
-  const hasNewDelivery = lastAccepted !== undefined && isRecent(lastAccepted.recordedAt, models);
+  const lastAcceptedDelivery = deliveries.findLast(
+    ({ inspection }) => inspection && Number(inspection.accepted.value) > 0,
+  );
+  const hasNewDelivery = lastAcceptedDelivery !== undefined && isRecent(lastAcceptedDelivery.recordedAt, models);
   const subject = { subjectId, title };
   const news: FoundNews[] = [];
   if (hasNewDelivery && gets?.value !== '0')
     news.push({
       ...subject,
       became: 'ARRIVED',
-      version: lastAccepted.originalId ?? lastAccepted.id,
-      at: lastAccepted.recordedAt,
+      version: lastAcceptedDelivery.originalId ?? lastAcceptedDelivery.id,
+      at: lastAcceptedDelivery.recordedAt,
       place,
     });
   // A cut means that the member gets less than it ordered.

@@ -1,4 +1,4 @@
-// Tells a member what newer prices did to its basket.
+// Tells a member how the lines of its basket changed when an order round took over a newer price list.
 import { flatMapAsync, sortBy } from 'es-toolkit';
 import { listPriceOf, type Article } from '@jointly/domain';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -11,9 +11,9 @@ export const newsOfRoundPrices: FindNews = async (member, models) => {
   const { entries } = await models.orderRounds.memberAnswers(member, { first: 20 });
   return flatMapAsync(entries, async ({ roundId: subjectId, repriced }): Promise<FoundNews[]> => {
     if (!repriced || !isRecent(repriced.at, models)) return [];
-    const loaded = await loadRound(subjectId, models);
-    const { title, status, baskets } = loaded.round;
-    const changes = await loadLineChanges(loaded, baskets.get(member), models);
+    const loadedRound = await loadRound(subjectId, models);
+    const { title, status, baskets } = loadedRound.round;
+    const changes = await loadLineChanges(loadedRound, baskets.get(member), models);
     if (changes.length === 0 || status === 'CANCELLED' || status === 'FAILED') return [];
     // A text message has room for the first line only, so lines that await the member's answer come first.
     const sortedChanges = sortBy(changes, [({ awaitsAnswer }) => (awaitsAnswer ? 0 : 1)]);
