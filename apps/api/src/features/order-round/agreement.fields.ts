@@ -110,12 +110,15 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { supplierId, conflicts } = await loadAgreement(id, models);
+    // `parts` lists the ids that a command can name besides the agreement. Here these are the people who have a
+    // conflict of interest.
     const target = {
       aggregate: supplyAgreement,
       id: 'agreementId',
       parts: () => Promise.resolve({ personId: conflicts }),
     };
-    // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
+    // Proposing new terms needs the id of a price list, which is unknown until the form is filled in. The list of the
+    // newest version stands in for it, since any complete list of the supplier gives the same answer.
     const [{ versions }] = (await models.orderRounds.agreementsById([id])) as [SupplyAgreementDocument];
     const { priceListId } = orThrow(versions[0], 'the newest version of an agreement');
     return actionsOn(target, { agreementId: id, supplierId, priceListId }, viewer, models);

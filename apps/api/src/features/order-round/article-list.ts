@@ -17,7 +17,7 @@ const sectionShape = defineDocument('ArticleSection', 'A heading in a price list
   articleCount: described(Type.Integer(), 'The number of articles under it.'),
 });
 
-/** Declares the fields `articles` and `sections`. */
+/** Declares the fields `articles` and `sections` on the type `parent`, which is a price list or an order round. */
 export const defineArticleList = (
   parent: TObject,
   loadArticles: (id: string, models: ReadModels) => Promise<Articles>,

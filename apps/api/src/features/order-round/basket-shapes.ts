@@ -1,4 +1,5 @@
-// What the API shows of baskets and of billing.
+// The GraphQL types of baskets and of billing. A basket is what one member orders in an order round. An article's
+// "price alone" is what a member would pay for it without the association. Savings are measured against that price.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   articleSchema,
@@ -12,6 +13,7 @@ import { described, enumSchema, moneySchema, nullable, quantityValueSchema } fro
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
 
+/** The fields that say how a newer price list changed one article. */
 export const changeFields = {
   outcome: lineOutcomeSchema,
   before: described(articleSchema, 'The article as it was accepted.'),
@@ -25,7 +27,7 @@ const lineChangeShape = defineDocument('BasketLineChange', 'A line of a basket t
   awaitsAnswer: described(Type.Boolean(), 'Whether the member can still order it with `answerNewPrices`.'),
 });
 
-/** What is billed to one member, or to all. */
+/** The fields of the sums that are billed to one member, or to all members together. */
 export const sumFields = {
   goods: described(moneySchema, 'The part of the total that pays for the articles.'),
   freight: described(moneySchema, 'The part of the total that pays for transport.'),
@@ -66,6 +68,7 @@ const lineShape = defineDocument('BasketArticle', 'One article of a member in a 
   amount: described(moneySchema, 'The quantity at that price, without tax. After the order, what it takes.'),
 });
 
+/** The fields that a saved basket and a draft have in common. */
 const contentFields = {
   lines: described(Type.Array(lineShape), 'Its articles.'),
   goods: described(moneySchema, 'The sum of the lines.'),

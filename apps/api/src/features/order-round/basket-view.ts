@@ -22,9 +22,15 @@ import { Decimal, indexBy, money, sumAmounts, type Currency, type Money } from '
 import type { BasketStatus } from './basket-shapes';
 import { requireListedArticle, type LoadedRound } from './reading';
 
+/** Turns each amount of a record from minor units into money. */
 export const asMoney = (amounts: Readonly<Record<string, number>>, currency: Currency) =>
   mapValues(amounts, (minor) => money(minor, currency));
 
+/**
+ * Turns the sums of a bill into money, and adds `coverage`: the share of the goods that have a price alone. A price
+ * alone is what a member would pay without the association. `covered` is the amount of those goods. If it is zero,
+ * there is nothing to compare, so `alone` and `saving` are null.
+ */
 export function toShownSums({ alone, saving, ...sums }: Sums, currency: Currency) {
   const { goods, covered } = sums;
   const ifCovered = (minor: number) => (covered > 0 ? money(minor, currency) : null);
@@ -38,30 +44,33 @@ export function basketStatus(basket: Basket | undefined): BasketStatus {
   return basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
 }
 
-const beforeOrder = { allotted: null, planned: null, taken: null, unsigned: null };
+const quantitiesBeforeOrder = { allotted: null, planned: null, taken: null, unsigned: null };
 
+/** The lines of a basket before the order. `most` is the largest quantity that the member accepts. */
 function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
     const article = requireListedArticle(articles, code);
-    return { article, quantity, most, ...beforeOrder, unitPrice: listPriceOf(article) };
+    return { article, quantity, most, ...quantitiesBeforeOrder, unitPrice: listPriceOf(article) };
   });
 }
 
+/** The lines of a basket after the order, with the quantities that the member was allotted and takes. */
 function listOrderedLines(
   { round, articles }: LoadedRound,
   basket: Basket,
   findMembersPrice: ReturnType<typeof createMemberPriceLookup>,
 ) {
-  const wanted = indexBy(basket.lines, 'article');
+  const wantedLines = indexBy(basket.lines, 'article');
   const calculateUnsigned = createUnsignedMeter(round, basket.enterpriseId);
   return [...listTakenQuantities(round, basket)].map(([code, taken]) => {
-    const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
+    const { quantity, most = quantity } = wantedLines.get(code) ?? { quantity: '0' };
     const article = requireListedArticle(articles, code);
     const member = basket.enterpriseId;
-    // The tier that others reached is shown only to a member that pays it.
+    // A member that takes none of an article sees its list price, and not the lower price that the others reached.
     const unitPrice = taken === '0' ? listPriceOf(article) : findMembersPrice(article).unitPrice;
     const allotted = allottedTo(round, member, code);
     const planned = plannedFor(round, member, code);
+    // This is the part of `taken` that the member neither accepted in its basket nor signed for.
     const unsigned = calculateUnsigned(code, taken).toFixed();
     return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
   });
@@ -73,7 +82,7 @@ interface ValuedLine {
   readonly amount: Money;
 }
 
-/** What these lines cost less than alone. Null if none has a price alone. */
+/** Calculates how much less these lines cost than at their prices alone. Null if no line has a price alone. */
 export function calculateSavingOnLines(lines: readonly ValuedLine[], currency: Currency): Money | null {
   const savings: number[] = [];
   for (const { article, quantity, amount } of lines)
@@ -81,7 +90,7 @@ export function calculateSavingOnLines(lines: readonly ValuedLine[], currency: C
   return savings.length > 0 ? money(sum(savings), currency) : null;
 }
 
-/** The same for the lines whose price alone has evidence. Only these count in results. */
+/** Calculates the saving on only the lines whose price alone has evidence. Only this saving counts in results. */
 export function calculateProvenSavingOnLines(
   lines: readonly ValuedLine[],
   { basis, unprovenArticles, currency }: LoadedRound['round'],
@@ -95,10 +104,13 @@ export function calculateProvenSavingOnLines(
 
 type PricedLine = ReturnType<typeof listWantedLines | typeof listOrderedLines>[number];
 
-/** Each figure is computed when it is read, since a list of all baskets asks for few of them. */
+/**
+ * Builds the lines and sums of a basket. Each figure is a getter that is computed only when it is read, since a list of
+ * all baskets asks for few of the figures.
+ */
 function createContent(
   { round, articles }: LoadedRound,
-  wanted: readonly BasketLine[],
+  wantedLines: readonly BasketLine[],
   priceLines: () => PricedLine[],
 ) {
   const { currency } = round;
@@ -117,10 +129,10 @@ function createContent(
       return money(sumAmounts(lines()), currency);
     },
     get limit() {
-      return money(basketLimit(round, articles, wanted), currency);
+      return money(basketLimit(round, articles, wantedLines), currency);
     },
     get limitWithTax() {
-      return limitWithTax(round, articles, wanted);
+      return limitWithTax(round, articles, wantedLines);
     },
     get savingOnGoods() {
       return calculateSavingOnLines(listChargedLines(), currency);
@@ -132,16 +144,16 @@ function createContent(
 }
 
 /** The lines and sums of a basket before the order. */
-export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =>
-  createContent(loaded, lines, () => listWantedLines(loaded, lines));
+export const draftBasket = (loadedRound: LoadedRound, lines: readonly BasketLine[]) =>
+  createContent(loadedRound, lines, () => listWantedLines(loadedRound, lines));
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
-export function basketContents(loaded: LoadedRound) {
-  const findMembersPrice = createMemberPriceLookup(loaded.round);
-  const { order, handOuts } = loaded.round;
+export function basketContents(loadedRound: LoadedRound) {
+  const findMembersPrice = createMemberPriceLookup(loadedRound.round);
+  const { order, handOuts } = loadedRound.round;
   return (basket: Basket | undefined) => {
     const getsGoods = basket && order && (handOuts.has(basket.enterpriseId) || isInOrder(basket));
-    if (!getsGoods) return draftBasket(loaded, basket?.lines ?? []);
-    return createContent(loaded, basket.lines, () => listOrderedLines(loaded, basket, findMembersPrice));
+    if (!getsGoods) return draftBasket(loadedRound, basket?.lines ?? []);
+    return createContent(loadedRound, basket.lines, () => listOrderedLines(loadedRound, basket, findMembersPrice));
   };
 }

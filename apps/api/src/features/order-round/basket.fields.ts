@@ -1,4 +1,5 @@
-// Baskets, as far as the viewer may see them.
+// The fields that show the baskets of an order round, as far as the viewer may see them. A basket is what one member
+// orders in a round.
 import { basketLinesSchema, basketRefusal, withCodes, type Basket, type BasketLine } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Type, type Static } from '@sinclair/typebox';
@@ -25,15 +26,18 @@ import { loadRound, pageOfAll, requireListedArticle, seesBaskets, type LoadedRou
 
 const waitsFor = [orderRounds, directory];
 
-/** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
+/**
+ * Builds the baskets of these members as the API shows them. A member's credit, its bill and the reason why its basket
+ * was left out are shown only to a viewer who may see that member's account.
+ */
 async function describeBaskets(
-  loaded: LoadedRound,
+  loadedRound: LoadedRound,
   members: readonly EnterpriseId[],
   viewer: Viewer,
   models: ReadModels,
 ) {
-  const { round } = loaded;
-  const computeContent = basketContents(loaded);
+  const { round } = loadedRound;
+  const computeContent = basketContents(loadedRound);
   const ownEnterprises = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const loadPaidAhead = await loadPaidAheadFinder(round, models);
@@ -45,17 +49,17 @@ async function describeBaskets(
     const seesAccount = viewer.seesMembers || ownEnterprises.includes(enterpriseId);
     const content = computeContent(basket);
     const bill = seesAccount && round.bills.get(enterpriseId);
-    const ahead = seesAccount ? await loadPaidAhead(enterpriseId, content) : nothingAhead;
+    const paidAhead = seesAccount ? await loadPaidAhead(enterpriseId, content) : nothingAhead;
     const answer = seesAccount ? answers.find((candidate) => candidate.enterpriseId === enterpriseId) : undefined;
-    // Spreading the content would compute all its figures.
+    // The figures of `content` are getters. `Object.assign` keeps them lazy, while a spread would compute them all.
     return Object.assign(content, {
       roundId: round.roundId,
       enterpriseId,
       status: basketStatus(basket),
       ...findPlace(enterpriseId),
-      priceChanges: await loadLineChanges(loaded, basket, models),
+      priceChanges: await loadLineChanges(loadedRound, basket, models),
       paperWaits: membersWithPaper.has(enterpriseId),
-      ...ahead,
+      ...paidAhead,
       number: (viewer.seesTotals && basket?.number) || null,
       leftOutReason: answer?.leftOutReason ?? null,
       bill: bill ? toShownSums(bill.sums, round.currency) : null,
@@ -65,7 +69,10 @@ async function describeBaskets(
 
 type OneMemberArgs = IdArgs & MemberArgs;
 
-/** The named member if the viewer may see its basket, or else the viewer's own. */
+/**
+ * Chooses the member whose basket is shown. If the arguments name no member, that is the viewer's own enterprise.
+ * Returns undefined if they name a member whose basket the viewer may not see.
+ */
 async function chooseMember({ enterpriseId }: OneMemberArgs, seesAll: boolean, viewer: Viewer) {
   const ownEnterprises = await viewer.ownEnterprises();
   if (!enterpriseId) return ownEnterprises[0];
@@ -80,10 +87,10 @@ export const basket = defineField(orderRoundShape, 'basket', {
   cost: 100,
   waitsFor,
   async answer(viewer, args, models) {
-    const loaded = await loadRound(args.id, models);
-    const member = await chooseMember(args, seesBaskets(viewer, loaded.round), viewer);
+    const loadedRound = await loadRound(args.id, models);
+    const member = await chooseMember(args, seesBaskets(viewer, loadedRound.round), viewer);
     if (!member) return null;
-    const [membersBasket] = await describeBaskets(loaded, [member], viewer, models);
+    const [membersBasket] = await describeBaskets(loadedRound, [member], viewer, models);
     return orThrow(membersBasket, 'the basket of a member');
   },
 });
@@ -111,7 +118,10 @@ export const openBaskets = defineField(enterpriseShape, 'baskets', {
   },
 });
 
-/** The members that have answered, in the order of their baskets, or those of the cluster that have not. */
+/**
+ * Returns a page of the members that have answered, by default in the order of their baskets. With the status
+ * NO_ANSWER, it lists the members of the round's cluster that have not answered.
+ */
 async function listMembers(
   { round }: LoadedRound,
   args: BasketsArgs,
@@ -120,20 +130,20 @@ async function listMembers(
 ): Promise<Connection<EnterpriseId>> {
   const ownEnterprises = await viewer.ownEnterprises();
   const findPlace = await loadPlaces(round, models);
-  const isSeen = (member: EnterpriseId): boolean =>
+  const isListed = (member: EnterpriseId): boolean =>
     (seesBaskets(viewer, round) || ownEnterprises.includes(member)) && isAtAskedPlace(args, findPlace(member));
   if (args.status === 'NO_ANSWER') {
     const filter = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
     const { entries } = await models.directory.enterprises(wholeList, filter);
-    const silent = entries.filter(({ id }) => isSeen(id) && !round.baskets.has(id));
-    const order = args.orderBy ? await orderByName(silent, models) : undefined;
-    return pageToConnection(pageAmong(silent, args, order), ({ id }) => id);
+    const membersWithoutAnswer = entries.filter(({ id }) => isListed(id) && !round.baskets.has(id));
+    const order = args.orderBy ? await orderByName(membersWithoutAnswer, models) : undefined;
+    return pageToConnection(pageAmong(membersWithoutAnswer, args, order), ({ id }) => id);
   }
-  const fits = (candidate: Basket): boolean =>
-    isSeen(candidate.enterpriseId) &&
+  const matchesFilters = (candidate: Basket): boolean =>
+    isListed(candidate.enterpriseId) &&
     (!args.status || basketStatus(candidate) === args.status) &&
     (!args.withHandOut || round.handOuts.has(candidate.enterpriseId));
-  const members = sortBy([...round.baskets.values()].filter(fits), [
+  const members = sortBy([...round.baskets.values()].filter(matchesFilters), [
     ({ enterpriseId }) => (args.byPlace ? rankOfPlace(round, findPlace(enterpriseId)) : 0),
     // A basket that never had lines has no number, and comes last.
     ({ number }) => number || Infinity,
@@ -151,9 +161,9 @@ export const baskets = defineField(orderRoundShape, 'baskets', {
   cost: 3_000,
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<object>> {
-    const loaded = await loadRound(args.id, models);
-    const page = await listMembers(loaded, args, viewer, models);
-    return withNodes(page, await describeBaskets(loaded, page.nodes, viewer, models));
+    const loadedRound = await loadRound(args.id, models);
+    const page = await listMembers(loadedRound, args, viewer, models);
+    return withNodes(page, await describeBaskets(loadedRound, page.nodes, viewer, models));
   },
 });
 
@@ -169,17 +179,21 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
     const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
     const filter = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
-    const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, filter)).entries;
-    if (!last) return null;
-    // A role may reach this round and not the earlier one.
-    const viewerInLastRound = await viewer.within(last.roundId);
+    const [lastAnswer] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, filter))
+      .entries;
+    if (!lastAnswer) return null;
+    // A role can be limited to some joint actions, so the viewer's rights in the earlier round are checked too.
+    const viewerInLastRound = await viewer.within(lastAnswer.roundId);
     if (!(await viewerInLastRound.sees(member))) return null;
-    const [current, earlier] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
-    return { roundId: last.roundId, ...copyBasket(member, { current, earlier }), refusal: null };
+    const [current, earlier] = await Promise.all([loadRound(args.id, models), loadRound(lastAnswer.roundId, models)]);
+    return { roundId: lastAnswer.roundId, ...copyBasket(member, { current, earlier }), refusal: null };
   },
 });
 
-/** A line is copied only if its article still has the same unit, and the current round accepts it. */
+/**
+ * Copies a member's basket from an earlier round into a draft for the current round. A line is copied only if its
+ * article still has the same unit, and the current round accepts the line.
+ */
 function copyBasket(member: EnterpriseId, { current, earlier }: Record<'current' | 'earlier', LoadedRound>) {
   const canBeCopied = (line: BasketLine): boolean =>
     current.articles.get(line.article)?.unit === requireListedArticle(earlier.articles, line.article).unit &&
@@ -192,7 +206,9 @@ function copyBasket(member: EnterpriseId, { current, earlier }: Record<'current'
 
 const linesArgument = Type.Object({ lines: basketLinesSchema });
 
-/** Lines that a query got as an argument, in the form of the domain, and why they are malformed. */
+/**
+ * Converts a query's argument `lines` to the domain's form. `malformed` is the first refusal, if the lines are invalid.
+ */
 export function parseLines(args: { readonly lines?: readonly object[] | null }) {
   const data = domainData(linesArgument, args);
   return { lines: data['lines'] as unknown as BasketLine[], malformed: inputRefusals(linesArgument, data)[0] };
@@ -205,12 +221,13 @@ export const basketQuote = defineField(orderRoundShape, 'basketQuote', {
   cost: 200,
   waitsFor: [],
   async answer(_viewer, args, models) {
-    const loaded = await loadRound(args.id, models);
-    const { lines, malformed } = withCodes(loaded.articles, parseLines(args));
-    const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
+    const loadedRound = await loadRound(args.id, models);
+    // `withCodes` replaces each alias of an article with the article's code.
+    const { lines, malformed } = withCodes(loadedRound.articles, parseLines(args));
+    const refusal = malformed ?? basketRefusal(loadedRound.round, loadedRound.articles, lines);
     return {
       roundId: null,
-      ...draftBasket(loaded, refusal ? [] : lines),
+      ...draftBasket(loadedRound, refusal ? [] : lines),
       missingArticles: [],
       missingArticleNames: [],
       refusal: refusal ? userError(refusal) : null,

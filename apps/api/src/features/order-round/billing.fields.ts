@@ -1,4 +1,6 @@
-// The figures of a round's billing.
+// The figures of an order round's billing: what all members are billed, why a billing would be refused, and what a
+// further billing would change. `round.isUnbilled` means that the receipt, a hand-out or an invoice has changed since
+// the last billing.
 import { uniq } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
 import {
@@ -47,7 +49,10 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
   borne: described(moneySchema, 'What the association bears: rests and overcharges. Negative for a gain.'),
 });
 
-/** The figures that members were billed or, if the round has changed since, those that it would bill. */
+/**
+ * Returns the totals that members were billed. If the round has changed since, it calculates those of the next billing.
+ * `borne` is the amount that the association bears itself.
+ */
 function findTotals(round: Round, articles: Articles) {
   if (round.isUnbilled) {
     const { sums } = calculateRoundBills(round, articles);
@@ -57,6 +62,7 @@ function findTotals(round: Round, articles: Articles) {
   return { sums, borne: borne.minor, supplierTotal: supplierTotal.minor };
 }
 
+/** Calculates all figures of the billing. The result is cached for each state of the round. */
 const billingFigures = oncePerState((round: Round, articles: Articles) => {
   const { currency, isUnbilled } = round;
   const invoice = standingInvoice(round, articles);
@@ -93,9 +99,16 @@ export const billingRefusal = defineField(orderRoundShape, 'billingRefusal', {
   async answer(viewer, { id, isAccepting }, models) {
     if (!viewer.seesTotals) return null;
     const { round, articles } = await loadRound(id, models);
+    // Some prices and differences have to be accepted by a second officer. With `isAccepting`, the billing is checked
+    // as if the viewer accepted them in the same command.
     const figures = isAccepting ? figuresToAccept(round, articles).slice(0, mostFiguresAtOnce) : [];
-    const accepting = figures.length > 0 && { accepts: figures.map(({ key }) => key) };
-    const refusal = await refusalNow(BillRound, { roundId: id, isBeforeInvoice: true, ...accepting }, viewer, models);
+    const acceptanceInput = figures.length > 0 && { accepts: figures.map(({ key }) => key) };
+    const refusal = await refusalNow(
+      BillRound,
+      { roundId: id, isBeforeInvoice: true, ...acceptanceInput },
+      viewer,
+      models,
+    );
     return refusal ? userError(refusal) : null;
   },
 });

@@ -1,4 +1,6 @@
-// Proposes other prices under the same terms: a whole list, or the present one with one article changed.
+// Proposes a new version of a supply agreement with other prices and the same terms. The prices come from a whole new
+// price list, or from the present list with one article added, changed or withdrawn. A price list never changes, so a
+// change to one article is imported as a new list.
 import type { Static } from '@sinclair/typebox';
 import { chunk, clamp, isEqual } from 'es-toolkit';
 import {
@@ -40,7 +42,10 @@ export const ProposePriceChange = {
   input,
 };
 
-/** The articles of the newest version that waits or is in force, and the input that proposes its terms again. */
+/**
+ * Loads the version that the change builds on: the newest one that waits for approval or is in force. In the result,
+ * `proposal` is the input that would propose the same version again.
+ */
 const newestVersion = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
@@ -51,10 +56,10 @@ const newestVersion = defineQuery({
     if (!agreement) throw unknownId('supply agreement', 'agreementId');
     const versions = agreement.versions.filter(({ status }) => status === 'PROPOSED' || status === 'CURRENT');
     // The newest version comes first.
-    const [newest] = versions;
-    if (!newest) throw new MalformedCommand([roundRefusal('AGREEMENT_ENDED')]);
-    const { priceListId, terms, evidence, reason = null, pricesAloneAt: quotedAt, pricesAloneEvidence } = newest;
-    const oldest = versions.at(-1) ?? newest;
+    const [latestVersion] = versions;
+    if (!latestVersion) throw new MalformedCommand([roundRefusal('AGREEMENT_ENDED')]);
+    const { priceListId, terms, evidence, reason = null, pricesAloneAt: quotedAt, pricesAloneEvidence } = latestVersion;
+    const approvedVersion = versions.at(-1) ?? latestVersion;
     const unsealEvidence = ({ uri, sha256 }: SupplyVersionDocument['evidence']) => ({
       uri: models.name(uri) ?? 'urn:erased',
       sha256,
@@ -72,10 +77,11 @@ const newestVersion = defineQuery({
       },
       pricesAlone: quotedAt && pricesAloneEvidence && { quotedAt, evidence: unsealEvidence(pricesAloneEvidence) },
       articles,
-      unprovenArticles: newest.unprovenArticles ?? [],
-      // Nobody has approved yet how a list that waits differs from its file.
-      editedRows: newest.status === 'PROPOSED' ? editedRows : [],
-      approvedArticles: await loadArticles(oldest.priceListId, models),
+      unprovenArticles: latestVersion.unprovenArticles ?? [],
+      // Edited rows are those that differ from the supplier's file. If the list still waits for approval, they are
+      // carried over to the new list, so that the approver sees them.
+      editedRows: latestVersion.status === 'PROPOSED' ? editedRows : [],
+      approvedArticles: await loadArticles(approvedVersion.priceListId, models),
     };
   },
 });
@@ -94,19 +100,23 @@ type BaseVersion = Awaited<ReturnType<typeof newestVersion.answer>>;
 
 /** The articles of the base version, with one of them added, changed or withdrawn. */
 function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Articles {
-  // A request that is sent again finds the withdrawn article in the approved list only.
+  // The approved list is searched too. If a withdrawal is sent again, the base version already lacks the article.
   const isListed = [base.articles, base.approvedArticles].some((list) => list.has(resolveArticleCode(list, withdraws)));
+  // The input is refused if it withdraws an unknown article, or if it names no article at all.
   if (!isListed && (withdraws || !article))
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
   const refusal = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
   if (refusal) throw new MalformedCommand([refusal]);
-  const remaining = base.articles.delete(resolveArticleCode(base.articles, withdraws));
-  if (!article) return remaining;
-  const code = resolveArticleCode(remaining, article.code);
-  return remaining.set(code, { ...ifSet({ aliases: remaining.get(code)?.aliases }), ...article, code });
+  const remainingArticles = base.articles.delete(resolveArticleCode(base.articles, withdraws));
+  if (!article) return remainingArticles;
+  const code = resolveArticleCode(remainingArticles, article.code);
+  return remainingArticles.set(code, { ...ifSet({ aliases: remainingArticles.get(code)?.aliases }), ...article, code });
 }
 
-/** A price alone is what a member would pay without the association. It counts in results only with evidence. */
+/**
+ * Whether the evidence of the base version covers every price alone of these articles. A price alone is what a member
+ * would pay without the association. It counts in results only with evidence.
+ */
 function arePricesAloneProven(articles: Articles, base: BaseVersion): boolean {
   return articles.every(({ priceAlone }, code) => {
     if (!priceAlone) return true;
@@ -118,7 +128,7 @@ function arePricesAloneProven(articles: Articles, base: BaseVersion): boolean {
 export const changePrices: MutationHandler = async (work, data) => {
   const change = data as Input;
   const base = await work.ask(newestVersion, { agreementId: change.agreementId });
-  // No list is imported for terms that would be refused.
+  // A dry run comes first, so that no list is imported for terms that would be refused.
   await work.rehearsed().send(ProposeSupplyTerms, base.proposal);
   const { evidence, ...proposal } = base.proposal;
   const { priceListId: wholeListId } = change;
@@ -129,8 +139,8 @@ export const changePrices: MutationHandler = async (work, data) => {
 
   const articles = wholeListId ? await work.ask(articlesOfList, { id: wholeListId }) : withChange(base, change);
   const priceListId = wholeListId ?? (await importArticles(work.send, base, [...articles.values()]));
-  // The old evidence is sent again only if it covers every price alone. If it does not, the agreement itself finds the
-  // prices that it covers.
+  // The old evidence for prices alone is sent again only if it covers all of them. Otherwise the agreement's own rules
+  // work out which prices the old evidence still covers.
   const isProven = arePricesAloneProven(articles, base);
   const papers = ifSet({
     evidence: wholeListId ? undefined : evidence,
@@ -143,8 +153,8 @@ export const changePrices: MutationHandler = async (work, data) => {
 async function importArticles(send: SendCommand, base: BaseVersion, allArticles: readonly Article[]): Promise<string> {
   if (allArticles.length === 0) throw new MalformedCommand([roundRefusal('LAST_ARTICLE')]);
   const editedParts = chunk(base.editedRows, articleLimits.inRequest);
-  // Each part of the edited rows needs a part of the articles to go with it.
-  // Without edited rows, the quotient is infinite, and the parts are as large as a request allows.
+  // Each command needs at least one article, so there must be at least as many parts of articles as of edited rows.
+  // Without edited rows, the division gives Infinity, and the parts are as large as a request allows.
   const partSize = clamp(Math.floor(allArticles.length / editedParts.length), 1, articleLimits.inRequest);
   const parts = chunk(allArticles, partSize);
   const { supplierId } = base.proposal;

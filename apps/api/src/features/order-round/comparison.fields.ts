@@ -47,8 +47,8 @@ export const listCostShape = defineDocument(
 type WantedLines = readonly { readonly article: string; readonly quantity: string }[];
 
 /**
- * The terms that go with a price list, and the version of the agreement that it replaces. If no version names the list
- * yet, it would replace the last approved one.
+ * Finds the terms that apply to a price list, and the version of the supplier's agreement that the list replaces. If no
+ * version names the list yet, the list would replace the last approved version, and has the terms of that version.
  */
 export async function findTermsAndReplacedVersion({ id, supplierId }: PriceListDocument, models: ReadModels) {
   const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
@@ -60,7 +60,7 @@ export async function findTermsAndReplacedVersion({ id, supplierId }: PriceListD
   return { terms: (namingVersion ?? replaced ?? versions[0])?.terms, replaced };
 }
 
-/** Sums beyond this are too close to the largest whole number that is exact. */
+/** Larger sums are refused, since they come too close to the largest integer that JavaScript can hold exactly. */
 const maxGoodsInMinorUnits = 1e15;
 
 /** What these lines cost by one list in minor units, each at the tier that its quantity reaches. */
@@ -70,15 +70,18 @@ const priceGoods = (lines: WantedLines, articles: Articles): number =>
     return minorAt(orThrow(unitPrice, 'the tier that a quantity reaches'), quantity);
   });
 
-/** Prices the articles that all lists have. Without `wanted`, one of each article of the first list is priced. */
+/**
+ * Calculates what the same goods cost by each list. Only the articles that all lists have are priced. Without
+ * `wantedLines`, one unit of each article of the first list is priced.
+ */
 export async function priceByLists(
   lists: readonly PriceListDocument[],
-  wanted: WantedLines | undefined,
+  wantedLines: WantedLines | undefined,
   models: ReadModels,
 ) {
   const loadedLists = await mapAsync(lists, async (list) => ({ list, articles: await loadArticles(list.id, models) }));
   const firstArticles = orThrow(loadedLists[0], 'the first price list').articles;
-  const lines = wanted ?? [...firstArticles.keys()].map((article) => ({ article, quantity: '1' }));
+  const lines = wantedLines ?? [...firstArticles.keys()].map((article) => ({ article, quantity: '1' }));
   // The first list that has an article sets its unit.
   const findUnit = (code: string) => loadedLists.find(({ articles }) => articles.has(code))?.articles.get(code)?.unit;
   const hasInSameUnit = (articles: Articles, code: string): boolean =>
@@ -106,14 +109,15 @@ export async function priceByLists(
   });
 }
 
+/** Returns the lines of a round's order. Undefined if there is no such order, or if the viewer may not see it. */
 export async function findOrderedLines(
   roundId: string,
-  person: Viewer,
+  viewer: Viewer,
   models: ReadModels,
 ): Promise<WantedLines | undefined> {
   if ((await models.orderRounds.roundsById([roundId])).length === 0) return undefined;
   const { round } = await loadRound(roundId, models);
-  return round.order && seesOrder(await person.within(roundId), round) ? [...round.order.lines.values()] : undefined;
+  return round.order && seesOrder(await viewer.within(roundId), round) ? [...round.order.lines.values()] : undefined;
 }
 
 export const comparison = defineField('Query', 'comparePriceLists', {
@@ -129,9 +133,9 @@ export const comparison = defineField('Query', 'comparePriceLists', {
     if (lists.length < args.priceListIds.length) throw notFound('price list');
     const { lines, malformed } = args.lines ? parseLines(args) : {};
     if (malformed) throw badInput(malformed.message, { field: 'lines' });
-    const ordered = args.roundId ? await findOrderedLines(args.roundId, viewer, models) : undefined;
-    if (args.roundId && !ordered) throw notFound('order');
-    const wanted = lines && withCodes(await loadArticles(args.priceListIds[0] ?? '', models), lines);
-    return priceByLists(lists, wanted ?? ordered, models);
+    const orderedLines = args.roundId ? await findOrderedLines(args.roundId, viewer, models) : undefined;
+    if (args.roundId && !orderedLines) throw notFound('order');
+    const wantedLines = lines && withCodes(await loadArticles(args.priceListIds[0] ?? '', models), lines);
+    return priceByLists(lists, wantedLines ?? orderedLines, models);
   },
 });

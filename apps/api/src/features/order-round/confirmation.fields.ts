@@ -24,6 +24,7 @@ export const handOutsToConfirm = defineField(orderRoundShape, 'handOutsToConfirm
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     if (!round.receipt || !round.isUnbilled || !seesBaskets(viewer, round)) return [];
+    // The officers are those of the book that the round belongs to: the association's, or a consortium's.
     const viewerInBook = await viewer.withRightsIn(id);
     const confirmers = viewerInBook.officersAs(['COORDINATOR', 'INSPECTOR'], [round.clusterId, id]);
     return entriesToConfirm(round, new Set(viewerInBook.officersAs(['TREASURER'])))

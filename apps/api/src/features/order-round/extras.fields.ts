@@ -30,6 +30,7 @@ const extraShape = defineDocument('RoundExtra', 'Goods at a price of their own, 
   takers: described(Type.Array(takerShape), 'The members that take it. Empty for that of an earlier round.'),
 });
 
+/** Lists the members that take the article with this code, each with its quantity. */
 const listTakers = ({ handOuts }: Round, code: string) =>
   [...handOuts].flatMap(([enterpriseId, lines]) => {
     const { quantity = '0' } = lines.get(code) ?? {};
@@ -57,14 +58,15 @@ const maxEarlierExtras = 100;
 
 /** The rounds before this one whose goods arrived, as far as the viewer sees their baskets. The newest comes first. */
 async function loadEarlierRounds({ agreementId, number }: Round, viewer: Viewer, models: ReadModels) {
-  const earlier: LoadedRound[] = [];
+  const earlierRounds: LoadedRound[] = [];
   const earlierNumbers = range(Math.max(1, number - roundsLookedBack), number).toReversed();
   for (const earlierNumber of earlierNumbers) {
     const id = roundIdOf(agreementId, earlierNumber);
-    const loaded = await loadRound(id, models);
-    if (loaded.round.receipt && seesBaskets(await viewer.within(id), loaded.round)) earlier.push(loaded);
+    const loadedRound = await loadRound(id, models);
+    if (loadedRound.round.receipt && seesBaskets(await viewer.within(id), loadedRound.round))
+      earlierRounds.push(loadedRound);
   }
-  return earlier;
+  return earlierRounds;
 }
 
 export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
@@ -75,8 +77,10 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
-    const earlier = await loadEarlierRounds(round, viewer, models);
-    const extrasOfEarlierRounds = earlier.flatMap((loaded) => [...(loaded.round.extras?.values() ?? [])]);
+    const earlierRounds = await loadEarlierRounds(round, viewer, models);
+    const extrasOfEarlierRounds = earlierRounds.flatMap((loadedRound) => [
+      ...(loadedRound.round.extras?.values() ?? []),
+    ]);
     return uniqBy(extrasOfEarlierRounds, ({ name }) => name)
       .slice(0, maxEarlierExtras)
       .map((extra) => ({ ...extra, received: null, takers: [] }));
@@ -97,9 +101,12 @@ export const formerDepositArticles = defineField(orderRoundShape, 'formerDeposit
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    const isFormer = ({ code, deposit }: Article) => deposit !== undefined && !articles.has(code);
-    // Adding up what members took is slow, and most rounds have no such article.
-    const earlier = (await loadEarlierRounds(round, viewer, models)).filter((loaded) => loaded.articles.some(isFormer));
-    return uniqBy(earlier.flatMap(listTakenArticles).filter(isFormer), ({ code }) => code);
+    // A former article has a deposit, and is not among the articles of this round.
+    const isFormerArticle = ({ code, deposit }: Article) => deposit !== undefined && !articles.has(code);
+    // Rounds without a former article are skipped, since adding up what members took is slow.
+    const earlierRounds = (await loadEarlierRounds(round, viewer, models)).filter((loadedRound) =>
+      loadedRound.articles.some(isFormerArticle),
+    );
+    return uniqBy(earlierRounds.flatMap(listTakenArticles).filter(isFormerArticle), ({ code }) => code);
   },
 });

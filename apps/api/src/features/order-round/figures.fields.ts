@@ -1,4 +1,6 @@
-// The prices and differences that a second officer has to accept, and who can do that.
+// Before a round is billed, a second officer has to accept certain figures that another officer entered: a price that
+// is not on the price list, or that members take more of an article than arrived. Nobody accepts their own entry. This
+// field lists those figures, and who can accept them.
 import { Type } from '@sinclair/typebox';
 import {
   articleSchema,
@@ -34,8 +36,9 @@ const figureShape = defineDocument('RoundFigure', 'A price or a difference that 
 });
 
 /**
- * Returns a function that lists the officers who are asked to accept a figure before the billing. A treasurer accepts
- * figures with the billing itself, so officers are asked only for what stands in the way of that.
+ * Returns a function that lists the officers who are asked to accept a figure before the billing. A treasurer can
+ * accept figures as part of the billing. So officers are asked only if no treasurer can accept all figures at once:
+ * there are too many, or each treasurer has entered some of them.
  */
 function createAcceptorFinder(
   figures: readonly RoundFigure[],
@@ -43,6 +46,7 @@ function createAcceptorFinder(
   officers: readonly PersonId[],
 ) {
   const areTooMany = figures.length > mostFiguresAtOnce;
+  // `staysOpen` says whether a figure would still need somebody else after this person has accepted it.
   const canAcceptAll = (treasurer: PersonId) => !figures.some((figure) => staysOpen(figure, treasurer));
   const isBillingBlocked = areTooMany || !treasurers.some(canAcceptAll);
   return (figure: RoundFigure): PersonId[] => {

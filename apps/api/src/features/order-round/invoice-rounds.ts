@@ -26,14 +26,17 @@ export const otherRoundsField = {
 
 type Input = { roundId: string; number: string; total: Money; otherRoundIds: string[]; isPart?: boolean };
 
-/** What each other round should be invoiced. It is the same if the mutation is sent again. */
+/**
+ * Finds the amount that each other round still expects to be invoiced. The invoice with this number is ignored, so that
+ * the amounts are the same if the mutation is sent again.
+ */
 const findParts = defineQuery({
   waitsFor: [orderRounds],
   async answer(_viewer, { roundId, number, otherRoundIds }: Input, models) {
-    const [main] = await models.orderRounds.roundsById([roundId]);
+    const [mainRound] = await models.orderRounds.roundsById([roundId]);
     const namedRounds = await models.orderRounds.roundsById(otherRoundIds);
     const otherRounds = namedRounds.filter(
-      ({ id, agreementId, receivedAt }) => id !== roundId && agreementId === main?.agreementId && receivedAt,
+      ({ id, agreementId, receivedAt }) => id !== roundId && agreementId === mainRound?.agreementId && receivedAt,
     );
     return mapAsync(otherRounds, async ({ id }) => {
       const { round, articles } = await loadRound(id, models);
@@ -44,23 +47,32 @@ const findParts = defineQuery({
   },
 });
 
+/** Records the invoice's part in each other round, and then the rest in the round that the mutation names. */
 const recordParts = allOrNothing(async ({ ask, send }, data) => {
   const { total, otherRoundIds, isPart = false } = data as Input;
   const parts = await ask(findParts, data as Input);
+  // Each other round must have been found. A credit note (`credits`) and an input with a `supplierId` can't be split.
   if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
     throw unknownId('order round', 'otherRoundIds');
-  const paper = omit(data, ['otherRoundIds']);
+  const invoiceInput = omit(data, ['otherRoundIds']);
   const totalOfOtherRounds = sumBy(parts, (part) => part.total.minor);
-  // The first part is checked as a whole invoice is, so a number that was used before is refused.
+  // `isPart` allows an invoice number that another round has used. The first part gets it only if the input has it, so
+  // that a number which was used before is refused.
   for (const [index, part] of parts.entries()) {
-    const asAgreed = { ...omit(paper, ['freight', 'freeLines']), ...part, lines: [], isPart: isPart || index > 0 };
-    await send(RecordRoundInvoice, asAgreed, part.roundId);
+    const partInput = {
+      ...omit(invoiceInput, ['freight', 'freeLines']),
+      ...part,
+      lines: [],
+      isPart: isPart || index > 0,
+    };
+    await send(RecordRoundInvoice, partInput, part.roundId);
   }
-  const rest = money(Math.max(0, total.minor - totalOfOtherRounds), total.currency);
-  return send(RecordRoundInvoice, { ...paper, total: rest, isPart: true }).catch((error: unknown) => {
+  const restAmount = money(Math.max(0, total.minor - totalOfOtherRounds), total.currency);
+  return send(RecordRoundInvoice, { ...invoiceInput, total: restAmount, isPart: true }).catch((error: unknown) => {
     const refusal = error instanceof CommandRefused ? error.outcome.refusal : undefined;
     if (refusal?.code !== 'WRONG_TOTAL') throw error;
-    // The refusal names the sum that the rest should have. The person needs that of the whole invoice.
+    // The refusal names the expected total of this round's part. The person typed the total of the whole invoice, so
+    // the parts of the other rounds are added.
     const expectedRest = orThrow(refusal.values, 'the values of a refusal')['sum'] as Money;
     const sum = money(expectedRest.minor + totalOfOtherRounds, total.currency);
     throw new MalformedCommand([roundRefusal('WRONG_TOTAL', { sum })]);

@@ -13,6 +13,7 @@ import {
   roundCommands,
 } from './tasks';
 
+/** Maps each phase of a round to one of the stages that all kinds of joint action share. */
 const stages: Readonly<Record<RoundPhase, ActionStage>> = {
   OPEN: 'GATHERING',
   CLOSED: 'GATHERING',

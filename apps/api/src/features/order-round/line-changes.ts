@@ -1,4 +1,4 @@
-// What newer prices did to the lines of a basket.
+// An open order round can take over a newer price list. This file finds how that changed the lines of a basket.
 import { mapAsync, uniq } from 'es-toolkit';
 import { needsYes, type Basket, type Lists } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -8,6 +8,10 @@ import { loadArticles, type LoadedRound } from './reading';
 export const loadLists = async (ids: readonly string[], models: ReadModels): Promise<Lists> =>
   new Map(await mapAsync(uniq(ids), async (id) => [id, await loadArticles(id, models)] as const));
 
+/**
+ * Lists the changed lines of a basket, each with its article `before` and `after` the change. `awaitsAnswer` is true if
+ * the member has to accept the line again, and can still do so.
+ */
 export async function loadLineChanges(
   { round, articles }: LoadedRound,
   basket: Basket | undefined,

@@ -38,11 +38,12 @@ const articleChangeShape = defineDocument('ArticleChange', 'An article that diff
   after: nullable(articleSchema, 'As it is. Null if it was removed.'),
 });
 
+/** Says how an article differs between two lists. Undefined if it is the same, apart from its aliases. */
 function kindOfChange(before: Article | null, after: Article | null): ChangeKind | undefined {
   if (!before || !after) return after ? 'ADDED' : 'REMOVED';
-  const priceOrder = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
+  const priceComparison = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
   // Prices for different units can't be compared.
-  if (priceOrder !== 0 && before.unit === after.unit) return priceOrder > 0 ? 'DEARER' : 'CHEAPER';
+  if (priceComparison !== 0 && before.unit === after.unit) return priceComparison > 0 ? 'DEARER' : 'CHEAPER';
   const isSame = canonicalJson(omit(before, ['aliases'])) === canonicalJson(omit(after, ['aliases']));
   return isSame ? undefined : 'CHANGED';
 }
@@ -55,6 +56,7 @@ export const compareLists = (oldArticles: Articles | undefined, newArticles: Art
     return kind ? { kind, before, after } : [];
   });
 
+/** One field for each kind of change, such as `dearer`, with the number of such changes. `countChanges` fills them. */
 export const changeCountFields = Object.fromEntries(
   changeKinds.map((kind) => [
     kind.toLowerCase(),
@@ -94,8 +96,8 @@ export const changedArticles = defineField(priceListShape, 'changedArticles', {
   waitsFor: [orderRounds],
   async answer(_viewer, args, models) {
     const { changes } = await findListChanges(args.id, models);
-    const chosen = args.kind ? changes.filter(({ kind }) => kind === args.kind) : changes;
-    return pageOfAll(chosen, args);
+    const chosenChanges = args.kind ? changes.filter(({ kind }) => kind === args.kind) : changes;
+    return pageOfAll(chosenChanges, args);
   },
 });
 
@@ -122,14 +124,14 @@ export const listChanges = defineField(priceListShape, 'changes', {
     const { list, replaced, changes } = await findListChanges(id, models);
     const filter = { agreement: agreementIdOf(list.supplierId, bookOf(id)), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
     const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, filter)).entries;
-    const ordered = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
+    const orderedLines = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
     const [oldList] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
     const [lastOrderBefore = null, lastOrderAfter = null] =
-      ordered && oldList ? await priceByLists([oldList, list], ordered, models) : [];
+      orderedLines && oldList ? await priceByLists([oldList, list], orderedLines, models) : [];
     return {
       priceListId: oldList?.id ?? null,
       ...countChanges(changes),
-      roundId: ordered ? lastRound.id : null,
+      roundId: orderedLines ? lastRound.id : null,
       lastOrderBefore,
       lastOrderAfter,
     };

@@ -48,7 +48,10 @@ const newerPricesShape = defineDocument('NewerPrices', 'What `takeNewerPrices` w
   refusal: nullable(userErrorShape, 'What has to be done first, because of the articles of the newer list.'),
 });
 
-/** Makes one row of the changes that are the same in several baskets. Those that need an answer come first. */
+/**
+ * Combines equal changes in several baskets into one row. The rows that members have to accept come first, and then
+ * those that concern the most baskets.
+ */
 function summarizeByArticle(changes: readonly LineChange[], lists: Lists, newListId: string) {
   const groups = groupBy(changes, ({ priceListId, outcome, article }) => `${priceListId} ${outcome} ${article}`);
   const rows = [...groups.values()].map((group) => {
@@ -73,12 +76,13 @@ export const newerPrices = defineField(orderRoundShape, 'newerPrices', {
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
     const { round, articles } = await loadRound(id, models);
+    // `repricing` is set while the server is still applying a newer list to the baskets.
     if ((round.status !== 'OPEN' && round.status !== 'CLOSED') || round.repricing) return null;
     const { approved } = await loadAgreement(round.agreementId, models);
     if (!approved || approved.version <= round.version) return null;
     const lists = await loadLists([...listComparedListIds(round), approved.priceListId], models);
-    const step = buildListChange(round, approved, lists);
-    const changesByBasket = [...round.baskets.values()].map((basket) => listBasketChanges(basket, step));
+    const listChange = buildListChange(round, approved, lists);
+    const changesByBasket = [...round.baskets.values()].map((basket) => listBasketChanges(basket, listChange));
     const refusal = takingRefusal(round, approved, lists);
     return {
       version: approved.version,
@@ -112,7 +116,7 @@ export const awaitedAnswers = defineField(orderRoundShape, 'awaitedAnswers', {
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
     if (!viewer.seesTotals || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return null;
-    const counts = [...round.baskets.values()].map((basket) => linesAwaitingYes(basket).length);
-    return { basketCount: counts.filter((count) => count > 0).length, lineCount: sum(counts) };
+    const waitingLineCounts = [...round.baskets.values()].map((basket) => linesAwaitingYes(basket).length);
+    return { basketCount: waitingLineCounts.filter((count) => count > 0).length, lineCount: sum(waitingLineCounts) };
   },
 });

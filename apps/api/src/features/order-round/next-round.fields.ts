@@ -47,29 +47,34 @@ const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound
   refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
 });
 
-/** The dates with which the last round was opened, moved by whole weeks until the deadline is at least a day away. */
-async function datesAsLastTime(last: OrderRoundDocument | undefined, models: ReadModels): Promise<RoundDates> {
+/**
+ * Proposes the deadline and the delivery of the next round. They are the dates with which the last round was opened,
+ * moved by whole weeks until the deadline is at least a day away. The first round closes in a week.
+ */
+async function datesAsLastTime(lastRound: OrderRoundDocument | undefined, models: ReadModels): Promise<RoundDates> {
   const now = models.clock.now();
   const { timeZone } = requireExisting(
     (await models.load<AssociationState>(associationStream(models.association))).state,
   );
-  if (!last) return { closesAt: calendarLater(now, { days: 7 }, timeZone) };
-  const deliveryAt = last.firstDeliveryAt ?? last.deliveryAt;
-  // A round that closed months early must not put off the next one, so the weeks are counted from before now.
-  const weeksAhead = Math.max(0, Math.ceil(millisecondsBetween(now, last.firstClosesAt) / days(7)));
+  if (!lastRound) return { closesAt: calendarLater(now, { days: 7 }, timeZone) };
+  const deliveryAt = lastRound.firstDeliveryAt ?? lastRound.deliveryAt;
+  // The last round may have been closed long before its original deadline. If that deadline is still in the future, the
+  // dates are first moved back by whole weeks, so that they do not put off the next round.
+  const weeksAhead = Math.max(0, Math.ceil(millisecondsBetween(now, lastRound.firstClosesAt) / days(7)));
   const moveBack = (at: Instant) => calendarLater(at, { days: -7 * weeksAhead }, timeZone);
-  const first = {
-    closesAt: moveBack(last.firstClosesAt),
+  const startingDates = {
+    closesAt: moveBack(lastRound.firstClosesAt),
     ...ifSet({ deliveryAt: deliveryAt && moveBack(deliveryAt) }),
   };
-  const weekly = { ...first, everyWeeks: 1, timeZone };
-  // `datesAfter` leaves out its moment itself, so a deadline in exactly one day needs the millisecond before it.
+  const weeklyRhythm = { ...startingDates, everyWeeks: 1, timeZone };
+  // `datesAfter` yields only deadlines after the given moment. One millisecond less admits a deadline in exactly one
+  // day.
   const justUnderOneDayAhead = later(daysAfter(now, 1), -1);
-  const comingDates = datesAfter(weekly, latest(last.closesAt, justUnderOneDayAhead));
-  // The week of the last round is skipped.
+  const comingDates = datesAfter(weeklyRhythm, latest(lastRound.closesAt, justUnderOneDayAhead));
+  // `comingDates` never ends. Dates are skipped while the last round already covers their week or their day.
   for (;;) {
     const dates = comingDates.next().value;
-    if (!standsFor(last, dates, timeZone)) return dates;
+    if (!standsFor(lastRound, dates, timeZone)) return dates;
   }
 }
 
@@ -80,9 +85,9 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
   waitsFor: [orderRounds],
   async answer(viewer, { id: agreementId }, models) {
     const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
-    const planned = await listNextDates(await loadAgreement(agreementId, models), models);
+    const rhythmDates = await listNextDates(await loadAgreement(agreementId, models), models);
     const { closesAt, deliveryAt = null } =
-      planned.find(({ status }) => status === 'PLANNED') ?? (await datesAsLastTime(lastRound, models));
+      rhythmDates.find(({ status }) => status === 'PLANNED') ?? (await datesAsLastTime(lastRound, models));
     const round = { number: (lastRound?.number ?? 0) + 1, closesAt, deliveryAt };
     const clusterId = lastRound?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
     const refusal = await refusalNow(

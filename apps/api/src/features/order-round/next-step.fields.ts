@@ -21,9 +21,10 @@ interface Step {
   readonly dueAt?: Instant | undefined;
 }
 
-/** Undefined if the round is over. */
+/** Finds the next mutation that the round needs, with its deadline. Returns undefined if the round is over. */
 function findNextStep({ round, articles }: LoadedRound): Step | undefined {
   if (isCalledOff(round)) return undefined;
+  // A round is busy while the server still records repriced baskets, members' parts or members' invoices.
   if (isBusy(round)) return { command: null };
   if (round.status === 'OPEN') return { command: 'setBasket', dueAt: round.closesAt };
   // `words` are the entries from signed papers that wait for a second person.
@@ -41,9 +42,9 @@ export const nextStep = defineField(orderRoundShape, 'nextStep', {
   nullable: true,
   waitsFor: [],
   async answer(_viewer, { id }, models) {
-    const loaded = await loadRound(id, models);
-    const step = findNextStep(loaded);
+    const loadedRound = await loadRound(id, models);
+    const step = findNextStep(loadedRound);
     if (!step) return null;
-    return { command: step.command, dueAt: step.dueAt ?? null, isCorrection: loaded.round.billing !== undefined };
+    return { command: step.command, dueAt: step.dueAt ?? null, isCorrection: loadedRound.round.billing !== undefined };
   },
 });

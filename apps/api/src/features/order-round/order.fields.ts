@@ -1,4 +1,7 @@
-// The order of a round beside what arrived and was invoiced.
+// The field `order` of a round. It shows for each article what members want, what is ordered from the supplier, what
+// arrived and what was invoiced. Until the order is placed, it is calculated from the baskets as they stand.
+// Suppliers sell whole cases. So each basket line has a quantity that the member wants, and a larger or equal quantity
+// that it accepts to help fill a case. The part of the order that no member accepts is the `rest`.
 import { Type } from '@sinclair/typebox';
 import {
   articleSchema,
@@ -118,12 +121,12 @@ const withAmount = (line: ReturnType<typeof combineRecordedInvoices>['lines'][nu
 
 /** How much more members have to accept until one more case is ordered, in whole steps of the article. */
 function calculateToFillCase(article: Article, { wanted, accepted }: ArticleDemand, ordered: string, round: Round) {
-  // A further case is ordered once members accept the share `fillFrom` of it. If 24 are ordered in cases of 12, and
-  // `fillFrom` is 0.75, they have to accept 24 + 9.
-  const missing = wanted.gt(ordered)
+  // A further case is ordered once members accept the share `fillFrom` of that case. For example, 24 units are ordered
+  // in cases of 12, and `fillFrom` is 0.75. Members then have to accept 24 + 9 units for a third case.
+  const missingQuantity = wanted.gt(ordered)
     ? new Decimal(article.caseSize).times(round.terms.fillFrom).plus(ordered).minus(accepted)
     : 0;
-  return Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed();
+  return Decimal.max(0, missingQuantity).toNearest(article.step, Decimal.ROUND_UP).toFixed();
 }
 
 /** What arrived of an article, and what members take of it. `takenByArticle` is undefined before the receipt. */
@@ -135,10 +138,11 @@ function describeReceipt(
   if (!takenByArticle) return { received: null, taken: null, left: null };
   const received = getReceivedQuantity(round, code);
   const taken = takenByArticle.get(code) ?? new Decimal(0);
-  const left = Decimal.max(0, new Decimal(received).minus(taken));
-  return { received, taken: taken.toFixed(), left: left.toFixed() };
+  const leftoverQuantity = Decimal.max(0, new Decimal(received).minus(taken));
+  return { received, taken: taken.toFixed(), left: leftoverQuantity.toFixed() };
 }
 
+/** Builds a line for each article that is wanted, received, taken or invoiced, in the order of the price list. */
 function listOrderLines(
   { round, articles }: LoadedRound,
   demands: ReadonlyMap<string, ArticleDemand>,
@@ -153,6 +157,7 @@ function listOrderLines(
   const taken = round.receipt && sumTakenQuantities(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
+  // `sharesCharges` leaves out the goods that are not part of the delivery, such as goods from the shelf.
   return [...articles.values()]
     .filter(({ code }) => isShown(code) && sharesCharges(round, code))
     .map((article) => {
@@ -182,6 +187,9 @@ function listOrderLines(
     });
 }
 
+/**
+ * Returns the placed order, or calculates it from the baskets. `roundUp` names the articles to round up to a full case.
+ */
 function computeOrder(round: Round, articles: Articles, roundUp: readonly string[]) {
   const demands = sumArticleDemands(round);
   const figures = round.order
@@ -190,7 +198,7 @@ function computeOrder(round: Round, articles: Articles, roundUp: readonly string
   return { figures, lines: listOrderLines({ round, articles }, demands, figures) };
 }
 
-/** Every page of a round shows its order, so it is computed only once for each state of the round. */
+/** The order without rounding up. It is cached for each state of the round, since every page of a round shows it. */
 const plainOrder = oncePerState((round: Round, articles: Articles) => computeOrder(round, articles, []));
 
 export const order = defineField(orderRoundShape, 'order', {
@@ -201,11 +209,12 @@ export const order = defineField(orderRoundShape, 'order', {
   cost: 3_000,
   waitsFor: [],
   async answer(viewer, { id, without, roundUp }, models) {
-    const { round: withAllBaskets, articles } = await loadRound(id, models);
-    if (!seesOrder(viewer, withAllBaskets)) return null;
-    // Leaving out one basket would show its lines to a viewer who may see only totals.
-    const leavesOutBaskets = !withAllBaskets.order && viewer.seesMembers && without?.length;
-    const round = leavesOutBaskets ? withLeftOut(withAllBaskets, without as EnterpriseId[]) : withAllBaskets;
+    const { round: roundWithAllBaskets, articles } = await loadRound(id, models);
+    if (!seesOrder(viewer, roundWithAllBaskets)) return null;
+    // `without` previews the order without some members' baskets. It needs the right to see each member's figures,
+    // since the difference to the whole order reveals the lines of those baskets.
+    const leavesOutBaskets = !roundWithAllBaskets.order && viewer.seesMembers && without?.length;
+    const round = leavesOutBaskets ? withLeftOut(roundWithAllBaskets, without as EnterpriseId[]) : roundWithAllBaskets;
     const { figures, lines } = roundUp?.length ? computeOrder(round, articles, roundUp) : plainOrder(round, articles);
     const agreement = await loadAgreement(round.agreementId, models);
     const refusal = round.order ? undefined : orderRefusal(round, figures, agreement, models.clock.now());

@@ -1,4 +1,5 @@
-// What the forms for invoices, credit notes and empties begin with.
+// The fields from which the forms for a supplier's invoices, credit notes and returned empties are filled in
+// beforehand.
 import { Type } from '@sinclair/typebox';
 import {
   agreedLine,
@@ -41,13 +42,21 @@ const draftShape = defineDocument('InvoiceDraft', 'What `recordRoundInvoice` ass
   total: described(moneySchema, 'Lines, deposits and freight with tax.'),
 });
 
-/** @param credits for a credit note: the id of the invoice that it reduces */
+/**
+ * Builds the draft of the supplier's next invoice from the goods and freight that are not invoiced yet. The draft of a
+ * credit note is the invoice that it reduces, as that invoice stands after earlier credit notes.
+ * @param credits for a credit note: the id of the invoice that it reduces
+ */
 function buildDraft(round: Round, articles: Articles, credits?: string) {
   const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
   if (!draft) return null;
-  // An invoice lists every delivered article. The draft's own lines replace those with the quantity zero.
-  const delivered = credits ? [] : deliveredArticles(round, articles);
-  const emptyLines = delivered.map((deliveredArticle) => ({ ...agreedLine(round, deliveredArticle), quantity: '0' }));
+  // An invoice lists every delivered article, so each first gets a line with the quantity zero. `indexBy` keeps the
+  // last line of an article, so the draft's own lines replace these empty ones.
+  const deliveredArticleList = credits ? [] : deliveredArticles(round, articles);
+  const emptyLines = deliveredArticleList.map((deliveredArticle) => ({
+    ...agreedLine(round, deliveredArticle),
+    quantity: '0',
+  }));
   const lines = indexBy([...emptyLines, ...draft.lines], 'article');
   return {
     lines: [...lines].map(([code, line]) => ({
@@ -84,12 +93,13 @@ export const otherUninvoicedRounds = defineField(orderRoundShape, 'otherUninvoic
   waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return [];
+    // `work: 'WAITS'` selects the rounds in which officers still have something to do.
     const filter = { agreement: (await loadRound(id, models)).round.agreementId, work: 'WAITS' };
     const { entries } = await models.orderRounds.rounds({ first: 30 }, filter);
     const otherRounds = entries.filter((entry) => entry.id !== id && entry.receivedAt);
-    const loaded = await Promise.all(otherRounds.map((entry) => loadRound(entry.id, models)));
-    const awaiting = loaded.filter(({ round, articles }) => awaitsInvoice(round, articles));
-    const roundIds = awaiting.map(({ round }) => round.roundId);
+    const loadedRounds = await Promise.all(otherRounds.map((entry) => loadRound(entry.id, models)));
+    const roundsAwaitingInvoice = loadedRounds.filter(({ round, articles }) => awaitsInvoice(round, articles));
+    const roundIds = roundsAwaitingInvoice.map(({ round }) => round.roundId);
     return roundsShownTo(viewer, roundIds, models);
   },
 });

@@ -25,6 +25,7 @@ const placeGoodsShape = defineDocument('PlaceGoods', 'What members collect at on
   lines: described(Type.Array(lineShape), 'The articles, in the order of the list. Empty before the order.'),
 });
 
+/** Adds up what the members with these baskets take of each article. The result is empty before the order. */
 function addUpGoods({ round, articles }: LoadedRound, baskets: readonly Basket[]) {
   if (!round.order) return [];
   const sums = new Map<string, Decimal>();
@@ -45,19 +46,19 @@ export const goodsByPlace = defineField(orderRoundShape, 'goodsByPlace', {
   cost: 3_000,
   waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
-    const loaded = await loadRound(id, models);
-    const { round } = loaded;
+    const loadedRound = await loadRound(id, models);
+    const { round } = loadedRound;
     if (!seesBaskets(viewer, round)) return null;
     if (!round.places) return [];
     const findPlace = await loadPlaces(round, models);
-    const collecting = listTakerBaskets(round).filter(
+    const basketsToCollect = listTakerBaskets(round).filter(
       (basket) => round.handOuts.has(basket.enterpriseId) || isInOrder(basket),
     );
     // Null stands for the members that have not chosen a place.
     return [...round.places, null].flatMap((place) => {
-      const baskets = collecting.filter(({ enterpriseId }) => findPlace(enterpriseId).place === place);
+      const baskets = basketsToCollect.filter(({ enterpriseId }) => findPlace(enterpriseId).place === place);
       if (!place && baskets.length === 0) return [];
-      return [{ place, basketCount: baskets.length, lines: addUpGoods(loaded, baskets) }];
+      return [{ place, basketCount: baskets.length, lines: addUpGoods(loadedRound, baskets) }];
     });
   },
 });

@@ -1,4 +1,5 @@
-// Finds where the members of a round collect.
+// Finds where the members of an order round collect their goods. A round has either one place for everybody, or a list
+// of `places` from which each member chooses.
 import { describePlace, findPlace, type CollectionPlace, type Round } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { EnterpriseId } from '@jointly/kernel';
@@ -7,10 +8,12 @@ import type { BasketsArgs } from './round.args';
 
 interface MembersPlace {
   readonly place: CollectionPlace | null;
+  /** The name of the place that the member chose, if the round no longer has that place. */
   readonly removedPlace: string | null;
 }
 export type PlaceOfMember = (member: EnterpriseId) => MembersPlace;
 
+/** Loads the members' choices, and returns a function that finds the place of one member. */
 export async function loadPlaces({ roundId, places }: Round, models: ReadModels): Promise<PlaceOfMember> {
   const choices = places ? await models.orderRounds.placeChoices(roundId) : {};
   return (member) => {
@@ -19,6 +22,7 @@ export async function loadPlaces({ roundId, places }: Round, models: ReadModels)
   };
 }
 
+/** Whether a member's place matches the query's filters `placeId` and `withoutPlace`. */
 export const isAtAskedPlace = ({ placeId, withoutPlace }: BasketsArgs, { place }: MembersPlace): boolean =>
   (!placeId || place?.placeId === placeId) && (!withoutPlace || !place);
 
@@ -26,7 +30,10 @@ export const isAtAskedPlace = ({ placeId, withoutPlace }: BasketsArgs, { place }
 export const rankOfPlace = ({ places = [] }: Round, { place }: MembersPlace): number =>
   place ? places.indexOf(place) : places.length;
 
-/** Where a message tells the member to collect. Undefined if nobody has said, or if the member has not chosen. */
+/**
+ * Describes where a member collects its goods, for a message. `pickUp` is the round's general note on collecting.
+ * Returns undefined if the round names no place, or if it has several and the member has not chosen one.
+ */
 export async function describeOwnPlace(
   member: EnterpriseId,
   { id, places, pickUp }: OrderRoundDocument,

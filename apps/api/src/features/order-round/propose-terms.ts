@@ -1,5 +1,6 @@
 // Handles the proposal of supply terms. It refuses a code that another supplier's agreement has, since the code is part
-// of the numbers of purchase orders. Without other evidence, the offer is the file that the list was imported from.
+// of the numbers of purchase orders. A proposal needs the supplier's offer as evidence. If the input has no evidence,
+// the file from which the price list was imported is used.
 import { bookOf, ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';

@@ -1,4 +1,5 @@
-// The lines of a round's invoices and baskets have only codes. Whoever approves them also needs the names.
+// A proposed invoice or basket names its articles only by their codes. The person who approves it also needs the names.
+// A proposal is shown as a list of changes, and each change has a row of values `before` and `after`.
 import { resolveArticleCode, type FieldChange, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { loadRound } from './reading';

@@ -1,5 +1,6 @@
-// Shows the person who approves it what a corrected basket, or an answer to new prices, changes. That depends on price
-// lists, which the round's state does not contain.
+// Lists what a proposal would change in a member's order, for the person who has to approve it. The proposal is a
+// corrected basket or an answer to new prices. The changes depend on price lists, which the round's state does not
+// contain, so they are calculated here.
 import {
   AnswerNewPrices,
   CorrectBasket,
@@ -15,7 +16,10 @@ import { parseStreamId, type RecordedEvent } from '@jointly/kernel';
 import { loadLists } from './line-changes';
 import { loadRound } from './reading';
 
-/** The event is a proposal from a signed paper: `command` names what it would do, and `said` is its input. */
+/**
+ * Returns the changes that the event proposes, or none if it proposes something else. The event records a command that
+ * an officer entered from a signed paper: `command` is the command's type, and `said` is its input.
+ */
 export async function proposedOrder({ data, stream }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (data['command'] !== CorrectBasket.type && data['command'] !== AnswerNewPrices.type) return [];
   const { round, articles } = await loadRound(parseStreamId(stream).id, models);

@@ -1,4 +1,4 @@
-// The prices that a proposed version of a supply agreement changes, as changes of its proposal.
+// Lists the prices that a proposed version of a supply agreement changes, for the person who has to approve it.
 import { Type } from '@sinclair/typebox';
 import {
   editedRowsSchema,
@@ -14,7 +14,10 @@ import { ifSet, type RecordedEvent } from '@jointly/kernel';
 import { findListChanges } from './list-changes.fields';
 import { loadPriceList } from './reading';
 
-/** A list can have 10,000 articles. `PriceList.changedArticles` and `editedRows` have all. */
+/**
+ * The most rows that are shown, since a list can have 10,000 articles. The fields `changedArticles` and `editedRows` of
+ * `PriceList` have all rows.
+ */
 const maxRows = 20;
 
 const toRow = (article: Article | null) =>
@@ -30,6 +33,7 @@ const toRow = (article: Article | null) =>
     : {};
 
 const textSchema = Type.String({ format: 'visible' });
+/** `listChanges` compares two objects. These schemas give it the types of the values in their fields. */
 const schemas = {
   editedRows: editedRowsSchema,
   changedArticles: Type.Array(
@@ -38,8 +42,9 @@ const schemas = {
 };
 
 /**
- * Lists how many articles differ from the approved list, and the first of them, higher prices first. It then does the
- * same for the rows that were edited, and so differ from the supplier's file.
+ * Lists the changes of a proposed version in two parts. The first has the number of articles that differ from the
+ * approved list, and the first 20 of them, beginning with higher prices. The second has the number of rows that were
+ * edited and so differ from the supplier's file, and the first 20 of those.
  */
 export async function proposedPrices({ type, data }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (type !== 'SupplyTermsProposed') return [];
@@ -50,13 +55,13 @@ export async function proposedPrices({ type, data }: RecordedEvent, models: Read
       listChanges({ changedArticles: [toRow(before)] }, { changedArticles: [toRow(after)] }, schemas),
     );
   const { editedRows } = await loadPriceList(data['priceListId'] as string, models);
-  const edited = editedRows && {
+  const editedRowValues = editedRows && {
     editedRowCount: editedRows.length,
     editedRows: editedRowsShown(editedRows.slice(0, maxRows)),
   };
   return [
     ...listChanges({}, { changedArticleCount: changes.length }, {}),
     ...rows,
-    ...listChanges({}, edited ?? {}, schemas),
+    ...listChanges({}, editedRowValues ?? {}, schemas),
   ];
 }

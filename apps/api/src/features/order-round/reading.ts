@@ -38,7 +38,7 @@ export const loadAgreement = async (id: string, { association, load }: ReadModel
 export const loadArticles = async (id: string, models: ReadModels): Promise<Articles> =>
   (await loadPriceList(id, models)).articles;
 
-/** An article that a basket or an order names, so that the list must have it. */
+/** Returns the article with this code. Use it for codes from a basket or an order, which the list must have. */
 export const requireListedArticle = (articles: Articles, code: string): Article =>
   orThrow(articles.get(code), 'an article of the price list');
 
@@ -48,48 +48,57 @@ export async function loadRound(id: string, models: ReadModels): Promise<LoadedR
 }
 
 /**
- * Agreements belong to no cluster, so the coordinator or the agent of any cluster sees them. The officers of a consortium
- * see those in its book.
- * @param id a book, or an agreement or a price list in it
+ * Whether the viewer may see supply agreements and price lists. Agreements belong to no cluster, so even a role that is
+ * limited to a cluster (`isLimited`) is enough. The officers of a consortium see the agreements in its book.
+ * @param id the id of a book, or of an agreement or a price list in that book
  */
 export async function seesAgreements(viewer: Viewer, id = associationBook): Promise<boolean> {
   if (viewer.seesTotals || viewer.isLimited) return true;
   return bookOf(id) !== associationBook && (await viewer.withRightsIn(bookOf(id))).seesTotals;
 }
 
-/** @param id a book, or an agreement or a price list in it */
+/**
+ * Whether the viewer is a coordinator in a book.
+ * @param id the id of a book, or of an agreement or a price list in that book
+ */
 export const isCoordinatorOfBook = async (viewer: Viewer, id: string): Promise<boolean> =>
   (await viewer.withRightsIn(bookOf(id))).holds('COORDINATOR');
 
-/** Inspectors hand out goods, so they see what each member gets. */
+/** Whether the viewer may see all members' baskets. Inspectors may, since they hand out the goods. */
 export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>
   viewer.seesMembers || viewer.holds('INSPECTOR') || disclosure === 'OPEN';
 
 export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => viewer.seesTotals || disclosure === 'OPEN';
 
-/** A page of a list that is in memory. */
+/** Returns the requested page of a list that is in memory. An entry's position serves as its cursor. */
 export function pageOfAll<Entry>(entries: readonly Entry[], args: PageArgs): Connection<Entry> {
-  const numbered = entries.map((entry, index) => ({ entry, since: index + 1 }));
-  return pageToConnection({ ...pageAmong(numbered, args), total: entries.length }, ({ entry }) => entry);
+  const numberedEntries = entries.map((entry, index) => ({ entry, since: index + 1 }));
+  return pageToConnection({ ...pageAmong(numberedEntries, args), total: entries.length }, ({ entry }) => entry);
 }
 
-/** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */
+/**
+ * Returns the text of an article in which searches look. It is cached for each article, since a list has up to 10,000
+ * articles and is searched again with each letter that is typed.
+ */
 const getSearchedText = oncePerState(({ code, aliases = [], name, section = '' }: Article) =>
   plain([code, name, section, ...aliases].join(' ')),
 );
 
 const maxSearchWords = 5;
 
-/** Each word of the search has to occur in the article's code, name or section, in any order. */
+/**
+ * Returns a page of the articles that match the filters. Each word of the search has to occur in the article's code,
+ * name, section or aliases, in any order.
+ */
 export function articlePage(
   articles: Articles,
   { search, section, codes, ...page }: ArticlesArgs,
 ): Connection<Article> {
   const words = search?.split(/\s+/).slice(0, maxSearchWords).map(plain) ?? [];
   const wantedCodes = codes && new Set(codes);
-  const fits = (article: Article): boolean =>
+  const matchesFilters = (article: Article): boolean =>
     (!wantedCodes || wantedCodes.has(article.code)) &&
     (!section || article.section === section) &&
     words.every((word) => getSearchedText(article).includes(word));
-  return pageOfAll([...articles.values()].filter(fits), page);
+  return pageOfAll([...articles.values()].filter(matchesFilters), page);
 }

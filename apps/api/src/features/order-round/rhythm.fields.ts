@@ -1,4 +1,5 @@
-// The rhythm of an agreement whose rounds open by themselves, its next dates, and the task to find prices for them.
+// A supply agreement can have a rhythm, by which its rounds open by themselves, such as every second week. This file
+// shows the rhythm with its next dates. It also gives coordinators a task if a coming round has no approved prices.
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync } from 'es-toolkit';
 import {
@@ -53,12 +54,12 @@ function statusWithoutRound(agreement: Agreement, rhythm: Rhythm, dates: RoundDa
   return hasPricesUntil(agreement, dates.closesAt) ? 'PLANNED' : 'NO_PRICES';
 }
 
-/** Empty if its rounds don't repeat. */
+/** Lists the next eight dates of an agreement's rhythm, each with its status. Empty if the agreement has no rhythm. */
 export async function listNextDates(agreement: Agreement, models: ReadModels) {
   const { rhythm, agreementId } = agreement;
   if (!rhythm) return [];
   const { entries } = await models.orderRounds.rounds({ first: roundsCompared }, { agreement: agreementId });
-  const listed = [];
+  const nextDates = [];
   for (const dates of datesAfter(rhythm, models.clock.now())) {
     const roundsOfWeek = entries.filter((round) => standsFor(round, dates, rhythm.timeZone));
     const round = roundsOfWeek.find(({ phase }) => phase !== 'CANCELLED');
@@ -67,16 +68,16 @@ export async function listNextDates(agreement: Agreement, models: ReadModels) {
     const wasCalledOff = roundsOfWeek.length > 0 && !round;
     if (hasFallenDue && wasCalledOff) continue;
     const status = round ? ('OPENED' as const) : statusWithoutRound(agreement, rhythm, dates);
-    listed.push({
+    nextDates.push({
       deliveryAt: null,
       ...dates,
       opensAt: calculateOpeningTime(rhythm, dates),
       status,
       roundId: round?.id ?? null,
     });
-    if (listed.length === datesShown) break;
+    if (nextDates.length === datesShown) break;
   }
-  return listed;
+  return nextDates;
 }
 
 export const rhythm = defineField(supplyAgreementShape, 'rhythm', {
@@ -92,20 +93,29 @@ export const rhythm = defineField(supplyAgreementShape, 'rhythm', {
   },
 });
 
-/** New prices need a second person, so coordinators are told so many days before a round should open. */
+/** Coordinators get their task this many days before a round should open, since new prices need an approval. */
 const daysOfWarning = 7;
 
-/** While newer prices wait, the task is that of their approvers. */
+/**
+ * Finds the tasks to propose prices for a round that should open soon and has none. There is no such task while a
+ * proposal waits, since the next step is then its approval.
+ */
 export const findRhythmsWithoutPrices: FindTasks = async ({ viewer, models }) => {
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
   const { entries } = await models.orderRounds.agreements(wholeList);
-  const repeating = entries.filter(({ repeats }) => repeats);
-  return flatMapAsync(repeating, async ({ id }) => {
+  const repeatingAgreements = entries.filter(({ repeats }) => repeats);
+  return flatMapAsync(repeatingAgreements, async ({ id }) => {
     const agreement = await loadAgreement(id, models);
-    const unpriced = (await listNextDates(agreement, models)).find(({ status }) => status === 'NO_PRICES');
-    if (!unpriced || agreement.proposed || unpriced.opensAt > daysAfter(models.clock.now(), daysOfWarning)) return [];
-    // Whoever may stop the rhythm coordinates this agreement.
-    const isCoordinator = !(await refusalNow(StopRepeatingRounds, { agreementId: id }, viewer, models));
-    return isCoordinator ? [{ command: 'proposeSupplyTerms', dueAt: unpriced.opensAt, subjectId: id }] : [];
+    const dateWithoutPrices = (await listNextDates(agreement, models)).find(({ status }) => status === 'NO_PRICES');
+    if (
+      !dateWithoutPrices ||
+      agreement.proposed ||
+      dateWithoutPrices.opensAt > daysAfter(models.clock.now(), daysOfWarning)
+    )
+      return [];
+    // The task is for the agreement's coordinators. They are the people whom `StopRepeatingRounds` would not refuse.
+    const refusal = await refusalNow(StopRepeatingRounds, { agreementId: id }, viewer, models);
+    const isCoordinator = !refusal;
+    return isCoordinator ? [{ command: 'proposeSupplyTerms', dueAt: dateWithoutPrices.opensAt, subjectId: id }] : [];
   });
 };

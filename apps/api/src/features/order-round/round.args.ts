@@ -54,11 +54,16 @@ export class ComparisonArgs {
   roundId?: string | null;
 }
 
+/** The arguments of `invoiceDraft`, which fills in a supplier's invoice or credit note beforehand. */
 export class DraftArgs {
   @OptionalArg(ID, 'For a credit note: the invoice that it reduces.')
   credits?: string | null;
 }
 
+/**
+ * The arguments of `billingRefusal`. Some prices and differences must be accepted by a second officer before a round is
+ * billed. With `isAccepting`, the billing is checked as if the viewer accepted them in the same command.
+ */
 export class BillingArgs {
   @OptionalArg(Boolean, 'True to judge it as if the viewer accepted all `figuresToAccept` with it.')
   isAccepting?: boolean | null;
@@ -98,6 +103,7 @@ export class LinesArgs {
   lines!: object[];
 }
 
+/** The arguments of a round's `order`. They preview how the order would change before it is placed. */
 export class OrderArgs {
   @OptionalArg([ID], 'Before the order: as if the baskets of these members were left out.')
   @AtMost(300)

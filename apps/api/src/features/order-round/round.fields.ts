@@ -27,12 +27,16 @@ export const roundList = defineField('Query', 'orderRounds', {
   },
 });
 
+/** The articles of a round's price list. The extras, which officers added at prices of their own, are left out. */
 export const roundArticles = defineArticleList(orderRoundShape, async (id, models) => {
   const { round, articles } = await loadRound(id, models);
   return articles.deleteAll(round.extras?.keys() ?? []);
 });
 
-/** A price list never changes, so articles with equal fields share their id. */
+/**
+ * Gives each article an `id` for clients' caches. The id is derived from all the article's fields, so equal articles
+ * share it. That is safe, since a price list never changes.
+ */
 export const articleId = defineCacheId<Article>(articleSchema, 'article', (article) => [
   article.code,
   JSON.stringify(article),

@@ -1,3 +1,5 @@
+// The mutations on price lists, supply agreements and order rounds that need options. The module generates the others.
+
 import {
   evidenceSchema,
   ImportPriceList,
@@ -23,7 +25,7 @@ export const agreementReturns = [changedEntity(supplyAgreementShape)];
 export const returns = [changedEntity(orderRoundShape)];
 
 export const roundMutations = [
-  // Only the server says which file a list was read from.
+  // Clients can't set `file` and `editedRows`. The server sets them when it reads a list from a file.
   mutation(ImportPriceList, { ...listOptions, omit: ['file', 'editedRows'] }),
   importPriceListFile,
   mutation(ProposeSupplyTerms, {
@@ -46,6 +48,6 @@ export const roundMutations = [
     add: otherRoundsField,
     handle: recordInvoice,
   }),
-  // Clients name only the invoice. The server looks up the id in `follows`: that of its round.
+  // The input names only the invoice. The server looks up the id of the invoice's round, and adds it as `roundId`.
   mutation(VoidRoundInvoice, { returns, part: { field: 'invoiceId', follows: ['roundId'] } }),
 ];

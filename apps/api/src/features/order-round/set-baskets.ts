@@ -1,4 +1,4 @@
-// The baskets of several members from one signed list.
+// Sets the baskets of several members from one signed list. Each basket becomes one `SetBasket` command.
 import type { Static } from '@sinclair/typebox';
 import {
   basketLinesSchema,
@@ -41,7 +41,7 @@ export const SetBaskets = {
   input,
 };
 
-/** Makes the refusal of one basket name its field in the whole input, such as "baskets.3.lines". */
+/** Throws the refusal of one basket again, with the path of its field in the whole input, such as "baskets.3.lines". */
 function throwForBasket(error: unknown, index: number): never {
   if (!(error instanceof CommandRefused)) throw error;
   const { field = 'enterpriseId', ...refusal } = orThrow(error.outcome.refusal, 'the refusal of a refused command');
@@ -50,13 +50,13 @@ function throwForBasket(error: unknown, index: number): never {
 }
 
 export const setEachBasket = allOrNothing(async ({ send }, data) => {
-  const { baskets, ...common } = data as Static<typeof input>;
+  const { baskets, ...commonFields } = data as Static<typeof input>;
   // This only refuses a member that is listed twice. `SetBasket` checks everything else.
-  const repeated = membersRefusal(baskets, 'baskets', () => undefined);
-  if (repeated) throw new MalformedCommand([repeated]);
+  const duplicateRefusal = membersRefusal(baskets, 'baskets', () => undefined);
+  if (duplicateRefusal) throw new MalformedCommand([duplicateRefusal]);
   let outcome: Outcome | undefined;
   for (const [index, basket] of baskets.entries())
-    outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) =>
+    outcome = await send(SetBasket, { ...commonFields, ...basket }, basket.enterpriseId).catch((error: unknown) =>
       throwForBasket(error, index),
     );
   return outcome;

@@ -22,6 +22,10 @@ const takingShape = defineDocument('AskedTaking', 'What one member is asked to c
   sharesFreight: described(Type.Boolean(), 'Whether a share of the freight can be added to that.'),
 });
 
+/**
+ * Describes the goods that one member is asked to confirm. `round.asked` has the members whose answer is awaited, and
+ * `round.declined` has the goods to which members said no.
+ */
 function describeTaking({ round, articles }: LoadedRound, enterpriseId: EnterpriseId) {
   const isDeclined = !round.asked?.has(enterpriseId);
   const lines = isDeclined ? (round.declined?.get(enterpriseId) ?? []) : listLinesToConfirm(round, enterpriseId);
@@ -40,11 +44,11 @@ export const takingsToConfirm = defineField(orderRoundShape, 'takingsToConfirm',
   cost: 200,
   waitsFor: [],
   async answer(viewer, { id }, models) {
-    const loaded = await loadRound(id, models);
-    const { asked, declined } = loaded.round;
+    const loadedRound = await loadRound(id, models);
+    const { asked, declined } = loadedRound.round;
     const ownEnterprises = await viewer.ownEnterprises();
     return uniq([...(asked?.keys() ?? []), ...(declined?.keys() ?? [])])
       .filter((member) => viewer.seesMembers || viewer.holds('INSPECTOR') || ownEnterprises.includes(member))
-      .map((member) => ({ ...describeTaking(loaded, member), isOwn: ownEnterprises.includes(member) }));
+      .map((member) => ({ ...describeTaking(loadedRound, member), isOwn: ownEnterprises.includes(member) }));
   },
 });

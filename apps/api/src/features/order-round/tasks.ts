@@ -21,6 +21,10 @@ import { nextStep } from './next-step.fields';
 import { loadAgreement, loadRound } from './reading';
 import { wholeList } from '@jointly/read-models';
 
+/**
+ * Describes the commands on a round, so that the API can check which of them a viewer could send. `parts` lists the ids
+ * of the invoices and places that those commands can name.
+ */
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
@@ -41,23 +45,29 @@ async function findStepBeforeBilling(id: string, viewer: Viewer, models: ReadMod
   return figures.some(({ personIds }) => personIds.includes(viewer.person)) ? 'acceptRoundFigures' : undefined;
 }
 
-/** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
+/**
+ * Finds the rounds whose next step the viewer has to take. A step that would be refused is still the viewer's task if
+ * the viewer can remove the cause. It is not if the refusal says to ask somebody else.
+ */
 export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
   const isInReach = await reachOfOffices(viewer, models);
+  // `work: 'WAITS'` selects the rounds in which officers still have something to do.
   const { entries } = await models.orderRounds.rounds(wholeList, { work: 'WAITS' });
   return flatMapAsync(entries, async ({ id }) => {
     if (!isInReach(id)) return [];
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
-    const preparation = command === 'billRound' ? await findStepBeforeBilling(id, viewer, models) : undefined;
-    if (preparation) return [{ command: preparation, dueAt, subjectId: id }];
+    const commandBeforeBilling = command === 'billRound' ? await findStepBeforeBilling(id, viewer, models) : undefined;
+    if (commandBeforeBilling) return [{ command: commandBeforeBilling, dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
     return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
   });
 };
 
-/** A coordinator decides whether a round that still takes baskets gets the prices that were approved since. */
+/**
+ * Finds the open rounds whose agreement has newer approved prices. A coordinator decides whether a round takes them.
+ */
 export const findNewerPrices: FindTasks = async ({ viewer, models }) => {
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
@@ -69,7 +79,7 @@ export const findNewerPrices: FindTasks = async ({ viewer, models }) => {
   });
 };
 
-/** The goods that the viewer's enterprises are asked to confirm. */
+/** Finds the tasks to confirm goods that an officer recorded as taken. `own` lists the viewer's enterprises. */
 export const findTakingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const { entries } = await models.orderRounds.memberAskedTakings(enterpriseId, { first: searchLimit });
@@ -85,7 +95,10 @@ export const findTakingsToConfirm: FindTasks = ({ own, models }) =>
     });
   });
 
-/** A member can answer until the order, which may be placed from the deadline on. */
+/**
+ * Finds the tasks to accept or decline new prices. A member can answer until the order is placed. That may happen at
+ * any time after the round has closed, so the task has a deadline only while the round is open.
+ */
 export const findPricesToAnswer: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
@@ -100,7 +113,9 @@ export const findPricesToAnswer: FindTasks = async ({ own, models }) => {
   });
 };
 
-/** Any member may order. Only those of the round's cluster are asked to. */
+/**
+ * Finds the tasks to fill a basket. Any member may order, but only the members of the round's cluster get this task.
+ */
 export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });

@@ -22,8 +22,8 @@ export const evidencePath = '/evidence';
 const hour = 3_600_000;
 
 /**
- * The cost in the work budget. It is higher than the time suggests, since papers are stored forever and could fill the
- * disk.
+ * What an upload takes from the sender's work budget, which limits the rate of requests. The cost is higher than the
+ * processor time suggests, since papers are stored forever and could fill the disk.
  */
 const uploadCost = ({ length }: Buffer): number => 2_000 + length / 50;
 
@@ -31,7 +31,9 @@ const uploadCost = ({ length }: Buffer): number => 2_000 + length / 50;
 export interface Claimed {
   readonly uri: SealedAt | null;
   readonly sha256: string;
-  /** Set by a query that knows whether the viewer may open it if it is a list. */
+  /**
+   * Whether the viewer may open the document if it is a list about many members. Only some queries know and set this.
+   */
   readonly seesLists?: boolean;
 }
 
@@ -46,9 +48,10 @@ interface Paper {
 }
 
 /**
- * Photos and PDFs that support claims. They are stored beside the log, in a folder for each association and named by
- * their hash, so that a change is always noticed. A person who may see a claim gets an address of its paper that works
- * for one to two hours, as long as the person takes part in the association.
+ * Stores and reads papers: the photos and PDFs that support claims. They are stored beside the log, in a folder for
+ * each association. Each file is named by its hash, so that a change is always noticed.
+ * A person who may see a claim gets a signed address for its paper. The address works for one to two hours, and only
+ * while the person takes part in the association.
  */
 @Injectable()
 export class EvidenceFiles {
@@ -73,15 +76,18 @@ export class EvidenceFiles {
     return evidence;
   }
 
-  /** Notes that the person has had the file, which lets them cite it. The note is an empty file. */
+  /**
+   * Notes that the person has uploaded or opened the file, which lets them cite it as evidence. The note is an empty
+   * file.
+   */
   async noteHolder({ association, person }: Reader, sha256: string): Promise<void> {
     const name = holderFileName(association, sha256, person);
     if (!(await this.files.has(name))) await this.files.write(name, Buffer.alloc(0));
   }
 
   /**
-   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is stored and
-   * charged once.
+   * Stores a price list or a bank's list unchanged. A bank's list is sent again with every 50 of its payments, so a
+   * file is stored and charged to the work budget only the first time.
    * @throws Fault RATE_LIMITED
    */
   async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
@@ -94,7 +100,7 @@ export class EvidenceFiles {
     return { uri: `${paperScheme}${sha256}`, sha256 };
   }
 
-  /** Whether it was recorded as a list about many members. */
+  /** Whether the document was recorded as a list about many members. */
   isList({ uri, sha256 }: Claimed): boolean {
     return this.installation.models.name(uri) === `${listScheme}${sha256}`;
   }
@@ -103,29 +109,33 @@ export class EvidenceFiles {
    * Makes the signed path at which this reader can download the paper. It stays the same for one hour,
    * so that answers can be cached. Null if the paper is stored elsewhere, or is not the one with the recorded hash.
    */
-  addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed): string | null {
+  addressOf(reader: Reader, { uri: sealedUri, sha256 }: Claimed): string | null {
     // `name` returns the plain text of any sealed value, not only of names.
-    const uri = sealed && this.installation.models.name(sealed);
+    const uri = sealedUri && this.installation.models.name(sealedUri);
     if (uri !== `${paperScheme}${sha256}` && uri !== `${listScheme}${sha256}`) return null;
     // It expires at the end of the next full hour.
-    const until = (Math.floor(this.now() / hour) + 2) * hour;
-    return `${evidencePath}/${this.signAddress(reader, sha256, `${until}`)}`;
+    const expiresAt = (Math.floor(this.now() / hour) + 2) * hour;
+    return `${evidencePath}/${this.signAddress(reader, sha256, `${expiresAt}`)}`;
   }
 
-  /** Undefined for an address that was never issued or has expired. */
+  /** Reads the paper at a signed address. Returns undefined if the address was never issued or has expired. */
   async read(address: string): Promise<Paper | undefined> {
-    const [association, person, sha256, until] = address.split('.') as [AssociationId, PersonId?, string?, string?];
-    if (person === undefined || sha256 === undefined || until === undefined) return undefined;
+    const [association, person, sha256, expiresAt] = address.split('.') as [AssociationId, PersonId?, string?, string?];
+    if (person === undefined || sha256 === undefined || expiresAt === undefined) return undefined;
     const reader = { association, person };
-    const isValid = address === this.signAddress(reader, sha256, until) && this.now() < Number(until);
+    const isValid = address === this.signAddress(reader, sha256, expiresAt) && this.now() < Number(expiresAt);
     if (!isValid) return undefined;
     const bytes = await this.files.read(paperFileName(association, sha256));
     return bytes && { bytes, sha256, type: detectPaperType(bytes) ?? detectListType(bytes), reader };
   }
 
-  private signAddress({ association, person }: Reader, sha256: string, until: string): string {
-    const about = [person, sha256, until];
-    return [association, ...about, this.installation.keys.secrets.paperAddress(association, ...about)].join('.');
+  private signAddress({ association, person }: Reader, sha256: string, expiresAt: string): string {
+    const signedValues = [person, sha256, expiresAt];
+    return [
+      association,
+      ...signedValues,
+      this.installation.keys.secrets.paperAddress(association, ...signedValues),
+    ].join('.');
   }
 
   private now(): number {

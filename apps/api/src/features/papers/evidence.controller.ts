@@ -37,14 +37,16 @@ export class EvidenceController {
         'This document does not exist, or its path has expired. Ask for the path again.',
         404,
       );
-    // The paper is still shown if the disk is full.
+    // The reader is noted as a holder of the paper, so that they may cite it. If the note can't be written because the
+    // disk is full, the paper is still shown.
     await this.papers.noteHolder(paper.reader, paper.sha256).catch(() => undefined);
     const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
-    const ending = detectWorkbookEnding(paper.bytes);
-    if (ending) reply.header('content-disposition', `attachment; filename="list.${ending}"`);
+    // A spreadsheet is sent as a download. Other papers are sent with their own type.
+    const workbookEnding = detectWorkbookEnding(paper.bytes);
+    if (workbookEnding) reply.header('content-disposition', `attachment; filename="list.${workbookEnding}"`);
     await reply
       .headers(headers)
-      .type(ending ? 'application/octet-stream' : paper.type)
+      .type(workbookEnding ? 'application/octet-stream' : paper.type)
       .send(paper.bytes);
   }
 }

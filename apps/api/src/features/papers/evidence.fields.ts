@@ -1,3 +1,9 @@
+// Decides who gets the path at which a paper can be downloaded. A paper is a photo, a PDF or a list that an event cites
+// as evidence. Coordinators, treasurers and auditors with a full permit open all papers. For others, two checks apply:
+// - A list shows many members, so it needs the right to see their figures.
+// - The viewer, or the person who cited the paper, must have the right to cite it. Otherwise anybody could open a paper
+// by citing its hash.
+
 import { bookOf } from '@jointly/domain';
 import { orThrow, systemActor, type SealPlace } from '@jointly/kernel';
 import { evidence as evidenceShape, history, proposals, topicOf } from '@jointly/read-models';
@@ -19,6 +25,7 @@ export const evidenceAccess = defineQuery({
     }),
 });
 
+/** A paper, with the event that cites it. */
 interface Citation extends Pick<SealPlace, 'stream' | 'eventId'>, Pick<Claimed, 'sha256' | 'seesLists'> {
   readonly isList: boolean;
 }
@@ -27,8 +34,10 @@ interface Citation extends Pick<SealPlace, 'stream' | 'eventId'>, Pick<Claimed, 
 async function mayOpenList(viewer: Viewer, { stream, seesLists }: Citation): Promise<boolean> {
   const viewerAtStream = await withRightsAt(stream, viewer);
   const book = bookOf(readActionOrBookId(stream));
-  // An auditor of a period finds only the lists that its entries cite.
+  // An auditor whose permit covers only a period may open lists too, since they find only the lists that the entries of
+  // that period cite.
   const seesBook = viewerAtStream.seesMembers || (await viewer.within(book)).isAuditing;
+  // The query that found the paper may have decided already.
   if (seesLists !== undefined) return seesLists;
   return topicOf(stream) === 'MONEY' ? seesBook : viewerAtStream.seesTotals;
 }
@@ -39,13 +48,14 @@ const mayOpen = defineQuery({
   latest: true,
   async answer(viewer, citation: Citation, models): Promise<boolean> {
     const { sha256, eventId } = citation;
-    // A list stays a list, however it is cited.
+    // A paper that is known as a list counts as one, even if this event cites it as an ordinary paper.
     const isList = citation.isList || (await models.proposals.sharedPapers([sha256])).size > 0;
     if (isList && !(await mayOpenList(viewer, citation))) return false;
     if (await mayCite.answer(viewer, { person: viewer.person, sha256 }, models)) return true;
-    // Earlier releases took any hash, so the right of the person who cited it is checked here too.
-    const [citing] = await models.history.mentions('EVENT', [eventId]);
-    const person = citing && eventAt(citing.sequence, models).event.metadata.actor;
+    // The log can have events from releases that let anybody cite any hash. So the right of the person who cited the
+    // paper is checked here too.
+    const [citingMention] = await models.history.mentions('EVENT', [eventId]);
+    const person = citingMention && eventAt(citingMention.sequence, models).event.metadata.actor;
     if (person === undefined) return false;
     return person === systemActor || mayCite.answer(viewer, { person, sha256 }, models);
   },

@@ -61,20 +61,21 @@ const input = objectSchema({
 });
 type Input = Static<typeof input>;
 
-/** The person's rights are checked before the file is read. */
+/** Checks whether the viewer may import a list, before the file is read. It also returns the association's currency. */
 const checkImport = defineQuery({
   waitsFor: [],
   async answer(viewer, ids: Pick<Input, 'supplierId' | 'book'>, models) {
     const { state } = await models.load<AssociationState>(associationStream(viewer.association));
-    // Without an id, the command names no stream. Any id that no list has will do.
+    // The check has to load the list's stream, but the list has no id yet. So it uses the id "new", which no list has.
     const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
     return {
       currency: requireExisting(state).currency,
-      refused: await refusalNow(draft, ids, viewer, models),
+      refusal: await refusalNow(draft, ids, viewer, models),
     };
   },
 });
 
+/** Finds the articles of the supplier's last list, so that the same articles keep their codes in the new list. */
 const earlierArticles = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
@@ -82,7 +83,10 @@ const earlierArticles = defineQuery({
     findKnownArticles(supplierId, book, models),
 });
 
-/** @throws MalformedCommand with all that is wrong */
+/**
+ * Reads the articles from the file or the pasted text, in a worker thread.
+ * @throws MalformedCommand with the first 50 problems of the list
+ */
 async function readArticles(data: Input, known: PriceListKnown) {
   const { file, taxRate, decimalMark, pricePer, choices = {} } = data;
   const field = file === undefined ? 'text' : 'file';
@@ -101,9 +105,9 @@ async function readArticles(data: Input, known: PriceListKnown) {
   return reading;
 }
 
-/** Returns one of `count` parts of a list that are about equally long. */
-function slicePart<Item>(items: readonly Item[], index: number, count: number): Item[] {
-  return items.slice((items.length * index) / count, (items.length * (index + 1)) / count);
+/** Splits a list into `partCount` parts of about equal length, and returns the part at `index`. */
+function slicePart<Item>(items: readonly Item[], index: number, partCount: number): Item[] {
+  return items.slice((items.length * index) / partCount, (items.length * (index + 1)) / partCount);
 }
 
 /** Reads the list, and imports it with as many commands as its length needs. */
@@ -111,33 +115,34 @@ async function importList({ ask, send }: MutationContext, data: Input, storeFile
   const ids = { supplierId: data.supplierId, ...ifSet({ book: data.book }) };
   const malformedFields = inputRefusals(input, data);
   if (malformedFields.length > 0) throw new MalformedCommand(malformedFields);
-  const { currency, refused } = await ask(checkImport, ids);
-  if (refused) throw new MalformedCommand([refused]);
+  const { currency, refusal } = await ask(checkImport, ids);
+  if (refusal) throw new MalformedCommand([refusal]);
   const reading = await readArticles(data, { currency, earlier: await ask(earlierArticles, ids) });
   const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
-  const edited = editedRows(reading.rows);
+  const changedRows = editedRows(reading.rows);
   const file = data.file && (await storeFile(Buffer.from(data.file, 'base64')));
-  // A command takes as many edited rows as articles, and needs at least one article.
-  const commandsNeeded = Math.ceil(Math.max(articles.length, edited.length) / articleLimits.inRequest);
-  const count = Math.min(articles.length, commandsNeeded);
+  // One command takes a limited number of articles, and the same number of edited rows. It needs at least one article.
+  // Edited rows are the rows of the file that the person corrected or left out.
+  const commandsNeeded = Math.ceil(Math.max(articles.length, changedRows.length) / articleLimits.inRequest);
+  const partCount = Math.min(articles.length, commandsNeeded);
   const buildPart = (index: number) => ({
     ...ids,
-    articles: slicePart(articles, index, count),
-    isLast: index === count - 1,
+    articles: slicePart(articles, index, partCount),
+    isLast: index === partCount - 1,
     ...(file && index === 0 && { file }),
-    ...(edited.length > 0 && { editedRows: slicePart(edited, index, count) }),
+    ...(changedRows.length > 0 && { editedRows: slicePart(changedRows, index, partCount) }),
   });
 
   // The first part creates the list, and the others name it.
   let outcome: Outcome = await send(ImportPriceList, buildPart(0));
   const priceListId = newPriceListId(outcome.commandId, data.book);
-  for (const index of range(1, count))
+  for (const index of range(1, partCount))
     outcome = await send(
       ImportPriceList,
       { priceListId, ...buildPart(index) },
       String(index * articleLimits.inRequest),
     );
-  // The payload's fields read this state.
+  // The payload's `readingFields` take the reading of the list from the outcome's `state`.
   return { ...outcome, state: reading };
 }
 

@@ -10,7 +10,10 @@ import { defineField } from '../../../core/fields/define-field';
 import { BookArgs } from '../../accounts/book.args';
 import { loadArticles, seesAgreements } from '../reading';
 
-/** The list of the newest terms that were not rejected counts. Before any terms, the last complete list does. */
+/**
+ * Finds the articles of a supplier's last price list. That is the list of the agreement's newest version that is
+ * proposed or was approved. If there is no such version, it is the last list that was imported completely.
+ */
 export async function findKnownArticles(supplier: string, book: string | null | undefined, models: ReadModels) {
   const inBook = book ?? associationBook;
   const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplier, inBook)]);

@@ -1,4 +1,5 @@
-// What an import tells about the way in which the list was read.
+// The fields in the payload of a price list's import that say how the list was read: what was hidden or skipped, and
+// which questions were answered.
 import { Type } from '@sinclair/typebox';
 import { described } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
@@ -6,7 +7,10 @@ import type { PayloadField } from '../../../core/commands/payload';
 import { hiddenShape } from './price-list-columns.fields';
 import type { PriceReading } from './refusals';
 
-/** The import passes its reading of the list as the outcome's `state`. After a refusal, each field is empty. */
+/**
+ * Makes the `read` function of a payload field from a function on the reading of the list. The import passes that
+ * reading as the outcome's `state`. After a refusal there is no reading, so the field is an empty list.
+ */
 const fromReading =
   (read: (reading: PriceReading) => readonly object[]): PayloadField['read'] =>
   ({ refusal, state }) =>

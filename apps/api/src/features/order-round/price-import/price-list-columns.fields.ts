@@ -52,7 +52,7 @@ export const columns = defineField('Query', 'priceListColumns', {
   async answer(viewer, args) {
     const mayImport = args.book ? await isCoordinatorOfBook(viewer, args.book) : viewer.roles.includes('COORDINATOR');
     if (!mayImport) throw forbidden('Only coordinators can import price lists.');
-    // The currency has no effect on the columns.
+    // The reader needs a currency. Any will do, since the currency has no effect on the columns.
     return readListInThread(prices, {
       content: decodeContent(args),
       known: { currency: 'EUR' },

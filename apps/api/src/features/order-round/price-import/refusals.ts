@@ -10,6 +10,7 @@ export type PriceReading = Reading<ListedArticle>;
 export const tooLong = (field: string): Refusal =>
   refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList, field });
 
+/** Turns an article as it was read into an article of the domain, by adding the currency to each price. */
 export const toArticle = ({ tiers, priceAlone, deposit, ...article }: ListedArticle, currency: string): Article => ({
   ...article,
   tiers: tiers.map(({ from, price: amount }) => ({ from, unitPrice: { amount, currency } })),
@@ -26,7 +27,10 @@ function findRowOfQuestion({ code, values }: Remark, rows: readonly Row[]): stri
   return rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1';
 }
 
-/** All that is wrong, in the order of the list. A question about the whole list is asked once. */
+/**
+ * Lists all refusals of a list: its faults, then its unanswered questions, and then its wrong rows. A row is not named
+ * if an unanswered question already covers its problem.
+ */
 export function listImportRefusals(
   { faults, questions, rows }: PriceReading,
   currency: string,
@@ -37,8 +41,8 @@ export function listImportRefusals(
 
   const openQuestions = questions.filter(({ answer }) => answer === undefined);
   const findRowRefusal = ({ place, status, value, remarks }: Row): Refusal | undefined => {
-    const ofArticle = value && articleRefusal(toArticle(value, currency), currency, place, field);
-    if (ofArticle) return { ...ofArticle, field };
+    const refusalOfArticle = value && articleRefusal(toArticle(value, currency), currency, place, field);
+    if (refusalOfArticle) return { ...refusalOfArticle, field };
     if (status !== 'WRONG') return undefined;
     const remark = orThrow(remarks[0], 'the remark on a wrong row');
     const isAskedAlready = openQuestions.some(({ code }) => code === remark.code);
@@ -51,13 +55,18 @@ export function listImportRefusals(
   ];
   if (refusals.length > 0) return refusals;
 
-  // No row is dropped in silence, even if its question got its answer from another row.
+  // A row can still be waiting for an answer although no question is open. It is refused, so that it is not dropped in
+  // silence.
   const waitingRow = rows.find(({ status }) => status === 'WAITING');
   if (waitingRow?.remarks[0]) return [toRefusal(waitingRow.remarks[0], waitingRow.place, field)];
   return articleCount > 0 ? [] : [refusal('NO_PRICE_TABLE', { field })];
 }
 
-/** @param options the possible answers, if the remark is a question. A question about a percentage has none. */
+/**
+ * Turns one of the reader's faults, questions or remarks into a refusal.
+ * @param place the row to name, unless the remark names a row itself
+ * @param options the possible answers, if the remark is a question. The list is empty if it asks for a percentage.
+ */
 function toRefusal(
   { code: reason, values }: Remark,
   place: string,
