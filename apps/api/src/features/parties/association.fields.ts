@@ -33,7 +33,7 @@ export const association = defineField('Query', 'association', {
   answer: (_viewer, _args, models) => requireAssociation(models),
 });
 
-/** Everybody in the association may know its officers. */
+/** Lists who has which role. Everybody in the association may know its officers. */
 export const roleGrants = defineField(associationShape, 'roles', {
   description: 'The people with roles.',
   type: [roleGrantShape],
@@ -66,8 +66,9 @@ export const seesContacts = defineQuery({
 });
 
 /**
- * People with their names. Other details are only for coordinators, treasurers and the people themselves. Cluster
- * development agents (`CDA`) also see how to reach the officers.
+ * Finds people, and hides the details that the viewer may not see. Everybody sees names. Other details are only for
+ * coordinators, treasurers and the people themselves. Cluster development agents (`CDA`) also see how to reach the
+ * officers.
  */
 export async function peopleShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const people = await models.directory.personsById(ids);
@@ -102,7 +103,10 @@ export const person = defineField('Query', 'person', {
   },
 });
 
-/** For coordinators, treasurers and the enterprise's delegates. Empty for others, since a mandate names a person. */
+/**
+ * Lists an enterprise's mandates for coordinators, treasurers and its delegates. Other viewers get an empty list, since
+ * a mandate names a person.
+ */
 export const mandates = defineField(enterpriseShape, 'mandates', {
   description:
     'The people with a mandate for it, including unconfirmed ones. Only for coordinators, treasurers and its delegates.',
@@ -112,7 +116,7 @@ export const mandates = defineField(enterpriseShape, 'mandates', {
     (await viewer.sees(id)) ? models.directory.mandatesOfEnterprise(id) : [],
 });
 
-/** For coordinators, treasurers, inspectors and the enterprise's delegates. Empty for others. */
+/** Lists an enterprise's plots of land. A viewer who may not see them gets an empty list. */
 export const plots = defineField(enterpriseShape, 'plots', {
   description: 'Where its harvest grows. Only for coordinators, treasurers, inspectors and its delegates.',
   type: [plotShape],

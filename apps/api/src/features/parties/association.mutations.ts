@@ -30,6 +30,7 @@ import { enterPerson, person, type PersonData } from './people';
 import { RegisterEnterprises } from './member-list/import-members.mutations';
 import { registrationMutations } from './registration.mutations';
 
+// These four are payload fields, with which a client can read what its mutation changed.
 const theAssociation: PayloadField = {
   field: 'association',
   type: associationShape,
@@ -46,7 +47,9 @@ const grantRole: MutationHandler = async (work, { person, ...data }) => {
   return work.send(GrantRole, { ...data, personId: newPersonId(commandId) });
 };
 
-/** Clients name only the mandate. The server looks up the id in `follows`: that of its enterprise. */
+/**
+ * The input names only the mandate. The server looks up the id of the mandate's enterprise, and adds it to the input.
+ */
 const mandatePart: Part = { field: 'mandateId', follows: ['enterpriseId'] };
 
 /** Mutations to found and run an association: people, clusters, enterprises and suppliers. */

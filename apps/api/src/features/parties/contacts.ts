@@ -5,7 +5,9 @@ import type { JsonObject, JsonValue } from '@jointly/kernel';
 import { defineQuery, type Ask } from '../../core/queries/query';
 import { association } from './association.fields';
 
-/** Waits for the read model, since the association may have been founded a moment ago. */
+/**
+ * The query for the association. It waits for the whole log, since the association may have been founded a moment ago.
+ */
 const latestAssociation = defineQuery({ ...association, latest: true });
 
 /**
@@ -15,7 +17,8 @@ const latestAssociation = defineQuery({ ...association, latest: true });
 export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObject> {
   const hasContactField = /"(phones?|email)":/.test(JSON.stringify(data));
   if (!hasContactField) return data;
-  // The input for a new association says where it is.
+  // The country follows from the association's time zone and locale. The input that founds an association has these
+  // itself.
   const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(latestAssociation, {});
   return normalizeContacts(data, findCountry(place)) as JsonObject;
 }
@@ -24,7 +27,7 @@ function findCountry(place: Parameters<typeof countryOf>[0]): CountryCode | unde
   try {
     return countryOf(place);
   } catch (error) {
-    // The command refuses a language that does not exist.
+    // An invalid locale causes a RangeError. It is ignored here, since the command refuses that locale later.
     if (error instanceof RangeError) return undefined;
     throw error;
   }
@@ -40,7 +43,9 @@ function normalizeContacts(value: JsonValue, country: CountryCode | undefined): 
 function normalizeField(field: string | number, value: JsonValue, country: CountryCode | undefined): JsonValue {
   if (field === 'phones' && Array.isArray(value)) {
     const entries = value as readonly JsonValue[];
-    return entries.flatMap((typed) => (typeof typed === 'string' ? normalizePhones(typed, country) : typed));
+    return entries.flatMap((typedText) =>
+      typeof typedText === 'string' ? normalizePhones(typedText, country) : typedText,
+    );
   }
   if (typeof value !== 'string') return normalizeContacts(value, country);
   if (field === 'phone') return normalizePhone(value, country);
@@ -48,23 +53,24 @@ function normalizeField(field: string | number, value: JsonValue, country: Count
   return value;
 }
 
-/** People write several numbers in one field. */
-function normalizePhones(typed: string, country: CountryCode | undefined): readonly string[] {
-  const { phones, fault } = readPhoneNumbers(typed, country);
-  return fault ? [typed] : phones;
+/** Converts a text with one or more telephone numbers. A text that can't be read is returned as it was typed. */
+function normalizePhones(typedText: string, country: CountryCode | undefined): readonly string[] {
+  const { phones, fault } = readPhoneNumbers(typedText, country);
+  return fault ? [typedText] : phones;
 }
 
-function normalizePhone(typed: string, country: CountryCode | undefined): string {
-  const [phone, ...furtherPhones] = normalizePhones(typed, country);
-  return phone !== undefined && furtherPhones.length === 0 ? phone : typed;
+/** Converts a text with exactly one telephone number. Any other text is returned as it was typed. */
+function normalizePhone(typedText: string, country: CountryCode | undefined): string {
+  const [phone, ...furtherPhones] = normalizePhones(typedText, country);
+  return phone !== undefined && furtherPhones.length === 0 ? phone : typedText;
 }
 
 /**
- * Phone keyboards add blanks around dots and begin with a capital. Capitals have no meaning in addresses. A blank between
- * two words stays, so that "Hawi bekele@example.org" is refused.
+ * Removes the blanks around dots and "@" in an e-mail address, and puts it in lower case. Phone keyboards add such
+ * blanks and begin with a capital. A blank between two words stays, so that "Hawi bekele@example.org" is refused.
  */
-const normalizeEmail = (typed: string): string =>
-  typed
+const normalizeEmail = (typedText: string): string =>
+  typedText
     .trim()
     .split(/([.@])/)
     .map((part) => part.trim())

@@ -12,14 +12,19 @@ import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { hasEnded } from './has-ended';
 
-/** Whether an enterprise or a person has a history of its own, and to whom its current mandates link it. */
+/**
+ * Looks up an enterprise or a person that may be joined to another entry. `hasHistory` says whether the entry has
+ * events that count as a history, or has duplicates of its own. `personIds` are the delegates of an enterprise, and
+ * `enterpriseIds` are the enterprises that a person acts for.
+ */
 const duplicateEntry = defineQuery({
   waitsFor: [directory, history],
   latest: true,
   async answer(_viewer, { id }: Identified, models) {
     const isPerson = id.startsWith('person_');
     const [eventTypes, [entry], allMandates] = await Promise.all([
-      // The command itself looks at what is left on the account in the association's book.
+      // The second argument leaves out the entry's account in the association's book. The command checks that account
+      // itself.
       models.history.typesAbout(id, `${associationBook}-${id}`),
       isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
       isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
@@ -34,13 +39,17 @@ const duplicateEntry = defineQuery({
 });
 
 /**
- * Refuses an entry that has a history. Call it after the command was tried, so that only officers learn of a history.
+ * Refuses an entry that has a history. Call it only after the command was tried, so that a person without the right to
+ * send the command does not learn whether the entry has a history.
  * @throws MalformedCommand
  */
 export async function requireNoHistory({ ask }: MutationContext, id: string): Promise<void> {
   if ((await ask(duplicateEntry, { id })).hasHistory) throw new MalformedCommand([joinRefusal('ENTRY_HAS_HISTORY')]);
 }
 
+/**
+ * Sends `JoinEntries` with the facts that only the read models have: the duplicate's mandates, and who has a history.
+ */
 const join: MutationHandler = async (work, data) => {
   const duplicateId = data['duplicateId'] as string;
   const originalId = data['originalId'] as string;

@@ -14,8 +14,10 @@ import { memberNumberFor } from './member-numbers.queries';
 import { enterPerson, hashLogin, type PersonData } from './people';
 
 /**
- * Enters an enterprise under the record that owns its registration number. A number that is registered again leads to
- * the existing record with its history. A list of members can give an `identity` to be used in place of the number.
+ * Enters an enterprise in up to five steps: it reserves the registration number, reserves a member number, registers
+ * the enterprise, admits it as a member, and appoints its delegate.
+ * If the registration number is reserved already, the existing enterprise is used, so that it keeps its history. The
+ * import of a member list can pass an `identity`, which is then reserved in place of the registration number.
  */
 export const enterEnterprise: MutationHandler = async (
   work,
@@ -23,36 +25,42 @@ export const enterEnterprise: MutationHandler = async (
 ) => {
   const { send, association, actor, idempotencyKey, keys } = work;
   // This id is the same whenever the request is sent again. The id of a new enterprise is derived from it.
-  const thisRegistration = commandId(keys.secrets.hash, association, actor, RegisterEnterprise.type, idempotencyKey);
-  const newEnterpriseId = newId('enterprise', thisRegistration) as EnterpriseId;
-  const entered = { ...(await firstClusterUnlessNamed(work, data)), ...data };
+  const registrationCommandId = commandId(
+    keys.secrets.hash,
+    association,
+    actor,
+    RegisterEnterprise.type,
+    idempotencyKey,
+  );
+  const newEnterpriseId = newId('enterprise', registrationCommandId) as EnterpriseId;
+  const enterpriseData = { ...(await firstClusterUnlessNamed(work, data)), ...data };
   const legalIdentity = hashLegalIdentity(
     work,
     (identity ?? registrationNumber) as string | undefined,
     data['name'] as string,
   );
-  const reserved = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: newEnterpriseId });
-  const enterpriseId = (reserved.state as LegalIdentityState).enterpriseId ?? newEnterpriseId;
+  const reservation = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: newEnterpriseId });
+  const enterpriseId = (reservation.state as LegalIdentityState).enterpriseId ?? newEnterpriseId;
   // Only an enterprise without a registration number gets a member number.
   const memberNumber =
     registrationNumber === undefined &&
     (await reserveMemberNumber(work, enterpriseId, data['memberNumber'] as string | undefined));
-  const registered = await send(RegisterEnterprise, {
-    ...entered,
+  const registrationOutcome = await send(RegisterEnterprise, {
+    ...enterpriseData,
     legalIdentity,
     enterpriseId,
     ...(memberNumber && { memberNumber }),
   });
-  const admitted = isMember ? await send(AdmitMember, { enterpriseId }) : registered;
-  if (!delegate) return admitted;
+  const lastOutcome = isMember ? await send(AdmitMember, { enterpriseId }) : registrationOutcome;
+  if (!delegate) return lastOutcome;
   const { person, ...mandate } = delegate as unknown as Delegate;
   const personId = newPersonId((await enterPerson(work, person)).commandId);
   return send(AppointDelegate, { ...mandate, enterpriseId, personId, identity: hashLogin(work, person.login) });
 };
 
 /**
- * Reserves the first member number, such as "M-12", that no other enterprise has. It is reserved like a registration
- * number, since several enterprises may be registered at the same time.
+ * Reserves the first member number, such as "M-12", that no other enterprise has. A member number is reserved in the
+ * same way as a registration number, since several enterprises may be registered at the same time.
  */
 async function reserveMemberNumber(
   work: MutationContext,
@@ -66,7 +74,7 @@ async function reserveMemberNumber(
       legalIdentity: work.keys.secrets.legalIdentityKey(work.association, `member number ${memberNumber}`),
       enterpriseId,
     },
-    // Each number that is tried needs a command of its own.
+    // The number becomes part of the idempotency key, since each number that is tried needs a command of its own.
     memberNumber,
   );
   const isOwnNumber = (state as LegalIdentityState).enterpriseId === enterpriseId;
@@ -75,10 +83,11 @@ async function reserveMemberNumber(
   return reserveMemberNumber(work, enterpriseId, `M-${nextNumber}`);
 }
 
+/** Returns the id and the sector of the association's first cluster as defaults, unless the input has both. */
 const firstClusterUnlessNamed = (work: MutationContext, data: JsonObject): Promise<object> | object =>
   'clusterId' in data && 'sector' in data ? {} : firstCluster(work, data);
 
-/** An enterprise without a registration number is recognised by its name. */
+/** Returns the keyed hash that identifies an enterprise: that of its registration number, or else that of its name. */
 export const hashLegalIdentity = (
   { keys, association }: MutationContext,
   registrationNumber: string | undefined,

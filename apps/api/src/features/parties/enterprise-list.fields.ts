@@ -1,4 +1,4 @@
-// The list of enterprises, with its orders and filters.
+// The query for the list of enterprises, with its sort orders and filters.
 import { ID } from '@nestjs/graphql';
 import {
   accounts,
@@ -85,6 +85,7 @@ export const enterprises = defineField('Query', 'enterprises', {
   },
 });
 
+/** Filters and sorts all enterprises in memory, since names are encrypted and figures come from other read models. */
 async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
   const { entries } = await models.directory.enterprises(wholeList);
@@ -93,7 +94,8 @@ async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, mode
   const matchesFigure = ({ id }: EnterpriseDocument): boolean => {
     if (!figures) return true;
     const hasFigure = Boolean(figures.get(id));
-    // OWING and OVERDUE keep members whose figure is not zero. The other filters keep the rest.
+    // OWING and OVERDUE keep the members whose figure is not zero. IDLE and NOT_TAKEN_PART keep those whose figure is
+    // zero or missing.
     return only === 'OWING' || only === 'OVERDUE' ? hasFigure : !hasFigure;
   };
   const matchesName = (enterprise: EnterpriseDocument): boolean => {
@@ -124,7 +126,10 @@ async function chooseOrder(
 
 type Figure = keyof typeof enterpriseFilters | Exclude<keyof typeof enterpriseOrders, 'REGISTERED' | 'NAME'>;
 
-/** Loads one figure of each member. An order or a filter reveals it, so the viewer must see all members' figures. */
+/**
+ * Loads one figure of each member, by the member's id. Sorting or filtering by a figure reveals it, so the viewer needs
+ * the right to see all members' figures.
+ */
 async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
     throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');
@@ -139,8 +144,8 @@ async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): 
     const { members } = (await models.indicators.participation()).figure;
     return new Map(members.map(({ enterpriseId, tookPart }) => [enterpriseId, tookPart]));
   }
-  const owed = await models.accounts.owed(models.clock.now());
-  return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
+  const debts = await models.accounts.owed(models.clock.now());
+  return new Map(debts.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
 }
 
 async function loadResults(figureOf: (row: ResultRow) => number, models: ReadModels): Promise<Map<string, number>> {
@@ -149,4 +154,5 @@ async function loadResults(figureOf: (row: ResultRow) => number, models: ReadMod
   return new Map([...byMember].map(([id, lines]) => [id, figureOf(addUpResults(lines, currency))]));
 }
 
+/** Turns a share such as "0.75" into a whole number that serves as a sort key. */
 const toMillionths = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));

@@ -1,4 +1,6 @@
-// How the parties of an association are found by their ids.
+// Says how enterprises, suppliers, clusters and people are found by their ids. `linkedAs` lists the roles in which
+// other types refer to an entity. For example, a type with a `buyerId` also gets the field `buyer`, which is a
+// supplier.
 import { indexBy } from '@jointly/kernel';
 import { clusterShape, directory, enterpriseShape, personShape, supplierShape } from '@jointly/read-models';
 import { Party } from '../../core/graphql/types/interfaces';
@@ -16,7 +18,10 @@ const people: EntityQuery = {
   isAboutViewer: ({ person }, ids) => ids.every((id) => id === person),
 };
 
-/** Enterprises and suppliers. The id of a consortium names the own account of its book, which has no party. */
+/**
+ * Finds the parties of accounts: enterprises and suppliers. The id of a consortium gives null, since it stands for the
+ * consortium's own account, which has no party.
+ */
 const parties: EntityQuery = {
   waitsFor: [directory],
   async answer(viewer, ids, models) {

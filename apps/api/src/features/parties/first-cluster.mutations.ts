@@ -1,4 +1,4 @@
-// Lets commands leave out the cluster.
+// Lets an input leave out the cluster. The association's first cluster is then used, and is created if there is none.
 import type { Type } from '@nestjs/common';
 import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
 import { optional, orThrow, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
@@ -28,11 +28,12 @@ interface Cluster {
 export async function firstCluster({ ask, send }: MutationContext, data: JsonObject): Promise<Cluster> {
   const { cluster, name } = await ask(firstClusterAndName, {});
   if (cluster) return { clusterId: cluster.id, sector: cluster.sector };
-  // What is known about the member to be entered describes the cluster too. Otherwise the association's name is used.
+  // `data` is the input that enters a member. The new cluster takes its sector and its territory from that input. The
+  // association's name stands in for a missing value.
   const { sector = name, village: territory = name } = data as { readonly sector?: string; readonly village?: string };
   // The last argument gives this step an idempotency key of its own.
-  const formed = await send(CreateCluster, { name, sector, territory, stage: 'PRE_CLUSTER' }, 'first cluster');
-  return { clusterId: newClusterId(formed.commandId), sector };
+  const outcome = await send(CreateCluster, { name, sector, territory, stage: 'PRE_CLUSTER' }, 'first cluster');
+  return { clusterId: newClusterId(outcome.commandId), sector };
 }
 
 /** A mutation whose input need not name a cluster. It is then for the association's first one. */

@@ -1,3 +1,5 @@
+// The query `me`: who the viewer is, with their roles, enterprises, associations and tasks.
+
 import { Type, type Static } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import { enterpriseIdSchema, personIdSchema, roleSchema } from '@jointly/domain';
@@ -26,6 +28,7 @@ const meShape = defineDocument('Me', 'The viewer: the person who sends the reque
 
 const rolesAndMandates = defineQuery({
   waitsFor: [directory],
+  // A person may ask this even if they have no role or mandate in the association.
   isAboutViewer: () => true,
   async answer(viewer, _args: object): Promise<Static<typeof meShape>> {
     const enterpriseIds = await viewer.ownEnterprises();

@@ -1,4 +1,4 @@
-// People in the inputs of mutations.
+// The types of a person and of a login in the inputs of mutations, and the steps that enter such a person.
 import { Type } from '@sinclair/typebox';
 import { LinkIdentity, newPersonId, RegisterPerson, textSchema } from '@jointly/domain';
 import { named, optional, described, type JsonObject } from '@jointly/kernel';
@@ -36,11 +36,11 @@ export const hashLogin = ({ keys, association, holder }: MutationContext, login?
  */
 export async function enterPerson(
   work: MutationContext,
-  { login, ...entered }: PersonData,
+  { login, ...personData }: PersonData,
   part?: string,
 ): Promise<Outcome> {
   const identity = login && hashLogin(work, login);
-  const registered = await work.send(RegisterPerson, { ...entered, ...(identity && { identity }) }, part);
-  if (identity) await work.send(LinkIdentity, { identity, personId: newPersonId(registered.commandId) }, part);
-  return registered;
+  const outcome = await work.send(RegisterPerson, { ...personData, ...(identity && { identity }) }, part);
+  if (identity) await work.send(LinkIdentity, { identity, personId: newPersonId(outcome.commandId) }, part);
+  return outcome;
 }

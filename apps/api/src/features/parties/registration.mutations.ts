@@ -48,23 +48,24 @@ interface Officer {
   readonly role: string;
 }
 
+/** Enters the coordinator and the other first officers as people, and then creates the association with them. */
 const foundAssociation: MutationHandler = async (
   work,
   { associationId: _new, coordinator, officers, ...associationData },
 ) => {
-  const registered = await enterPerson(work, coordinator as PersonData);
+  const coordinatorOutcome = await enterPerson(work, coordinator as PersonData);
   const appointed: JsonObject[] = [];
   for (const [index, { person, role }] of (officers as unknown as Officer[]).entries()) {
-    const { commandId: entered } = await enterPerson(work, person, `officer ${index}`);
-    appointed.push({ personId: newPersonId(entered), role });
+    const { commandId: officerCommandId } = await enterPerson(work, person, `officer ${index}`);
+    appointed.push({ personId: newPersonId(officerCommandId), role });
   }
   await work.send(CreateAssociation, {
     ...associationData,
-    personId: newPersonId(registered.commandId),
+    personId: newPersonId(coordinatorOutcome.commandId),
     officers: appointed,
   });
   // The payload's `coordinatorId` is derived from this outcome.
-  return registered;
+  return coordinatorOutcome;
 };
 
 /** The books of all consortia. An enterprise or a supplier may have accounts in them too. */
@@ -76,38 +77,43 @@ const otherBooks = defineQuery({
 });
 
 /**
- * After the erasure is recorded, the subject's key is destroyed. Without it, the data can't be read in any copy of the
- * log.
+ * Erases a person, an enterprise or a supplier. After the erasure is recorded, the key that encrypts the entry's data
+ * is destroyed. Without that key, the data can't be read in any copy of the log.
  */
 const erase: MutationHandler = async ({ send, ask, association, keys }, data) => {
   const isParty = !(data['id'] as string).startsWith('person_');
-  const erased = await send(EraseEntry, { ...data, ...(isParty && { books: await ask(otherBooks, {}) }) });
+  const outcome = await send(EraseEntry, { ...data, ...(isParty && { books: await ask(otherBooks, {}) }) });
   keys.store.destroy(association, data['id'] as string);
-  return erased;
+  return outcome;
 };
 
-const correctDetails: MutationHandler = async (work, { login, ...corrected }) => {
-  const id = (corrected['partId'] ?? corrected['id']) as string;
-  // The command gets the texts as they read before the correction, unless they are a person's.
-  const former = !id.startsWith('person_') && { former: await work.ask(formerTexts, { id }) };
+const correctDetails: MutationHandler = async (work, { login, ...correction }) => {
+  const id = (correction['partId'] ?? correction['id']) as string;
+  // The command also gets the texts as they were before the correction. A person's former details are not passed on.
+  const formerTextsInput = !id.startsWith('person_') && { former: await work.ask(formerTexts, { id }) };
   return work.send(CorrectEntry, {
-    ...corrected,
-    ...former,
+    ...correction,
+    ...formerTextsInput,
     ...(login && { identity: hashLogin(work, login as Login) }),
   });
 };
 
-/** A corrected number is reserved while it waits for approval, so that no other enterprise is entered with it. */
+/**
+ * Corrects an entry whose registration number changes. The new number is reserved while the correction waits for
+ * approval, so that no other enterprise is entered with it.
+ */
 const correctWithNumber = allOrNothing(async (work, data) => {
   const legalIdentity = work.keys.secrets.legalIdentityKey(work.association, data['registrationNumber'] as string);
-  const corrected = await correctDetails(work, { ...data, legalIdentity });
+  const outcome = await correctDetails(work, { ...data, legalIdentity });
   await work.send(ReserveLegalIdentity, { legalIdentity, enterpriseId: data['id'] as string });
-  return corrected;
+  return outcome;
 });
 
 const correct: MutationHandler = (work, data) =>
   data['registrationNumber'] === undefined ? correctDetails(work, data) : correctWithNumber(work, data);
 
+// The mutation takes the details of the first people in place of their ids, so it leaves out these fields of the
+// command.
 const { personId: _first, officers: _officers, ...association } = CreateAssociation.input.properties;
 const registrationNumber = described(
   textSchema(100),

@@ -1,3 +1,5 @@
+// The list of suppliers, and their contacts. Buyers are entered among the suppliers.
+
 import { limitedRoles } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { directory, supplierContactsShape, supplierShape, type SupplierDocument } from '@jointly/read-models';
@@ -37,7 +39,10 @@ async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   return sortedPage(matches, await orderByName(entries, models), args);
 }
 
-/** For people whose role has to do with suppliers, and for a consortium's officers. @throws Fault FORBIDDEN */
+/**
+ * Lists the suppliers for people whose role has to do with suppliers, and for a consortium's officers.
+ * @throws Fault FORBIDDEN
+ */
 export const suppliers = defineField('Query', 'suppliers', {
   description: 'The suppliers of an association.',
   type: connectionType(supplierShape),

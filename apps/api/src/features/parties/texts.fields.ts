@@ -1,4 +1,5 @@
-// The texts that `correctEntry` can edit, as they are and as they were.
+// Titles and some other texts can be edited later with the mutation `correctEntry`. This file finds the present wording
+// of those texts, and their earlier edits.
 import { Type } from '@sinclair/typebox';
 import {
   actionStream,
@@ -47,19 +48,23 @@ const editableTextsShape = defineDocument('EditableTexts', 'The title and the ot
   edits: described(Type.Array(textEdit), `The latest ${mostEdits} edits, the newest first.`),
 });
 
+/** Returns the id of a joint action's cluster, if the viewer may correct the cluster. Otherwise it returns null. */
 async function findCorrectableCluster(id: string, viewer: Viewer, models: ReadModels): Promise<string | null> {
   const stream = actionStream({ association: viewer.association, data: { id } });
   if (!stream) return null;
   const { clusterId } = (await models.load(stream)).state as { readonly clusterId: string };
-  return (await refusalNow(CorrectCluster, { actionId: id, clusterId }, viewer, models)) ? null : clusterId;
+  const refusal = await refusalNow(CorrectCluster, { actionId: id, clusterId }, viewer, models);
+  return refusal ? null : clusterId;
 }
 
 const textsById = defineQuery({
   waitsFor: [history],
   async answer(viewer, { id }: Identified, models) {
-    // A meeting has many questions. They are among its edits, and their present words are on its agenda.
+    // A meeting's questions are left out of `texts`, since its agenda shows their present wording. Their edits are
+    // listed.
     const texts = (await models.history.texts.of([id])).filter((text) => text.edited !== 'QUESTION');
-    // The texts of a meeting, a run or maintenance are a `part` of another `entry`, which is their owner.
+    // A meeting, a run or maintenance belongs to an owner, such as an asset. `correctEntry` then takes the owner's id
+    // as the `entry`, and the thing's own id as the `part`.
     const entry = texts[0]?.owner;
     if (entry === undefined) return null;
     const part = entry === id ? null : id;
@@ -77,7 +82,7 @@ export const editableTexts = defineField('Query', 'editableTexts', {
   args: IdArgs,
   cost: 40,
   async resolve({ id }: IdArgs, { ask }) {
-    // The names of categories are stored with the same texts, under keys that are no ids.
+    // The same table also holds the names of categories, under keys that are no ids. This check keeps those rows out.
     const isId = /^[\w-]{1,80}$/.test(id);
     const texts = isId ? await ask(textsById, { id }) : null;
     if (!texts || texts.isOfAssociation) return texts;
@@ -100,7 +105,10 @@ async function readFirmDetails(id: string, models: ReadModels) {
   return ifSet({ name: models.name(name), village: models.name(village), sector });
 }
 
-/** What the fields of `correctEntry` say now. It checks no rights, since only the command gets it. */
+/**
+ * Returns the present values of the fields that `correctEntry` can change. The query checks no rights, since its answer
+ * goes only into the command and never to the client.
+ */
 export const formerTexts = defineQuery({
   waitsFor: [history, directory],
   latest: true,

@@ -1,4 +1,4 @@
-// Lists an association's keys.
+// Lists an association's program keys. With such a key, a program reads the association's event feed.
 import { mapAsync, sortBy } from 'es-toolkit';
 import {
   feedReaderStream,

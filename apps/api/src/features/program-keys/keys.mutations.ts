@@ -1,4 +1,4 @@
-// Makes a key, and shows its secret once.
+// The mutations on program keys, with which programs read the event feed. A new key's secret is shown only once.
 import { Field } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { CreateProgramKey, keyFields, newProgramKeyId, ResumeProgramKey, RevokeProgramKey } from '@jointly/domain';
@@ -27,7 +27,8 @@ const createProgramKey = defineMutation(
     async resolve(input: Envelope, { run }): Promise<Answer & { secret: string | null }> {
       let secretToShow: string | null = null;
       const create: MutationHandler = async ({ send, keys, association, actor, idempotencyKey }, data) => {
-        // A repeated request must send the same hash, or it would be refused as another command.
+        // The secret is derived from the idempotency key, and is not random. A repeated request must send the same
+        // hash, or it would be refused as a different command.
         const secret = formatSecret(association, keys.secrets.programKey(association, actor, idempotencyKey));
         const outcome = await send(CreateProgramKey, { ...data, secretHash: hashSecret(secret) });
         if (!outcome.repeated) secretToShow = secret;

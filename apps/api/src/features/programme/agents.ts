@@ -1,4 +1,5 @@
-// Finds the joint actions in which somebody acted as development agent.
+// Finds the joint actions in which a cluster development agent acted. Reports use this to show what members did
+// together without an agent's help.
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { covers, determinePlace, titledStream } from '@jointly/domain';
@@ -8,8 +9,8 @@ import { eventAt } from '../../core/queries/event-at';
 import { filterAsync } from '../../core/queries/filter-async';
 
 /**
- * Whether the agent recorded something in a joint action that their role covered, during their term and not for a
- * member.
+ * Whether an agent acted in a joint action. That is so if the agent's role covered the joint action, and the agent
+ * recorded an event in it during their term. An event that the agent recorded on behalf of a member does not count.
  */
 async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): Promise<boolean> {
   const sequences = await models.history.eventsAboutBoth(actionId, term.personId);
@@ -31,6 +32,6 @@ export async function withoutAgents(ties: readonly Tie[], models: ReadModels): P
   const hadAgent = async (actionId: string) =>
     (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
   const actionIds = uniq(ties.map(({ actionId }) => actionId));
-  const withAgent = new Set(await filterAsync(actionIds, hadAgent));
-  return ties.filter(({ actionId }) => !withAgent.has(actionId));
+  const actionsWithAgent = new Set(await filterAsync(actionIds, hadAgent));
+  return ties.filter(({ actionId }) => !actionsWithAgent.has(actionId));
 }

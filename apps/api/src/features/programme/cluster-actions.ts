@@ -15,7 +15,10 @@ export async function requireCluster(id: string, models: ReadModels): Promise<Cl
   return cluster;
 }
 
-/** The joint actions of a cluster. If an association has no other cluster, they are all that it has. */
+/**
+ * Returns the filter that limits figures to the joint actions of a cluster. If the association has only this cluster,
+ * the filter is empty, since all joint actions belong to it.
+ */
 export async function findClusterScope(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Scope> {
   const { total } = await models.directory.clusters({ first: 1 });
   return total === 1 ? {} : { action: await listClusterActions(viewer, clusterId, models) };

@@ -1,4 +1,5 @@
-// The figures of a cluster that its targets are compared with.
+// A cluster's plan has targets, such as a number of jobs or an amount saved. This file finds the actual figure for each
+// target. A figure comes from firms' yearly reports, is calculated from the log, or was entered by hand.
 import { isNil, sortBy } from 'es-toolkit';
 import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domain';
 import { targetsByObligations, targetsByResults } from '@jointly/indicators';
@@ -10,7 +11,7 @@ import { sumFirmReports, type FirmTotals } from './firm-totals';
 import { readLinesUntil, type ReportPeriod } from './report-period';
 import { trainedUntil } from './training.fields';
 
-/** The totals of firms' reports that can be targets, each with its field in a report. */
+/** The indicators that are totals of firms' reports, each with the name of its field in a report. */
 const firmFigures = {
   JOBS: 'jobs',
   JOBS_OF_WOMEN: 'women',
@@ -24,12 +25,13 @@ export const isReportedByFirms = (indicator = ''): boolean =>
 
 interface Figure {
   readonly value: string | null;
-  /** For a total of firms' reports: on how many firms it rests, and how many could have reported. */
+  /** For a total of firms' reports: the number of firms that the total rests on. */
   readonly firms?: number;
+  /** For a total of firms' reports: the number of firms that could have reported. */
   readonly members?: number;
 }
 
-/** A total of firms' reports, or the number of firms that have a practice. */
+/** Finds the figure of an indicator that firms report: a total, or the number of firms that have adopted a practice. */
 function findFirmFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure {
   const field = firmFigures[indicator as keyof typeof firmFigures] as keyof FirmTotals['answers'] | undefined;
   const total = field ? totals[field] : totals.practices.find(({ practice }) => practice === indicator)?.firms;
@@ -68,7 +70,11 @@ export async function figuresAt(
 const hasHappened = (at: Instant | undefined, asOf: Instant | undefined): boolean =>
   at !== undefined && (!asOf || at <= asOf);
 
-/** A figure is reported by firms, calculated from the log or, if its target has no indicator, entered by hand. */
+/**
+ * Returns a function that finds a target's figure as it was recorded by `asOf`. The figure is reported by firms or
+ * calculated from the log, depending on the target's indicator. A target without an indicator has the latest figure
+ * that was entered by hand under its name.
+ */
 async function loadRecordedFigures(
   cluster: ClusterDocument,
   scope: Scope,
@@ -79,12 +85,14 @@ async function loadRecordedFigures(
   // Firms' reports count once their totals are published and their year is over.
   const finishedYears = cluster.publishedYears.filter((year) => !asOf || year < localTime(asOf, timeZone).year);
   const totals = await sumFirmReports(cluster.id, Math.max(0, ...finishedYears), models);
-  const calculated = await calculateFigures(cluster, scope, currency, models, asOf);
-  const counted = cluster.figures.filter(({ countedAt }) => hasHappened(countedAt, asOf));
-  const enteredByHand = sortBy(counted, ['countedAt']);
+  const calculatedFigures = await calculateFigures(cluster, scope, currency, models, asOf);
+  const countedFigures = cluster.figures.filter(({ countedAt }) => hasHappened(countedAt, asOf));
+  const enteredByHand = sortBy(countedFigures, ['countedAt']);
   return ({ indicator, name }) => {
     if (indicator && isReportedByFirms(indicator)) return findFirmFigure(totals, indicator);
-    const value = indicator ? calculated[indicator] : enteredByHand.findLast((figure) => figure.name === name)?.value;
+    const value = indicator
+      ? calculatedFigures[indicator]
+      : enteredByHand.findLast((figure) => figure.name === name)?.value;
     return { value: isNil(value) ? null : new Decimal(value).toFixed() };
   };
 }
@@ -113,7 +121,7 @@ async function calculateFigures(
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
-    // Members that hired a machine from each other.
+    // `TRADED` counts the members that hired a machine from each other.
     TRADED: new Set(hires.flatMap(({ parties }) => parties)).size,
     JOINT_VENTURES: twinningResults.filter(({ kind }) => kind === 'JOINT_VENTURE').length,
     DIAGNOSTICS: isKnown(cluster.firstStudiedAt) ? 1 : 0,

@@ -1,3 +1,5 @@
+// Firms report their yearly figures, such as jobs and sales, to their cluster. The totals of a year are then published.
+
 import { programmeRefusal, PublishFirmTotals, ReportFirmFigures, WithdrawFirmReport } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { clusterShape, directory } from '@jointly/read-models';
@@ -20,7 +22,10 @@ const hasEnoughReports = defineQuery({
     (await models.directory.firmReports(id, year)).length >= smallestGroup,
 });
 
-/** Publishing ends the reporting for good, so it is refused while it would show nothing. */
+/**
+ * Publishes the totals of a year. Publishing ends the reporting for that year for good. So it is refused while there
+ * are too few reports for any total to be shown.
+ */
 const publish: MutationHandler = async (work, data) => {
   // The command is tried first, so that only people who may publish learn that there are too few reports.
   await work.rehearsed().send(PublishFirmTotals, data);

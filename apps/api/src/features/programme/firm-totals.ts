@@ -7,9 +7,11 @@ import { defineDocument } from '@jointly/read-models';
 import { countBy, mapValues, orderBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
 
-const unlessFew = 'Null if fewer than three firms have a part in it.';
-const people = (text: string) => nullable(Type.Integer(), `${text} ${unlessFew}`);
+const nullIfFewFirms = 'Null if fewer than three firms have a part in it.';
+/** Declares a field that counts people. */
+const peopleField = (text: string) => nullable(Type.Integer(), `${text} ${nullIfFewFirms}`);
 
+/** The figures of a report, each with the description of the field that counts the firms that gave it. */
 const figures = {
   jobs: 'The firms that reported their jobs.',
   women: 'Those that reported the women among them.',
@@ -36,11 +38,11 @@ export const firmTotalsShape = defineDocument(
       ),
       'On how many firms each total rests.',
     ),
-    jobs: people('The people who worked in them at the end of the year.'),
-    women: people('The women among them.'),
-    young: people('Those under 35 among them.'),
-    sales: nullable(moneySchema, `Their sales in the year. ${unlessFew}`),
-    exports: nullable(moneySchema, `The part of the sales that went abroad. ${unlessFew}`),
+    jobs: peopleField('The people who worked in them at the end of the year.'),
+    women: peopleField('The women among them.'),
+    young: peopleField('Those under 35 among them.'),
+    sales: nullable(moneySchema, `Their sales in the year. ${nullIfFewFirms}`),
+    exports: nullable(moneySchema, `The part of the sales that went abroad. ${nullIfFewFirms}`),
     practices: described(
       Type.Array(
         defineDocument('PracticeCount', 'How many firms have adopted a practice.', {
@@ -54,11 +56,15 @@ export const firmTotalsShape = defineDocument(
 );
 export type FirmTotals = Static<typeof firmTotalsShape>;
 
-/** Returns null if only one or two firms have a part in the sum, since it would reveal their own figures. */
+/**
+ * Adds up the firms' values. Returns null if fewer than three firms have a part in the sum, since the sum would reveal
+ * their own figures.
+ */
 function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
   const reportedValues = values.filter((value) => value !== undefined);
   const positiveValues = reportedValues.filter((value) => value > 0);
-  // Firms that report zero hide nothing, so they count only if all report zero.
+  // A zero does not help to hide the other values. So firms that report zero count towards the three only if all report
+  // zero.
   const isShown = (positiveValues.length === 0 ? reportedValues : positiveValues).length >= smallestGroup;
   return isShown ? sum(positiveValues) : null;
 }

@@ -17,25 +17,25 @@ import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
 import { requireCluster, findClusterScope } from './cluster-actions';
 
-const count = Type.Integer();
+const countSchema = Type.Integer();
 
 const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by the end of a month.', {
   asOf: described(instantSchema, 'The end of the month, or of the period.'),
-  members: described(count, 'The number of member enterprises.'),
-  plans: described(count, 'The versions of its plan that were adopted.'),
-  meetings: described(count, 'The meetings of its commission and its steering committee.'),
+  members: described(countSchema, 'The number of member enterprises.'),
+  plans: described(countSchema, 'The versions of its plan that were adopted.'),
+  meetings: described(countSchema, 'The meetings of its commission and its steering committee.'),
   attendance: nullable(
     quantityValueSchema,
     'The share of the invited that came to these meetings, in percent. Null if nobody counted.',
   ),
   withoutAgent: described(
-    count,
+    countSchema,
     'The joint actions that linked members, and in which nobody acted as development agent.',
   ),
-  trained: described(count, 'The members that came to trainings and visits.'),
-  actions: described(count, 'The joint actions that members were asked to.'),
-  participants: described(count, 'The members that did something in one, as in `ResultRow.participants`.'),
-  takingPart: described(count, 'The members that met an obligation in one, as recorded by then.'),
+  trained: described(countSchema, 'The members that came to trainings and visits.'),
+  actions: described(countSchema, 'The joint actions that members were asked to.'),
+  participants: described(countSchema, 'The members that did something in one, as in `ResultRow.participants`.'),
+  takingPart: described(countSchema, 'The members that met an obligation in one, as recorded by then.'),
   saved: described(
     quantityValueSchema,
     'What members saved or gained by them, less what the association bore, in its currency.',
@@ -48,25 +48,26 @@ const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by
     quantityValueSchema,
     'The share of obligations that members met, even late, in percent and as recorded by then. Null if there was none.',
   ),
-  linked: described(count, 'The members in the largest group that acted together, directly or through others.'),
+  linked: described(countSchema, 'The members in the largest group that acted together, directly or through others.'),
 });
 
 const maxDays = 3 * 366;
 
 function summarizeMeetings(minutes: ClusterDocument['minutes'], asOf: Instant) {
-  const held = minutes.filter(({ heldAt }) => heldAt < asOf);
-  const headcounts = held.flatMap(({ present, invited }) =>
+  const heldMeetings = minutes.filter(({ heldAt }) => heldAt < asOf);
+  const headcounts = heldMeetings.flatMap(({ present, invited }) =>
     present === undefined || invited === undefined ? [] : [{ present, invited }],
   );
   const totalPresent = sumBy(headcounts, ({ present }) => present);
   const totalInvited = sumBy(headcounts, ({ invited }) => invited);
   const attendance = headcounts.length > 0 ? String(Math.round((100 * totalPresent) / totalInvited)) : null;
-  return { meetings: held.length, attendance };
+  return { meetings: heldMeetings.length, attendance };
 }
 
 /**
- * The figures from the joint actions' results at each of these moments. If things count by when they were recorded,
- * each moment needs a query of its own, and other requests are answered in between.
+ * Loads the figures from the joint actions' results as they stood at each of the moments in `ends`. If the report
+ * counts by when things were recorded, each moment needs a query of its own. Other requests are answered between these
+ * queries.
  */
 async function loadResultsAt(
   ends: readonly Instant[],
@@ -103,6 +104,8 @@ export const months = defineField(clusterShape, 'months', {
     const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
     const targets = await loadResultsAt(ends, scope, period, models);
+    // The figures have two sources: the results of the joint actions, and the obligations that members met. Both have a
+    // `TAKING_PART` and a `KEPT`, which count differently and so fill different fields.
     return zip(ends, targets).map(([asOf, { TAKING_PART, SAVED, KEPT }], month) => {
       const byObligations = targetsByObligations(orThrow(figures[month], 'the figures of a month').participation);
       return {

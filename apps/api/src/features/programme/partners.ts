@@ -25,6 +25,7 @@ export const partnerShape = defineDocument(
   },
 );
 
+/** Finds the outside parties that have account items in these joint actions, or that took on a duty for the cluster. */
 export async function findPartners(
   clusterId: string,
   actions: readonly string[],
@@ -32,18 +33,21 @@ export async function findPartners(
 ): Promise<Static<typeof partnerShape>[]> {
   const [cluster] = await directory.clustersById([clusterId]);
   const dealings = await accounts.partiesOfActions(actions);
-  const withDuty = (cluster?.duties ?? [])
+  const supplierIdsWithDuty = (cluster?.duties ?? [])
     .filter(({ outcome }) => outcome !== 'WITHDRAWN')
     .map(({ supplierId }) => supplierId);
-  const ids = new Set([...dealings.map(({ party }) => party), ...withDuty]);
+  const ids = new Set([...dealings.map(({ party }) => party), ...supplierIdsWithDuty]);
   return (await directory.suppliersById([...ids])).map(({ id: supplierId, institution }) => {
-    const itsDealings = dealings.filter(({ party }) => party === supplierId);
-    const role = institution ? 'INSTITUTION' : findRole(itsDealings);
-    return { supplierId, role, actionIds: itsDealings.map(({ actionId }) => actionId) };
+    const partnerDealings = dealings.filter(({ party }) => party === supplierId);
+    const role = institution ? 'INSTITUTION' : findRole(partnerDealings);
+    return { supplierId, role, actionIds: partnerDealings.map(({ actionId }) => actionId) };
   });
 }
 
-/** A partner without a part in any joint action has only taken on a duty, and counts as an institution. */
+/**
+ * Finds a partner's role from its dealings. A partner that was charged in a joint sale is a buyer. A partner without
+ * dealings has only taken on a duty, and counts as an institution.
+ */
 function findRole(dealings: readonly { readonly actionId: string; readonly isCharged: number }[]) {
   if (dealings.length === 0) return 'INSTITUTION';
   const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));

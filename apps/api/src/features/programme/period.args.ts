@@ -2,6 +2,7 @@ import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 
+/** A period whose start and end are both optional. */
 export class SomePeriodArgs {
   @OptionalArg(DateTime, 'Its start. Absent for all before its end.')
   start?: Instant | null;
@@ -10,6 +11,10 @@ export class SomePeriodArgs {
   end?: Instant | null;
 }
 
+/**
+ * The period of a report, given by one of two pairs. `periodStartsAt` and `periodEndsAt` count things by when they
+ * happened. `start` and `end` count things by when they were recorded.
+ */
 export class ReportPeriodArgs {
   @OptionalArg(DateTime, 'The start of the period. Things count by when they happened, with all that is known now.')
   periodStartsAt?: Instant | null;
@@ -24,4 +29,5 @@ export class ReportPeriodArgs {
   end?: Instant | null;
 }
 
+/** The last sentence in the descriptions of fields that show totals. */
 export const nullIfHidden = 'Null if the viewer may not see totals of all members.';

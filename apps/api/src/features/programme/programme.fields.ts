@@ -1,4 +1,7 @@
-// The targets of a cluster's plan, with the figures so far.
+// The targets of a cluster's plan with the figures so far, and some related lists.
+// Each figure is counted in two ways. `reached` counts what had been recorded by then. `achieved` takes savings,
+// participation and kept obligations from the results of the joint actions. The figures at the start of the plan are
+// called `first` (counted like `reached`) and `atStart` (counted like `achieved`).
 import { Int } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
@@ -18,7 +21,7 @@ import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
 
-/** What a total of firms' reports rests on. */
+/** The fields that say on how many firms a total of firms' reports rests. */
 export const basisFields = {
   firms: optional(Type.Integer(), 'For a total of firms’ reports: the firms that `reached` rests on.'),
   members: optional(Type.Integer(), 'For such a total: the firms that could have reported.'),
@@ -54,8 +57,9 @@ class TargetsArgs extends ReportPeriodArgs {
 }
 
 /**
- * The figure as members see it. Savings and obligations kept could tell of one rival, so they need three members that
- * met an obligation, and are rounded down: to a tenth of the target, and to five percent.
+ * Returns a figure as members may see it. Exact savings or kept obligations could reveal the figures of one competitor.
+ * So these two are hidden unless at least three members met an obligation. Savings are also rounded down to a multiple
+ * of a tenth of the target, and kept obligations to a multiple of five percent.
  */
 function coarsenForMembers(
   value: string | null,
@@ -79,7 +83,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
   async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
     const { seesTotals } = viewer;
     if (!seesTotals && (await viewer.ownEnterprises()).length === 0) return null;
-    // Two close moments would show what one member did between them.
+    // Members can't choose a period. The figures at two close moments would reveal what one member did in between.
     const { start, end, isAsRecorded } = chooseReportPeriod(seesTotals ? period : {});
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
@@ -90,21 +94,21 @@ export const targetResults = defineField(clusterShape, 'targets', {
     if (!plan) return [];
     const scope = await findClusterScope(viewer, id, models);
     const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
-    const before = await figuresAt(cluster, scope, models, { end: start ?? plan.startsAt, isAsRecorded });
-    const after = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
+    const figuresAtStart = await figuresAt(cluster, scope, models, { end: start ?? plan.startsAt, isAsRecorded });
+    const figuresAtEnd = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
     return plan.targets.map((target) => {
-      const show = (figures: ClusterFigures, counting: keyof ClusterFigures) => {
+      const findVisibleValue = (figures: ClusterFigures, counting: keyof ClusterFigures) => {
         const { value } = figures[counting](target);
         return seesTotals ? value : coarsenForMembers(value, target, figures.reached);
       };
-      const { value: _, ...basis } = after.reached(target);
+      const { value: _, ...basis } = figuresAtEnd.reached(target);
       return {
         ...target,
         ...basis,
-        first: show(before, 'reached'),
-        atStart: show(before, 'achieved'),
-        reached: show(after, 'reached'),
-        achieved: show(after, 'achieved'),
+        first: findVisibleValue(figuresAtStart, 'reached'),
+        atStart: findVisibleValue(figuresAtStart, 'achieved'),
+        reached: findVisibleValue(figuresAtEnd, 'reached'),
+        achieved: findVisibleValue(figuresAtEnd, 'achieved'),
       };
     });
   },

@@ -16,12 +16,12 @@ import { mutation } from '../../core/commands/mutation';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 
-/** Clients name only the figure. The server looks up the id in `follows`: that of its cluster. */
+/** The input names only the figure. The server looks up the id of the figure's cluster, and adds it to the input. */
 const figurePart: Part = { field: 'figureId', follows: ['clusterId'] };
 
 export const returns = [changedEntity(clusterShape)];
 
-/** What a cluster plans, and what came of it. */
+/** The mutations on a cluster that need options. The module generates the others from their commands. */
 export const programmeMutations = [
   mutation(ReportClusterFigure, { returns, creates: ['figureId', newFigureId] }),
   mutation(VoidClusterFigure, { returns, part: figurePart }),

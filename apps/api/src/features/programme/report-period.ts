@@ -1,4 +1,5 @@
-// A report counts by when things happened, or by when they were recorded.
+// The period of a report. A report counts things either by when they happened, or by when they were recorded. For
+// example, a delivery in March that is entered in April belongs to March in the first case, and to April in the second.
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import type { Instant } from '@jointly/kernel';
@@ -9,10 +10,14 @@ import type { ReportPeriodArgs } from './period.args';
 export interface ReportPeriod {
   readonly start?: Instant | undefined;
   readonly end?: Instant | undefined;
+  /** True if things count by when they were recorded. */
   readonly isAsRecorded?: boolean | undefined;
 }
 
-/** @throws Fault BAD_USER_INPUT */
+/**
+ * Reads the period from a query's arguments. `start` and `end` count by when things were recorded.
+ * @throws Fault BAD_USER_INPUT if both pairs of arguments are used
+ */
 export function chooseReportPeriod({ start, end, periodStartsAt, periodEndsAt }: ReportPeriodArgs): ReportPeriod {
   const isAsRecorded = Boolean(start ?? end);
   if (isAsRecorded && (periodStartsAt ?? periodEndsAt))
@@ -22,7 +27,7 @@ export function chooseReportPeriod({ start, end, periodStartsAt, periodEndsAt }:
   return { start: start ?? periodStartsAt ?? undefined, end: end ?? periodEndsAt ?? undefined, isAsRecorded };
 }
 
-/** For each joint action, the lines of all that had happened before the period's end, or had been recorded by then. */
+/** Reads the result lines up to the period's end, in one list for each joint action. */
 export async function readLinesUntil(
   { action }: Pick<Scope, 'action'>,
   { end, isAsRecorded }: ReportPeriod,
@@ -31,6 +36,6 @@ export async function readLinesUntil(
   if (isAsRecorded || !end) return results.linesByAction(action, { asOf: end });
   const isBefore = ({ at }: ResultLine): boolean => at < end;
   const linesByAction = await results.linesByAction(action);
-  // A list from which nothing is removed is returned itself, so that its cached total is found again.
+  // A list that loses no line is returned as the same object, since totals are cached by the identity of the list.
   return linesByAction.map((lines) => (lines.every(isBefore) ? lines : lines.filter(isBefore)));
 }

@@ -22,13 +22,18 @@ const resultShape = defineDocument('ActionResult', 'What came of a joint action 
   saved: described(moneySchema, 'What members saved or gained by it in the period, less what the association bore.'),
 });
 
+/**
+ * Finds how many members took part in a joint action within a period, and what they saved. The saving is the total at
+ * the period's end less the total at its start.
+ */
 async function readResult(action: string, period: ReportPeriod, models: ReadModels) {
   const { start } = period;
   const { currency } = await requireAssociation(models);
   const before = start ? await readLinesUntil({ action }, { ...period, end: start }, models) : [];
   const after = await readLinesUntil({ action }, period, models);
   const { participants, saved } = addUpLists(after, currency);
-  // `participants` is a ratio, `k` of `n` members, and covers the time before the period too.
+  // `participants.k` counts the members that took part at any time until the period's end. If the period has a start,
+  // the members are counted again from the lines within the period.
   return {
     participants: start ? collectParticipants(after.flat().filter(({ at }) => at >= start)).size : participants.k,
     saved: subtractMoney(saved, addUpLists(before, currency).saved),
@@ -42,13 +47,16 @@ async function hasFunnelChanged(action: string, { start, end }: ReportPeriod, { 
   return after.actions > 0 && !isEqual(before?.funnel, after.funnel);
 }
 
-/** Counts the members that met an obligation or have a tie. So those that took goods count before they have paid. */
+/**
+ * Counts the members that met an obligation in a joint action, or that have a tie in it. A tie links members that acted
+ * together. Through ties, members that took goods count even before they have paid.
+ */
 async function countMembers(action: string, { end }: ReportPeriod, ties: readonly Tie[], { indicators }: ReadModels) {
   const { members } = (await indicators.participation({ action }, end)).figure;
-  const tied = ties.filter(({ actionId, recordedAt }) => actionId === action && (!end || recordedAt < end));
+  const tiesOfAction = ties.filter(({ actionId, recordedAt }) => actionId === action && (!end || recordedAt < end));
   return new Set([
     ...members.filter(({ tookPart }) => tookPart > 0).map(({ enterpriseId }) => enterpriseId),
-    ...tied.flatMap(({ parties }) => parties),
+    ...tiesOfAction.flatMap(({ parties }) => parties),
   ]).size;
 }
 
@@ -69,8 +77,11 @@ export const results = defineField(clusterShape, 'results', {
     if (!viewer.seesTotals) return null;
     const period = chooseReportPeriod(periodArgs);
     const ties = once(() => models.ties.all());
-    const notEnded = new Set(idsOf(await models.results.actions(undefined, period.start)));
-    const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) => notEnded.has(actionId));
+    // Joint actions that had ended before the period began are skipped.
+    const unendedActionIds = new Set(idsOf(await models.results.actions(undefined, period.start)));
+    const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) =>
+      unendedActionIds.has(actionId),
+    );
     return flatMapAsync(actionIds, async (actionId) => {
       const result = await readResult(actionId, period, models);
       // Joint actions in which nothing happened in the period are left out.

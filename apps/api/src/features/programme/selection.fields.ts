@@ -87,8 +87,9 @@ export const selection = defineField('Query', 'clusterSelection', {
     if (!viewer.seesTotals && !viewer.holds('PROGRAMME')) return null;
     const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
-    const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
-    return { criteria, candidates: rankCandidates(programme), decision: decided ?? null };
+    // `withSealPlaces` notes at each encrypted field which event it comes from, so that the field can be decrypted.
+    const shownDecision = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
+    return { criteria, candidates: rankCandidates(programme), decision: shownDecision ?? null };
   },
 });
 
@@ -118,17 +119,19 @@ export const strategy = defineField('Query', 'programmeStrategy', {
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
   async answer(viewer, _args, models): Promise<Static<typeof strategyShape> | null> {
-    const { strategy: adopted } = await loadProgramme(models);
-    if (!adopted || !viewer.seesTotals) return null;
+    const { strategy: adoptedStrategy } = await loadProgramme(models);
+    if (!adoptedStrategy || !viewer.seesTotals) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });
-    const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
-    const end = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
+    // A strategy that names no clusters covers all of them.
+    const coveredClusters =
+      adoptedStrategy.clusterIds.length > 0 ? await models.directory.clustersById(adoptedStrategy.clusterIds) : entries;
+    const end = adoptedStrategy.endsAt < models.clock.now() ? adoptedStrategy.endsAt : undefined;
     const figures: ClusterFigures[] = [];
-    for (const cluster of covered) {
+    for (const cluster of coveredClusters) {
       const scope = await findClusterScope(viewer, cluster.id, models);
       figures.push(await figuresAt(cluster, scope, models, { end }));
     }
-    const targets = adopted.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));
-    return { ...adopted, targets };
+    const targets = adoptedStrategy.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));
+    return { ...adoptedStrategy, targets };
   },
 });

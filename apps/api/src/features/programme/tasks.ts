@@ -1,4 +1,5 @@
-// The tasks of a programme: diagnostics of chosen clusters, and reports that are due.
+// The tasks of a programme: the diagnostic study of each chosen cluster, the figures that somebody has to report for a
+// cluster's targets, and the yearly reports of firms.
 import { calendarLater, localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
 import { daysAfter, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
@@ -18,19 +19,29 @@ interface Now {
   readonly timeZone: string;
 }
 
-/** The last finished period of so many months, counted from the start of the plan. */
+/**
+ * Finds the last reporting period that has ended. Periods are `months` long, and follow each other from the start of
+ * the plan. Returns undefined if the first period has not ended yet.
+ */
 function findLastPeriod({ startsAt, endsAt }: Plan, months: number, { at, timeZone }: Now) {
   const end = earliest(endsAt, at);
-  const first = localTime(startsAt, timeZone);
-  const last = localTime(end, timeZone);
+  const localStart = localTime(startsAt, timeZone);
+  const localEnd = localTime(end, timeZone);
   const endOfPeriod = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
-  const periodsByMonths = Math.floor(((last.year - first.year) * 12 + last.month - first.month) / months);
+  const periodsByMonths = Math.floor(
+    ((localEnd.year - localStart.year) * 12 + localEnd.month - localStart.month) / months,
+  );
   // Counting whole months ignores the day, so the last of these periods may not be over yet.
-  const finished = endOfPeriod(periodsByMonths) > end ? periodsByMonths - 1 : periodsByMonths;
-  return finished > 0 ? { from: endOfPeriod(finished - 1), until: endOfPeriod(finished) } : undefined;
+  const finishedPeriods = endOfPeriod(periodsByMonths) > end ? periodsByMonths - 1 : periodsByMonths;
+  return finishedPeriods > 0
+    ? { from: endOfPeriod(finishedPeriods - 1), until: endOfPeriod(finishedPeriods) }
+    : undefined;
 }
 
-/** When the plan was adopted since which this target has had the same reporter and the same interval. */
+/**
+ * Finds since when a target has had its present reporter and interval. That is when the first version of the plan with
+ * this assignment was adopted, without a later version that lacked it.
+ */
 function findAssignmentDate(plans: readonly Plan[], { name, reporterId, every }: Plan['targets'][number]): Instant {
   const hasAssignment = ({ targets }: Plan) =>
     targets.some((target) => target.name === name && target.reporterId === reporterId && target.every === every);
@@ -38,7 +49,10 @@ function findAssignmentDate(plans: readonly Plan[], { name, reporterId, every }:
   return orThrow(plans[lastPlanWithout + 1], 'the plan that assigns a report').adoptedAt;
 }
 
-/** The task to report figures by hand. A figure is due unless it was counted since the last finished period began. */
+/**
+ * Finds the viewer's task to report a cluster's figures by hand. A figure is due unless it was counted after the last
+ * finished period began. Several due figures give one task, with the earliest deadline.
+ */
 function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDocument, now: Now): ToDo[] {
   const plan = plans.at(-1);
   if (!plan) return [];
@@ -58,7 +72,10 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
   return deadlines.length > 0 ? [{ command: 'reportClusterFigure', dueAt: deadlines.reduce(earliest), subjectId }] : [];
 }
 
-/** Members are asked for last year's figures if the plan has a target that needs them. */
+/**
+ * Finds the tasks of the viewer's enterprises (`own`) to report last year's figures. These tasks exist only if the plan
+ * has a target that needs firms' reports.
+ */
 async function findFirmReportsDue(
   cluster: ClusterDocument,
   now: Now,
@@ -81,9 +98,9 @@ async function findDiagnosticsDue(
 ): Promise<PossibleTask[]> {
   if (!viewer.hasOfficeAnywhere) return [];
   const { decision } = await loadProgramme(models);
-  const chosen = decision?.data.clusterIds ?? [];
+  const chosenClusterIds = decision?.data.clusterIds ?? [];
   return clusters
-    .filter(({ id, study }) => !study && chosen.includes(id))
+    .filter(({ id, study }) => !study && chosenClusterIds.includes(id))
     .map(({ id }) => ({ definition: RecordClusterStudy, input: { clusterId: id }, subjectId: id }));
 }
 

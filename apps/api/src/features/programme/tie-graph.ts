@@ -1,5 +1,7 @@
-// Who acted together with whom. A set of members is a number with one bit for each of them, at the member's place.
-// With the members A, B and C, the set of A and C is 0b101. So `&` intersects two sets, and `|` unites them.
+// Counts who acted together with whom. A tie says that some parties acted together in a joint action.
+// For speed, a set of members is a number with one bit for each member. A member's "place" is its index in the list of
+// all members, and so the position of its bit. With the members A, B and C, the set of A and C is 0b101. So `&`
+// intersects two sets, and `|` unites them.
 import { maxBy, partition, sumBy } from 'es-toolkit';
 import type { Tie } from '@jointly/read-models';
 
@@ -15,11 +17,14 @@ function listPlaces(set: MemberSet): number[] {
 
 const countMembers = (set: MemberSet): number => set.toString(2).replaceAll('0', '').length;
 
-/** The largest group of members that are in the same set, or linked through others. A member alone is linked to nobody. */
+/**
+ * Returns the size of the largest linked group. Two members are linked if they are in the same set, or are connected
+ * through other members. Only the members in `among` count. The result is 0 if no two members are linked.
+ */
 function countLinked(sets: Iterable<MemberSet>, among: MemberSet): number {
   let groups: MemberSet[] = [];
-  for (const whole of sets) {
-    const set = whole & among;
+  for (const wholeSet of sets) {
+    const set = wholeSet & among;
     if (set === 0n) continue;
     // The set joins all groups with which it shares a member.
     const [overlapping, separate] = partition(groups, (group) => (group & set) !== 0n);
@@ -29,8 +34,9 @@ function countLinked(sets: Iterable<MemberSet>, among: MemberSet): number {
   return largest > 1 ? largest : 0;
 }
 
-/** The joint actions with their members. Other parties are left out. */
+/** Holds the set of members of each joint action. Parties that are not among `members` are ignored. */
 export class TieGraph {
+  /** For each member: the set that has only this member. */
   private readonly bits: ReadonlyMap<string, MemberSet>;
   private readonly byAction = new Map<string, MemberSet>();
   /** The parties in the order of their first tie. */
@@ -56,8 +62,8 @@ export class TieGraph {
 
   /** Counts the joint actions in which one of these members took part. */
   countActions(among: readonly string[]): number {
-    const wanted = this.setOf(among);
-    return [...this.byAction.values()].filter((set) => set & wanted).length;
+    const wantedMembers = this.setOf(among);
+    return [...this.byAction.values()].filter((set) => set & wantedMembers).length;
   }
 
   /** How many members are linked: those in the largest group that acted together, directly or through others. */

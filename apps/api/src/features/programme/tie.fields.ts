@@ -1,4 +1,5 @@
-// Who acted together with whom in a cluster.
+// Shows who acted together with whom in a cluster. A tie says that some parties acted together in a joint action. The
+// answer names each member by its position in a list, so a viewer can see the network without learning the names.
 import { randomUUID } from 'node:crypto';
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
@@ -22,17 +23,20 @@ import { partnerShape, findPartners } from './partners';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
 import { TieGraph } from './tie-graph';
 
-const count = Type.Integer();
+const countSchema = Type.Integer();
 
 const tiesShape = defineDocument('Ties', 'Who acted together with whom in a cluster.', {
-  members: described(count, 'The number of member enterprises.'),
-  linked: described(count, 'Those in the largest group that acted together, directly or through others.'),
+  members: described(countSchema, 'The number of member enterprises.'),
+  linked: described(countSchema, 'Those in the largest group that acted together, directly or through others.'),
   density: described(shareSchema, 'The share of all pairs of members that acted together.'),
   withoutAgent: described(
-    count,
+    countSchema,
     'How many would be linked by joint actions in which nobody acted as development agent.',
   ),
-  withoutFirst: described(count, 'How many would be linked without the member that took part in most joint actions.'),
+  withoutFirst: described(
+    countSchema,
+    'How many would be linked without the member that took part in most joint actions.',
+  ),
   enterpriseIds: described(
     Type.Array(enterpriseIdSchema),
     'The members in the order of `places`. Only for coordinators and treasurers, and for development agents if the rule `networkNames` allows it.',
@@ -41,7 +45,10 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
     Type.Array(
       defineDocument('TiedAction', 'A joint action in which members acted together.', {
         actionId: described(idSchema, 'The joint action.'),
-        places: described(Type.Array(count), 'These members, each by its place among all members, beginning with 0.'),
+        places: described(
+          Type.Array(countSchema),
+          'These members, each by its place among all members, beginning with 0.',
+        ),
       }),
     ),
     'The joint actions that link them.',
@@ -86,18 +93,19 @@ export const ties = defineField(clusterShape, 'ties', {
   },
 });
 
-/** Puts ids in a random order. Everybody can list the members, so a place in the usual order would reveal a name. */
+/** Puts ids in a random order. Everybody can list the members, so a position in the usual order would reveal a name. */
 const shuffleSecurely = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
-  const drawn = ids.map((id) => ({ id, sortKey: randomUUID() }));
-  return idsOf(sortBy(drawn, ['sortKey']));
+  const idsWithSortKeys = ids.map((id) => ({ id, sortKey: randomUUID() }));
+  return idsOf(sortBy(idsWithSortKeys, ['sortKey']));
 };
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
 /**
- * For each moment: the members of a cluster, those that were linked, and their joint actions without an agent.
- * @param moments in order
+ * Counts three things at each moment: the members of a cluster, the members in its largest linked group, and the
+ * members' joint actions in which no development agent acted.
+ * @param moments the moments, the earliest first
  */
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });

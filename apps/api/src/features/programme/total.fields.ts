@@ -46,8 +46,8 @@ class QuarterArgs {
 }
 
 /**
- * Null for a quarter that is not over, or in which fewer than three members took part. Quarters don't overlap, so that
- * none can be subtracted from another.
+ * The totals of one calendar quarter. The viewer can't choose another period, since the difference between two
+ * overlapping periods could reveal the figures of one member.
  */
 export const quarterTotals = defineField('Query', 'quarterTotals', {
   description:
@@ -66,6 +66,7 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const maySee = viewer.holds('PROGRAMME') || viewer.seesTotals;
     if (!maySee || end > models.clock.now()) return null;
     const period = { from: start, until: end };
+    // A ratio has the form "`k` out of `n`".
     const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
     const membersAtEnd = listMembersBefore((await models.directory.enterprises(wholeList)).entries, end);
     const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, membersAtEnd);
@@ -79,20 +80,21 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
 });
 
 /**
- * The savings as recorded by the period's end, less those as recorded by its start. Null if too few members’ savings
- * changed. An estimate or a soft saving adds nothing, and so hides nobody.
+ * Calculates the savings that were recorded within a period: those recorded by its end, less those recorded by its
+ * start. Returns null if the savings of fewer than three members changed. An estimate or a soft saving adds nothing to
+ * the sum, so its member does not count towards the three.
  */
 async function calculateRecordedSaving({ from, until }: Period, currency: Currency, { results }: ReadModels) {
-  const changes = new Map<string, number>();
-  const action = idsOf(await results.actions(undefined, from));
+  const savingChangeByMember = new Map<string, number>();
+  const actionIds = idsOf(await results.actions(undefined, from));
   const addSavings = async (asOf: Instant, sign: number) => {
-    const allLines = await results.lines({ action }, { asOf });
+    const allLines = await results.lines({ action: actionIds }, { asOf });
     // Lines without a member are grouped under ''.
     for (const [member, lines] of groupBy(allLines, ({ enterprise }) => enterprise ?? ''))
-      addTo(changes, member, sign * addUpResults(lines, currency).saved.minor);
+      addTo(savingChangeByMember, member, sign * addUpResults(lines, currency).saved.minor);
   };
   await addSavings(until, 1);
   await addSavings(from, -1);
-  const savers = [...changes].filter(([member, minor]) => member !== '' && minor !== 0);
-  return savers.length < smallestGroup ? null : money(sum([...changes.values()]), currency);
+  const savers = [...savingChangeByMember].filter(([member, minor]) => member !== '' && minor !== 0);
+  return savers.length < smallestGroup ? null : money(sum([...savingChangeByMember.values()]), currency);
 }

@@ -16,7 +16,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
 
-/** A count of fewer people could reveal the sex or age of one of them. */
+/** The smallest group about which a figure is shown. A figure about fewer could reveal the details of one of them. */
 export const smallestGroup = 3;
 
 const visibleTo =
@@ -40,14 +40,16 @@ const attendedShape = defineDocument('Training', orThrow(trainingShape.descripti
   attendance: nullable(attendanceShape, 'How many came. Null if the viewer may not see totals of all members.'),
 });
 
-/** How many members, or guests, had come to a training or a visit before then, or until now. */
+/**
+ * Counts the different members, or guests, that came to a training or a visit before `until`. Without it, all count.
+ */
 export function trainedUntil(
-  held: readonly TrainingDocument[],
+  heldTrainings: readonly TrainingDocument[],
   until?: Instant,
   attendeeField: 'enterpriseIds' | 'guestIds' = 'enterpriseIds',
 ): number {
-  const heldBefore = held.filter(({ heldAt }) => !until || heldAt < until);
-  const attendeeIds = heldBefore.flatMap((training): readonly string[] => training[attendeeField] ?? []);
+  const earlierTrainings = heldTrainings.filter(({ heldAt }) => !until || heldAt < until);
+  const attendeeIds = earlierTrainings.flatMap((training): readonly string[] => training[attendeeField] ?? []);
   return new Set(attendeeIds).size;
 }
 
@@ -58,17 +60,17 @@ const withoutAttendees = (training: TrainingDocument) => ({
   attendance: null,
 });
 
-/** Everybody may know what took place. Who came is for people who may see totals over all members. */
+/** Lists a cluster's trainings for everybody. Only viewers who may see totals over all members learn who came. */
 export const trainings = defineField(clusterShape, 'trainings', {
   description: 'Its trainings and visits, the earliest first.',
   type: [attendedShape],
   cost: 100,
   waitsFor: [directory],
   async answer(viewer, { id }, models) {
-    const held = await models.directory.trainings(id);
-    if (!viewer.seesTotals) return held.map(withoutAttendees);
-    const count = await loadAttendanceCounter(viewer, held, models);
-    return held.map((training) => ({ ...training, attendance: count([training]) }));
+    const heldTrainings = await models.directory.trainings(id);
+    if (!viewer.seesTotals) return heldTrainings.map(withoutAttendees);
+    const countAttendance = await loadAttendanceCounter(viewer, heldTrainings, models);
+    return heldTrainings.map((training) => ({ ...training, attendance: countAttendance([training]) }));
   },
 });
 
@@ -81,9 +83,9 @@ export const attendance = defineField(clusterShape, 'attendance', {
   waitsFor: [directory],
   async answer(viewer, { id, start, end }, models): Promise<Attendance | null> {
     if (!viewer.seesTotals) return null;
-    const held = await models.directory.trainings(id);
-    const count = await loadAttendanceCounter(viewer, held, models);
-    return count(held.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
+    const heldTrainings = await models.directory.trainings(id);
+    const countAttendance = await loadAttendanceCounter(viewer, heldTrainings, models);
+    return countAttendance(heldTrainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
   },
 });
 
@@ -102,17 +104,17 @@ async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly Trai
     const isVisible = (viewer.seesMembers && group.length > 0) || (isAgent && group.length >= smallestGroup);
     return isVisible ? group.filter(isCounted).length : null;
   };
-  // A member without a delegate has no person's id.
+  // `personId` is undefined for a member that has no delegate.
   const findDetails = (personId: PersonId | undefined) => personId && detailsByPerson.get(personId);
 
-  return (held: readonly TrainingDocument[]): Attendance => {
-    const members = new Set(held.flatMap(({ enterpriseIds }) => enterpriseIds));
-    const guests = new Set(held.flatMap(({ guestIds = [] }) => guestIds));
+  return (heldTrainings: readonly TrainingDocument[]): Attendance => {
+    const members = new Set(heldTrainings.flatMap(({ enterpriseIds }) => enterpriseIds));
+    const guests = new Set(heldTrainings.flatMap(({ guestIds = [] }) => guestIds));
     const attendeeIds = [...[...members].map((id) => delegates.get(id)), ...guests];
     const people = uniq(attendeeIds).flatMap((id) => findDetails(id) ?? []);
     const withKnownSex = people.filter(({ sex }) => sex !== null);
     const withKnownAge = people.filter(({ yearOfBirth }) => yearOfBirth > 0);
-    const yearOfLastTraining = Number(held.at(-1)?.heldAt.slice(0, 4));
+    const yearOfLastTraining = Number(heldTrainings.at(-1)?.heldAt.slice(0, 4));
     return {
       members: members.size,
       guests: guests.size,
@@ -139,6 +141,7 @@ async function loadDetails(personIds: readonly string[], models: ReadModels): Pr
   return details;
 }
 
+/** Loads the id of each enterprise's present delegate, by the enterprise's id. */
 async function loadDelegates(models: ReadModels): Promise<Map<string, PersonId>> {
   const mandates = await models.directory.mandates();
   const electedMandates = mandates.filter(({ given }) => given === 'ELECTED');
@@ -159,12 +162,12 @@ function delegatesAt(
   mandates: readonly MandateDocument[],
   consortia: ReadonlySet<string>,
 ): Map<string, PersonId> {
-  const inForce = mandates
+  const mandatesInForce = mandates
     .filter(
       ({ given, enterpriseId }) =>
         given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF' || (given === 'ELECTED' && consortia.has(enterpriseId)),
     )
     .filter((mandate) => mandate.start <= now && !hasEnded(mandate, now));
-  const current = sortBy(inForce, [(mandate) => `${mandate.start} ${mandate.id}`]);
-  return new Map(current.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
+  const sortedMandates = sortBy(mandatesInForce, [(mandate) => `${mandate.start} ${mandate.id}`]);
+  return new Map(sortedMandates.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
 }

@@ -1,4 +1,5 @@
-// The API’s query that shows what a list of members would change.
+// The query that previews the import of a member list. Each row of the list gets a plan, which says whether the row is
+// a new member, a known one, a former one, or unclear. This file turns the plans into the API's answer.
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { enterpriseIdSchema } from '@jointly/domain';
@@ -53,7 +54,10 @@ class MemberListArgs {
   members!: object[];
 }
 
-/** One difference for each new value. The field `name` is listed as `nameField`, which says whose name it is. */
+/**
+ * Lists one difference for each new value. Both an enterprise and a person have a field `name`, so that field is
+ * reported under the label `nameField`.
+ */
 function compareValues(newValues: object, oldValues: object | undefined, nameField: string) {
   return Object.entries(newValues).map(([field, after]: [string, string]) => ({
     field: field === 'name' ? nameField : field,
@@ -62,6 +66,7 @@ function compareValues(newValues: object, oldValues: object | undefined, nameFie
   }));
 }
 
+/** Lists what a row changes about a known member: first the enterprise's values, and then those of its delegate. */
 function listDifferences({ known, differences, number }: Extract<Plan, { is: 'KNOWN' }>, row: Listed) {
   const { entry, person, delegate } = differences;
   const isAdmitted = known.membership === 'NONE' && !row.id;
@@ -76,7 +81,10 @@ function listDifferences({ known, differences, number }: Extract<Plan, { is: 'KN
   ];
 }
 
-/** The officer who would get the row's mandate, and the e-mail address that would stay although the row has another. */
+/**
+ * Describes what happens if the row's person is an officer. `officer` is the name of the officer who would get the
+ * mandate. `keptEmail` is the e-mail address in the register, if it would stay although the row has another one.
+ */
 function describeOfficer(plan: Plan, { email }: Listed) {
   const { delegate, isAppointed, person = {} } = 'differences' in plan ? plan.differences : {};
   const isEmailIgnored = email && !('email' in person) && !delegate?.contacts.includes(email);

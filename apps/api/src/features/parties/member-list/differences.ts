@@ -1,4 +1,5 @@
-// Finds where a row of a list differs from the register. What a row leaves empty stays as it is.
+// Finds where a row of an imported member list differs from the register. A row describes an enterprise and,
+// optionally, the person who acts for it as its delegate. A cell that the row leaves empty changes nothing.
 import { ifSet } from '@jointly/kernel';
 import { isAlike, sameName } from '../../../core/lists/search';
 import type { Listed } from './listed-member';
@@ -10,8 +11,11 @@ type Values = Readonly<Record<string, string>>;
 export interface Differences {
   /** The new values of the enterprise. */
   readonly entry: Values;
-  /** The new values of `delegate`. Without one, the details of a new person. */
+  /**
+   * The new values of `delegate`. If there is no `delegate`, these are the details of a person who is not entered yet.
+   */
   readonly person: Values;
+  /** The person in the register whom the row names, if there is one. */
   readonly delegate?: KnownDelegate | undefined;
   /** Set if `delegate` is an officer who does not act for the member yet. */
   readonly isAppointed?: true;
@@ -19,7 +23,10 @@ export interface Differences {
 
 export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
-/** The details of the row's person, if it has any. If the row names no person, the member's name is taken as theirs. */
+/**
+ * Reads the details of the row's person. They are empty if the row has neither a person nor a contact. If the row has a
+ * contact and names no person, the enterprise's name is taken as the person's name.
+ */
 function readPersonDetails({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
   const [phone, ...furtherPhones] = phones;
   if (!person && !phone && !email) return {};
@@ -27,10 +34,10 @@ function readPersonDetails({ name, person, phones = [], email, sex, yearOfBirth 
   return ifSet({ name: person ?? name, phone, otherPhones, email, sex, yearOfBirth });
 }
 
-const pickChangedValues = (known: object, listed: Values): Values =>
-  Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
+const pickChangedValues = (known: object, listedValues: Values): Values =>
+  Object.fromEntries(Object.entries(listedValues).filter(([field, value]) => (known as Values)[field] !== value));
 
-/** The person of a row who does not act for its member yet: an officer, or else a new one. */
+/** Describes the row's person as a new delegate of the row's enterprise: either a known officer, or a new person. */
 export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Omit<Differences, 'entry'> {
   const person = readPersonDetails(row);
   const officer = 'name' in person ? findOfficer(row, officers) : undefined;
@@ -40,30 +47,35 @@ export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Om
 /** Compares a row with a known member. The row's person may be one of its delegates, an officer, or somebody new. */
 export function findDifferences(row: Listed, known: KnownMember, officers: readonly KnownDelegate[] = []): Differences {
   const entry = pickChangedValues(known, ifSet({ name: row.name, village: row.village }));
-  const newcomer = newDelegate(row, officers);
+  const asNewDelegate = newDelegate(row, officers);
   const findAmong = (people: readonly KnownDelegate[]) =>
-    findListedPerson(row, people) ?? people.find(({ id }) => id === newcomer.delegate?.id);
-  const delegate = findAmong(known.delegates) ?? (newcomer.delegate ? undefined : onlyDelegate(row, known));
-  // A list does not appoint a dismissed delegate again. A row with an id may, since it is an officer's own decision.
+    findListedPerson(row, people) ?? people.find(({ id }) => id === asNewDelegate.delegate?.id);
+  const delegate = findAmong(known.delegates) ?? (asNewDelegate.delegate ? undefined : onlyDelegate(row, known));
+  // A list does not appoint a dismissed delegate again. A row with an `id` may do so, since an officer has then chosen
+  // that member on purpose.
   const isDismissed = !delegate && !row.id && findAmong(known.dismissed) !== undefined;
   if (isDismissed || namesAllDelegates(row, known)) return { entry, person: {} };
-  if (!delegate) return { entry, ...newcomer };
+  if (!delegate) return { entry, ...asNewDelegate };
   const isOfficer = officers.some(({ id }) => id === delegate.id);
   return { entry, delegate, person: isOfficer ? missingDetails(delegate, row) : findChangedDetails(delegate, row) };
 }
 
+/** Returns the details of a delegate that the row changes. A contact that the delegate already has is no change. */
 function findChangedDetails(delegate: KnownDelegate, row: Listed): Values {
   const { name: _, phone, otherPhones, email, ...details } = readPersonDetails(row);
   const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
-  const listed = {
+  const listedValues = {
     ...(row.person !== delegate.confirmedName && { name: row.person }),
     ...(row.phones?.some(isNew) && { phone, otherPhones }),
     ...(email && isNew(email) && { email }),
   };
-  return pickChangedValues(delegate, ifSet({ ...listed, ...details }));
+  return pickChangedValues(delegate, ifSet({ ...listedValues, ...details }));
 }
 
-/** The person whom the row means: by name, else by a contact, else by a similar name if the row has no contacts. */
+/**
+ * Finds the row's person among these people. It first looks for the same name, and then for a shared contact. A similar
+ * name is enough only if the row has no contacts.
+ */
 function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
   const listedName = row.person ?? row.name;
   const listedContacts = listContacts(row);
@@ -75,12 +87,16 @@ function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownD
   );
 }
 
-/** A telephone number without a person's name is that of the only person who acts for the member. */
+/**
+ * Returns the member's only delegate if the row has neither a person nor an `id`. The row's contacts are then taken to
+ * be that delegate's.
+ */
 const onlyDelegate = ({ person, id }: Listed, { delegates }: KnownMember): KnownDelegate | undefined =>
   !person && !id && delegates.length === 1 ? delegates[0] : undefined;
 
 /**
- * Whether the row names several delegates in one cell, as the downloaded list of members does. That is no new person.
+ * Whether the row's cell for the person names several of the member's delegates, as the downloaded list of members
+ * does. Such a cell must not be entered as a new person.
  */
 function namesAllDelegates(row: Listed, { delegates }: KnownMember): boolean {
   if (delegates.length <= 1 || !row.person?.includes(',')) return false;

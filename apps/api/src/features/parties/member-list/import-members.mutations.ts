@@ -1,4 +1,6 @@
-// Enters the members of an association from its own list.
+// Imports the members of an association from its own list. The import has three stages: it plans what each row would
+// do, tries all rows in a dry run, and only then records them. So one refused row keeps the whole list from being
+// entered.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { Type, type Static } from '@sinclair/typebox';
 import { chunk } from 'es-toolkit';
@@ -49,15 +51,18 @@ interface Group {
   readonly newIds: string[];
 }
 
-/** A list waits for earlier lists, and reports its progress. A single member from a form is entered at once. */
+/**
+ * Imports a list after the association's earlier imports, and reports its progress. A list with only one member, as a
+ * form sends it, is entered at once.
+ */
 const importMembers: MutationHandler = (work, data) => {
   const list = data as unknown as List;
   return list.members.length > 1 ? inTurn(work, (report) => importList(work, list, report)) : importList(work, list);
 };
 
 /**
- * Tries all rows before it enters the first one. Members that are in the register already are corrected, so a list can be
- * sent again.
+ * Plans, tries and enters all rows. Members that are in the register already are corrected, so a list can be sent
+ * again.
  */
 async function importList(work: MutationContext, list: List, report?: (counts: Counts) => void) {
   const rows = await planRows(work, list.members);
@@ -81,13 +86,16 @@ async function tryAll(rehearsal: MutationContext, list: List, groups: readonly G
       return outcome;
     };
     refusals.push(...(await enterRows({ ...rehearsal, send }, rows, details, list)));
-    // A rehearsal waits for no disk, so it would keep the thread to itself.
+    // A rehearsal never waits for the disk. Without this pause, the server would answer no other request meanwhile.
     await letOthersGo();
   }
   if (refusals.length > 0) throw new MalformedCommand(refusals);
 }
 
-/** A row is only refused here if something has changed since it was tried. The other rows are still entered. */
+/**
+ * Enters all rows, group by group, and reports the progress. A row is refused here only if something has changed since
+ * it was tried. The other rows are still entered.
+ */
 async function enterAll(
   work: MutationContext,
   list: List,
@@ -101,9 +109,9 @@ async function enterAll(
   const refusals: Refusal[] = [];
   for (const { rows, newIds } of groups) {
     work.keys.store.createKeys(work.association, newIds);
-    const refused = await enterRows({ ...work, send }, rows, details, list);
-    refusals.push(...refused);
-    counts.done += rows.length - refused.length;
+    const groupRefusals = await enterRows({ ...work, send }, rows, details, list);
+    refusals.push(...groupRefusals);
+    counts.done += rows.length - groupRefusals.length;
     const writtenRows = rows.filter(({ part }) => written.parts.has(part));
     for (const { plan } of writtenRows) {
       if (plan.is === 'KNOWN') counts.updated++;
@@ -116,13 +124,16 @@ async function enterAll(
   return written.last && { ...written.last, state: counts };
 }
 
-/** A `send` that notes the latest outcome, and the rows that sent anything. */
+/**
+ * Wraps `send`, so that `written` collects the latest outcome and the `part` of each row that sent a command. A row's
+ * `part` is a key that identifies the row.
+ */
 function trackWrites(work: MutationContext) {
   const written: { last?: Outcome; parts: Set<string | undefined> } = { parts: new Set() };
   const send: SendCommand = async (definition, data, part) => {
     const outcome = await work.send(definition, data, part);
     if (!written.last || outcome.position > written.last.position) written.last = outcome;
-    // The steps of a row have names that begin with the row's `part`.
+    // A row sends its commands with the name "<part> <step>", so the first word identifies the row.
     written.parts.add(part?.split(' ')[0]);
     return outcome;
   };
@@ -146,15 +157,19 @@ async function enterRows(
   list: List,
 ): Promise<Refusal[]> {
   const refusals = rows.map(async (row) => {
-    const refused = findPlanRefusal(row, list) ?? (await enterRow(work, row, details).catch(catchRefusal));
-    return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
+    const rowRefusal = findPlanRefusal(row, list) ?? (await enterRow(work, row, details).catch(catchRefusal));
+    return rowRefusal ? [{ ...rowRefusal, field: `members.${row.index}` }] : [];
   });
-  // After a fault, the other rows end first, so that a second attempt meets none that is under way.
+  // If one row throws, the other rows finish before the error is passed on. So a second attempt can't overlap with
+  // them.
   await Promise.allSettled(refusals);
   return (await Promise.all(refusals)).flat();
 }
 
-/** A former member in a longer list is left out. Whoever adds it alone is told why nothing happens. */
+/**
+ * Returns the refusal that follows from a row's plan. An unclear row is always refused. A former member is refused only
+ * if it is the list's only row, so that the sender learns why nothing happens. In a longer list it is skipped.
+ */
 function findPlanRefusal({ plan }: Row, { members }: List): Refusal | undefined {
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;

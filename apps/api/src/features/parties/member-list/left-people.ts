@@ -13,21 +13,29 @@ interface Entry {
   readonly since: number;
 }
 
-/** The id of the person with these details who was entered for this member. It returns each person once. */
+/**
+ * Returns the id of the left-over person with these details who was entered for this member. Each person is returned
+ * only once.
+ */
 export type TakeLeftPerson = (member: Entry, details: Details) => string | undefined;
 
 const detailsKey = (details: Details): string => JSON.stringify(fields.map((field) => details[field] ?? null));
 
-/** Only a person who was entered by the same request as the member counts, so that no namesake gets the mandate. */
+/**
+ * Loads the people without a mandate, and returns the function that finds a left-over person among them. Only a person
+ * who was entered by the same request as the member counts, so that no namesake gets the mandate.
+ */
 export async function leftPeople(people: ReadonlyMap<string, Details>, models: ReadModels): Promise<TakeLeftPerson> {
   const withoutMandate = await models.directory.peopleWithoutMandate();
   const byDetails = groupBy(withoutMandate, ({ id }) => detailsKey(people.get(id) ?? {}));
-  const taken = new Set<Entry>();
+  const takenPeople = new Set<Entry>();
   const readRequestId = ({ since }: Entry) => eventAt(since, models).event.metadata.correlationId;
   return (member, details) => {
-    const alike = byDetails.get(detailsKey(details)) ?? [];
-    const leftPerson = alike.find((person) => !taken.has(person) && readRequestId(person) === readRequestId(member));
-    if (leftPerson) taken.add(leftPerson);
-    return leftPerson?.id;
+    const peopleWithSameDetails = byDetails.get(detailsKey(details)) ?? [];
+    const leftoverPerson = peopleWithSameDetails.find(
+      (person) => !takenPeople.has(person) && readRequestId(person) === readRequestId(member),
+    );
+    if (leftoverPerson) takenPeople.add(leftoverPerson);
+    return leftoverPerson?.id;
   };
 }

@@ -1,4 +1,5 @@
-// The signs that a row of a list is a certain member in the register, and the signs that it is another one.
+// Compares a row of an imported member list with the members in the register. Some functions look for signs that the
+// row is a certain member, and others for signs that it is a different enterprise with a similar name.
 import { uniq } from 'es-toolkit';
 import { isAlike, plain, sameName } from '../../../core/lists/search';
 import { findDifferences, listContacts } from './differences';
@@ -10,8 +11,9 @@ import type { KnownMember, Register } from './register';
 const maxCandidates = 20;
 
 /**
- * The members that a row may be: those with its name, those with one of its contacts and nearly its name, and
- * `numberHolder`, which was once registered under its number or name.
+ * Finds the members that a row may describe: those with the same name, and those with a similar name and a shared
+ * contact.
+ * @param numberHolder the member that was once registered under the row's number or name. It is always included.
  */
 export function findSimilarMembers(
   row: Listed,
@@ -27,7 +29,7 @@ export function findSimilarMembers(
 export const hasName = (row: Listed, member: KnownMember): boolean =>
   member.name !== null && sameName(member.name, row.name);
 
-/** Whether more than the member's name is the same: a telephone number, an e-mail address, or who acts for it. */
+/** Whether the row shares more than a name with the member: a telephone number, an e-mail address, or a delegate. */
 export function isConfirmed(row: Listed, { delegates }: KnownMember): boolean {
   return delegates.some(({ name, contacts }) => {
     if (listContacts(row).some((contact) => contacts.includes(contact))) return true;
@@ -37,7 +39,10 @@ export function isConfirmed(row: Listed, { delegates }: KnownMember): boolean {
   });
 }
 
-/** Relatives can share a name and a phone. Another year of birth or another sex tells them apart. */
+/**
+ * Whether the row's person has another year of birth or another sex than the member's delegate. This tells apart
+ * relatives who share a name and a phone.
+ */
 export function isAnotherPerson(row: Listed, member: KnownMember): boolean {
   const { delegate, person: changedDetails } = findDifferences(row, member);
   return (['yearOfBirth', 'sex'] as const).some((detail) => delegate?.[detail] && changedDetails[detail]);
@@ -58,8 +63,8 @@ export function contradicts(row: Listed, { village, delegates }: KnownMember): b
 }
 
 /**
- * Whether the row is the member that has its number. A number alone renames nobody: it may be mistyped, or be from
- * another list that also counts from 1.
+ * Whether the row describes the member that holds the row's number. The number alone is not enough: it may be mistyped,
+ * or come from another list that also counts from 1. An erased member has no name to compare, and always fits.
  */
 export const fitsNumber = (row: Listed, numberHolder: KnownMember): boolean =>
   numberHolder.name === null || isAlike(numberHolder.name, row.name) || isConfirmed(row, numberHolder);

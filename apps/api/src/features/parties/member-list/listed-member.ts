@@ -1,3 +1,5 @@
+// One row of an imported list of members, as the API takes it.
+
 import { Type, type Static } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
 import {
@@ -16,7 +18,7 @@ import { visibleText } from '@jointly/tables';
 import type { Ask } from '../../../core/queries/query';
 import { withContacts } from '../contacts';
 
-/** The list has one field for all telephone numbers of a person. */
+/** `otherPhones` is left out, since a row has all telephone numbers of a person in `phones`. */
 const { otherPhones: _further, ...details } = personDetails;
 export const listedSchema = named(
   'ListedMember',
@@ -42,7 +44,10 @@ export type Listed = Static<typeof listedSchema>;
 
 export const membersSchema = nonEmptyListSchema(listedSchema, 2_000);
 
-/** Copied cells come with blanks and invisible marks around them, and with telephone numbers in any form. */
+/**
+ * Cleans the rows of a list. It removes the blanks and invisible marks that come with copied cells, and brings
+ * telephone numbers and e-mail addresses into one form.
+ */
 export function tidied(data: JsonObject, ask: Ask): Promise<JsonObject> {
   const members = (data['members'] as readonly JsonObject[]).map((member) =>
     mapValues(member, (value) => (typeof value === 'string' ? visibleText(value) : value)),

@@ -1,4 +1,5 @@
-// Recognises an officer in a row of a list. A second entry would hide that the officer acts for the member.
+// Recognises an officer of the association as the person in a row of an imported member list. If the officer were
+// entered again as a new person, nobody could see that an officer acts for that member.
 import { intersection } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import { plain, sameName } from '../../../core/lists/search';
@@ -20,7 +21,11 @@ export const hasSameParts = (left: string, right: string): boolean =>
 const hasName = (officer: KnownDelegate, listedName: string): boolean =>
   [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, listedName));
 
-/** Officers enter their own phone for members who have none, so a part of the name has to fit too. */
+/**
+ * Whether a contact in the row identifies this officer. Officers enter their own phone for members who have none, so a
+ * part of the name has to match too. An e-mail address alone is enough only if the row names no person and the officer
+ * is no development agent.
+ */
 function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): boolean {
   const sharesName = intersection(splitName(name), splitName(row.person ?? row.name)).length > 0;
   const hasEmail = contacts.some((contact) => contact.toLowerCase() === row.email?.toLowerCase());
@@ -28,7 +33,10 @@ function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): bo
   return hasEmail && !row.person && !isAgent;
 }
 
-/** The only officer with the row's name and a contact of it, or else with one of the two. */
+/**
+ * Finds the officer whom the row names. It looks for a single officer who matches by name and contact, then for a
+ * single match by name, and then for a single match by contact.
+ */
 export function findOfficer(row: Listed, officers: readonly KnownDelegate[]): KnownDelegate | undefined {
   if (row.isNewPerson) return undefined;
   const byName = officers.filter((officer) => hasName(officer, row.person ?? row.name));
@@ -40,7 +48,10 @@ export function findOfficer(row: Listed, officers: readonly KnownDelegate[]): Kn
 
 const maxOtherPhones = 5;
 
-/** A list only adds to what is known of an officer. The phone and the e-mail address for signing in stay. */
+/**
+ * Returns the row's details that the officer's entry still lacks. A list never replaces an officer's details, so the
+ * phone and the e-mail address for signing in stay.
+ */
 export function missingDetails(officer: KnownDelegate, row: Listed): Values {
   const newPhones = (row.phones ?? []).filter((phone) => !officer.contacts.includes(phone));
   const furtherPhones = officer.phone ? newPhones : newPhones.slice(1);

@@ -11,17 +11,18 @@ import { contradicts, findSimilarMembers, fitsNumber, hasName, isAnotherPerson, 
 import type { Listed } from './listed-member';
 import { loadRegister, type KnownMember, type Register } from './register';
 
+/** Why a row is unclear: it has the name of another member, or a number that belongs to another member. */
 type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
 
 export type Plan =
-  /** `identity` is what it is registered under: its number, or else its name. */
+  /** The row is a new member. `identity` is the text under which it is registered: its number, or else its name. */
   | {
       readonly is: 'NEW';
       readonly identity: string;
       readonly number: string | undefined;
       readonly differences: Omit<Differences, 'entry'>;
     }
-  /** `number` is set if the member gets its registration number now. */
+  /** The row is a member in the register. `number` is set if the member gets its registration number from this row. */
   | {
       readonly is: 'KNOWN';
       readonly known: KnownMember;
@@ -37,10 +38,14 @@ export type Plan =
 
 interface PlanArgs {
   readonly members: readonly Listed[];
-  /** The request's idempotency key. A namesake is registered under it, so that it is found if the request is repeated. */
+  /**
+   * The request's idempotency key. A new member with the name of an existing one (a namesake) is registered under this
+   * key, so that a repeated request finds it again.
+   */
   readonly request: string;
 }
 
+/** Plans all rows of a list. `nextNumber` is the next free member number. */
 export const planned = defineQuery({
   waitsFor: [directory],
   latest: true,
@@ -48,7 +53,7 @@ export const planned = defineQuery({
     const register = await loadRegister(models);
     const plans = await mapAsync(members, (row, index) => planRow(row, register, `namesake ${index} of ${request}`));
     const distinctPlans = withOfficersOnce(withoutRepeats(members, plans));
-    const completedPlans = distinctPlans.map((plan) => withLeftPerson(plan, register));
+    const completedPlans = distinctPlans.map((plan) => withLeftoverPerson(plan, register));
     return { plans: completedPlans, nextNumber: register.nextNumber };
   },
 });
@@ -59,7 +64,10 @@ export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean 
   plan.number !== undefined ||
   plan.known.membership === 'NONE';
 
-/** An officer can act for several members. Only the first of their rows adds details, so that each is approved once. */
+/**
+ * Removes repeated details of an officer who is named in several rows. Only the first row adds a detail, so that the
+ * detail has to be approved only once.
+ */
 function withOfficersOnce(plans: readonly Plan[]): Plan[] {
   const addedDetails = new Set<string>();
   return plans.map((plan) => {
@@ -73,22 +81,26 @@ function withOfficersOnce(plans: readonly Plan[]): Plan[] {
 }
 
 /** Reuses the person whom an interrupted import has entered for this member, so that they are not entered twice. */
-function withLeftPerson(plan: Plan, { takeLeftPerson }: Register): Plan {
+function withLeftoverPerson(plan: Plan, { takeLeftPerson }: Register): Plan {
   if (plan.is !== 'KNOWN') return plan;
   const { delegate, person } = plan.differences;
   const entersNewPerson = !delegate && 'name' in person;
   return entersNewPerson ? { ...plan, personId: takeLeftPerson(plan.known, person) } : plan;
 }
 
-/** @param namesakeIdentity what the row is registered under if it is marked `isNew` and has no free number */
+/**
+ * Decides what one row is. It goes by the coordinator's choice first, then by the number, and then by similar names.
+ * @param namesakeIdentity what the row is registered under if it is marked `isNew` and has no free number
+ */
 async function planRow(row: Listed, register: Register, namesakeIdentity: string): Promise<Plan> {
   const { registrationNumber: number, name } = row;
   const identity = number ?? `without number ${name}`;
   const numberHolder = await register.withNumber(identity);
 
-  // The coordinator may have said what the row is: a member by its id, or a new one.
-  const chosen = row.isNew ? await register.withNumber(namesakeIdentity) : register.withId(row.id ?? '');
-  if (chosen) return planForKnown(row, chosen, register, numberHolder ? undefined : number);
+  // The coordinator may have said what the row is: a member by its `id`, or a new one by `isNew`. A row with `isNew` is
+  // found in the register if an earlier attempt of the same request has entered it.
+  const chosenMember = row.isNew ? await register.withNumber(namesakeIdentity) : register.withId(row.id ?? '');
+  if (chosenMember) return planForKnown(row, chosenMember, register, numberHolder ? undefined : number);
   if (row.isNew) {
     const hasFreeNumber = number && !numberHolder;
     return hasFreeNumber ? planForNew(row, register, identity, number) : planForNew(row, register, namesakeIdentity);
@@ -109,7 +121,9 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   return planWithoutNumber(row, similarMembers, register);
 }
 
-/** The only candidate, if a duplicate with the row's name was joined to it. */
+/**
+ * Returns the candidate to which a duplicate with the row's name was joined. Undefined if there are several candidates.
+ */
 function findOriginal({ name }: Listed, candidates: readonly (KnownMember | undefined)[]): KnownMember | undefined {
   const [candidate, secondCandidate] = candidates;
   if (secondCandidate) return undefined;
@@ -131,7 +145,10 @@ const planForNew = (row: Listed, { officers }: Register, identity: string, numbe
   differences: newDelegate(row, officers),
 });
 
-/** An import never admits somebody again. A row with an id is an officer's own decision about the details. */
+/**
+ * Makes the plan for a row that is a member in the register. A former or erased member is left as it is. The exception
+ * is a row with an `id`, since an officer has then chosen to change that member's details.
+ */
 function planForKnown(row: Listed, known: KnownMember, { officers }: Register, number?: string): Plan {
   const hasLeft = known.membership === 'FORMER' || known.name === null;
   if (hasLeft && !row.id) return { is: 'LEFT', known };
@@ -141,9 +158,12 @@ function planForKnown(row: Listed, known: KnownMember, { officers }: Register, n
 /** The plan for a row without a registration number that resembles members in the register. */
 function planWithoutNumber(row: Listed, similarMembers: readonly KnownMember[], register: Register): Plan {
   const namesakes = similarMembers.filter((member) => hasName(row, member) && !isAnotherPerson(row, member));
-  const confirmed = namesakes.filter((member) => isConfirmed(row, member));
-  const fitting = confirmed.length > 0 ? confirmed : namesakes.filter((member) => !contradicts(row, member));
-  const plans = fitting.map((member) => planForKnown(row, member, register));
+  // A namesake that also shares a contact or a delegate with the row is preferred. Otherwise a namesake fits if nothing
+  // in the row contradicts it.
+  const confirmedNamesakes = namesakes.filter((member) => isConfirmed(row, member));
+  const fittingMembers =
+    confirmedNamesakes.length > 0 ? confirmedNamesakes : namesakes.filter((member) => !contradicts(row, member));
+  const plans = fittingMembers.map((member) => planForKnown(row, member, register));
   const unchangedPlan = plans.find(changesNothing);
   if (unchangedPlan) return unchangedPlan;
   const [plan, secondPlan] = plans;
@@ -204,7 +224,8 @@ function withoutRepeats(rows: readonly Listed[], plans: readonly Plan[]): Plan[]
     if (!target) return plan;
     const row = orThrow(rows[index], 'the row of a plan');
     const earlierRow = firstRowByTarget.get(target);
-    // A member that one row leaves as it is can't move to another village by a second row without a number.
+    // If one row matches a member exactly, a second row without a number and with another village is probably a
+    // namesake. So that row counts as a repeat, and does not move the member.
     const movesWithoutNumber = plan.is === 'KNOWN' && 'village' in plan.differences.entry && !row.registrationNumber;
     const isRepeat = earlierRow !== undefined || (movesWithoutNumber && unchangedIds.has(target));
     if (!isRepeat) {

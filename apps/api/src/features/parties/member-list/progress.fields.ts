@@ -1,4 +1,5 @@
-// How far the imports of lists of members are. Only the server that carries one out knows, and only until it stops.
+// Runs the imports of member lists one after another in each association, and reports their progress. The progress is
+// kept in memory. So only the server that runs an import knows it, and forgets it when it stops.
 import { EventEmitter } from 'node:events';
 import { Type, type Static } from '@sinclair/typebox';
 import { LRUCache } from 'lru-cache';
@@ -24,7 +25,7 @@ const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has 
   updated: described(Type.Integer(), 'The number of members in the register whose details were changed so far.'),
 });
 
-/** `written` is the end of the log after the rows that are done. */
+/** The progress of one import. `written` is the position in the log that the finished rows have reached. */
 type Progress = Readonly<Static<typeof shape> & { written?: Position | undefined }>;
 export type Counts = Omit<Progress, 'status'>;
 
@@ -32,13 +33,14 @@ const importKey = (association: string, personOrRequest: string): string => `${a
 
 /** The latest import of each person, with the idempotency key of its request. It is kept for a day. */
 const latestImports = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
-/** For each association that is importing: the end of its last import. */
+/** For each association with a running import: the promise of the last import in its queue. */
 const turns = new Map<string, Promise<unknown>>();
+/** Emits an event whenever an import reports progress. The event's name is the `importKey` of the request. */
 const reports = new EventEmitter().setMaxListeners(0);
 
 /**
- * Runs an import when the association's earlier ones are over. So a list that is sent twice, or by two people, is compared
- * with a register that has all of it. The import calls `report` when it begins to record, and as it goes on.
+ * Runs an import after the association's earlier imports have ended. So a list that is sent twice is compared with a
+ * register that already has all its rows. The import calls `report` when it begins to record, and as it goes on.
  */
 export function inTurn<Result>(work: MutationContext, run: (report: (counts: Counts) => void) => Promise<Result>) {
   const { association } = work;
@@ -59,7 +61,7 @@ async function runWithProgress<Result>(
 ): Promise<Result> {
   const personKey = importKey(association, actor);
   const previousImport = latestImports.get(personKey);
-  // A repeated request finds nothing to do. What the first one did is still the answer.
+  // A repeated request finds nothing to do. Its progress is ignored, so that the counts of the first request stay.
   if (previousImport?.request === request && previousImport.status === 'DONE') return run(() => undefined);
   try {
     return await run((counts) => {
@@ -73,7 +75,9 @@ async function runWithProgress<Result>(
   }
 }
 
-/** Calls `listener` while the request with this idempotency key records rows. Returns the function that ends this. */
+/**
+ * Calls `listener` whenever the request with this idempotency key reports progress. Returns a function to unsubscribe.
+ */
 export function onImporting(association: string, idempotencyKey: string, listener: () => void): () => void {
   const key = importKey(association, idempotencyKey);
   reports.on(key, listener);
@@ -89,8 +93,8 @@ export const ownImport = defineField('Query', 'memberImport', {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
     const progress = latestImports.get(importKey(viewer.association, viewer.person));
     if (!progress) return null;
-    // The page after an import offers all members, so it must not come too early.
-    const isShown = status.position(directory.name) >= (progress.written ?? 0n);
-    return isShown ? progress : { ...progress, status: 'RUNNING' };
+    // The import counts as running until the directory has all its rows, since the next page lists all members.
+    const isDirectoryUpToDate = status.position(directory.name) >= (progress.written ?? 0n);
+    return isDirectoryUpToDate ? progress : { ...progress, status: 'RUNNING' };
   },
 });

@@ -1,4 +1,5 @@
-// The register of enterprises, as a list of members is compared with it.
+// Loads the register of enterprises with their delegates, decrypted and indexed. The import of a member list looks up
+// each of its rows here.
 import { getOrAdd } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import {
@@ -48,12 +49,16 @@ export interface KnownDelegate {
 }
 
 export interface Register {
+  /** The next free member number, such as 13 after "M-12". */
   readonly nextNumber: number;
+  /** Finds a person whom an interrupted import entered without giving them their mandate. */
   readonly takeLeftPerson: TakeLeftPerson;
   /** The people with a role, also one that waits for confirmation. */
   readonly officers: readonly KnownDelegate[];
   withId(id: string): KnownMember | undefined;
-  /** By its member number or its registration number, or by what else it was registered under. */
+  /**
+   * Finds a member by its member number, its registration number, or the text that was reserved in place of a number.
+   */
   withNumber(number: string): Promise<KnownMember | undefined>;
   withName(name: string): readonly KnownMember[];
   withContact(contact: string): readonly KnownMember[];
@@ -70,7 +75,8 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
     toKnownMember(enterprise, duplicatesOf(enterprise.id), mandatesOf(enterprise.id), people, models),
   );
 
-  // The id, the number and the name of a duplicate lead to its original.
+  // `lookupBy` indexes each member by its own key and by the keys of the duplicates that were joined to it. So the id,
+  // the number and the name of a duplicate lead to its original.
   const lookupBy = (keyOf: (entry: Pick<KnownMember, 'id' | 'name' | 'memberNumber'>) => string | null) =>
     buildLookup(members, (member) => {
       const aliases = duplicatesOf(member.id).map((duplicate) => ({ ...duplicate, name: models.name(duplicate.name) }));
@@ -126,7 +132,7 @@ async function loadOfficers(people: ReadonlyMap<string, KnownDelegate>, { associ
   });
 }
 
-/** The enterprise that the number is reserved for, unless a correction has freed the number. */
+/** Finds the id of the enterprise for which a number is reserved. Undefined if a correction has freed the number. */
 async function findOwnerId(number: string, models: ReadModels): Promise<string | undefined> {
   const { association } = models;
   const legalIdentity = models.legalIdentityKey(association, number);

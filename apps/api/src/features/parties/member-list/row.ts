@@ -1,4 +1,5 @@
-// Enters one row of a list of members.
+// Carries out the plan for one row of an imported member list. The row enters a new member with its delegate, or
+// corrects a member that is in the register.
 import {
   AdmitMember,
   AppointDelegate,
@@ -17,15 +18,17 @@ import type { Listed } from './listed-member';
 import { planned, type Plan } from './plan.queries';
 
 export interface Row {
-  /** Its place in the list. */
+  /** The row's position in the list. */
   readonly index: number;
   readonly member: Listed;
   readonly plan: Plan;
-  /** Distinguishes the steps of this row from those of others. It is the same when the list is sent again. */
+  /** Identifies the row in the idempotency keys of its commands. It is the same when the list is sent again. */
   readonly part: string;
+  /** The member number to try first. Only a new member without a registration number has one. */
   readonly memberNumber: string | undefined;
 }
 
+/** Plans each row, and gives consecutive member numbers to the new members that have no registration number. */
 export async function planRows(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
   const { plans, nextNumber } = await work.ask(planned, { members, request: work.idempotencyKey });
   const rows: Row[] = [];
@@ -33,6 +36,7 @@ export async function planRows(work: MutationContext, members: readonly Listed[]
   for (const [index, member] of members.entries()) {
     const plan = orThrow(plans[index], 'the plan of a row');
     const identity = hashLegalIdentity(work, member.registrationNumber, member.name);
+    // Rows that are marked `isNew` or have an `id` can share their identity, so their position tells them apart.
     const part = member.isNew || member.id ? `${identity}-${index}` : identity;
     const needsMemberNumber = plan.is === 'NEW' && !plan.number;
     rows.push({ index, member, plan, part, memberNumber: needsMemberNumber ? `M-${freeNumber}` : undefined });
@@ -41,7 +45,7 @@ export async function planRows(work: MutationContext, members: readonly Listed[]
   return rows;
 }
 
-/** The same work for one row, with idempotency keys of its own. */
+/** Derives the context for one row, so that the row's commands get idempotency keys of their own. */
 const contextOfRow = (work: MutationContext, part: string): MutationContext => ({
   ...work,
   idempotencyKey: `${work.idempotencyKey} ${part}`,
@@ -64,13 +68,13 @@ export async function enterRow(
   { evidence, ...cluster }: CommonRowDetails,
 ): Promise<void> {
   const work = contextOfRow(listWork, part);
-  if (plan.is === 'KNOWN') return amend(work, member, plan, evidence);
+  if (plan.is === 'KNOWN') return correctKnownMember(work, member, plan, evidence);
   if (plan.is !== 'NEW') return;
   const { name, village } = member;
   const { identity, number: registrationNumber } = plan;
   const kind = registrationNumber ? 'FIRM' : 'ARTISAN';
   // The list does not say how large a member is, so the smallest size is entered.
-  const entered = {
+  const enterpriseData = {
     name,
     village,
     identity,
@@ -80,22 +84,23 @@ export async function enterRow(
     size: 'MICRO',
     isMember: true,
   };
-  const admitted = await enterEnterprise(work, ifSet({ ...entered, ...cluster }) as JsonObject);
-  const enterpriseId = parseStreamId(orThrow(admitted, 'the outcome of entering a member').stream).id;
+  const outcome = await enterEnterprise(work, ifSet({ ...enterpriseData, ...cluster }) as JsonObject);
+  const enterpriseId = parseStreamId(orThrow(outcome, 'the outcome of entering a member').stream).id;
   await enterDelegate(work, { enterpriseId, evidence, ...listedAs(member) }, plan.differences);
 }
 
 const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
 
 /** Records where the list differs from the register. */
-async function amend(
+async function correctKnownMember(
   work: MutationContext,
   member: Listed,
   { known, differences, number, personId }: Extract<Plan, { is: 'KNOWN' }>,
   evidence: Evidence,
 ): Promise<void> {
   const { id: enterpriseId } = known;
-  // A list says who is a member. A row with an id only adds details about that enterprise.
+  // An enterprise on the list is admitted if it is no member yet. A row with an `id` only adds details, and admits
+  // nobody.
   if (known.membership === 'NONE' && !member.id) await work.send(AdmitMember, { enterpriseId });
   if (number)
     await work.send(ReserveLegalIdentity, {
@@ -109,7 +114,10 @@ async function amend(
 
 const listedAs = (row: Pick<Listed, 'listedAs'>) => ifSet({ listedAs: row.listedAs });
 
-/** Corrects the person who acts for a member, or appoints one. `enteredId` is that of a new person who is entered already. */
+/**
+ * Corrects the details of the row's person, and appoints that person as the member's delegate if they are not yet.
+ * @param enteredId the id of a new person whom an interrupted import has entered already
+ */
 async function enterDelegate(
   work: MutationContext,
   mandate: { readonly enterpriseId: string; readonly evidence: Evidence; readonly listedAs?: string },
