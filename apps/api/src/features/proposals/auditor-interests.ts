@@ -6,7 +6,11 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { isFull } from '../../core/rights/inspect';
 import { Viewer } from '../../core/rights/viewer';
 
-/** Empty unless the event grants a role with a `scope`, which is an auditor's permit. */
+/**
+ * Returns extra rows for the proposal of an auditor's permit: the auditor's conflicts of interest, the members for
+ * which the auditor acts, and whether the permit is unlimited. A permit is a role that is granted with a `scope`. For
+ * any other event, the list is empty.
+ */
 export async function auditorInterests(event: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   const { type, data } = event as RecordedEvent<AssociationEvent>;
   if (type !== 'RoleGranted' || !data.scope) return [];
@@ -15,5 +19,6 @@ export async function auditorInterests(event: RecordedEvent, models: ReadModels)
   const members = await auditor.ownEnterprises();
   const isOfficer = auditor.roles.some((role) => role !== 'AUDITOR');
   const grounds = compact([members.length > 0 && 'AUDITOR_ACTS_FOR_MEMBER', isOfficer && 'AUDITOR_HOLDS_OFFICE']);
+  // The figures are shown as changes that have new values and no old ones.
   return listChanges({}, { grounds, actsFor: members, isFullPermit: isFull(scope) }, {});
 }

@@ -1,4 +1,5 @@
-// What the API shows of the changes of a proposal.
+// A proposal is an entry that waits for a second person's approval. The API shows it as a list of changed fields, each
+// with its old and its new values. This file declares these GraphQL types and converts the domain's changes into them.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   idSchema,
@@ -70,7 +71,10 @@ export interface ValueContent extends Partial<Pick<ChangeValue, 'type' | 'subjec
 
 type ToContent = (value: TypedValue) => ValueContent | undefined;
 
-/** Gives values the form of the API. Those without content are left out. */
+/**
+ * Converts values into the API's type `ChangeValue`. A figure or a time is passed on as it is. Any other value gets its
+ * text from `toContent`, and is left out if `toContent` returns undefined.
+ */
 export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
   values.flatMap((typedValue) => {
     const { field, type, value } = typedValue;
@@ -79,7 +83,7 @@ export const showValues = (values: readonly TypedValue[], toContent: ToContent, 
     return content ? [{ field, label: toLabel(field), type, ...content } as ChangeValue] : [];
   });
 
-/** Gives changes the form of the API. Those of which nothing remains are left out. */
+/** Converts changes into the API's type `ProposalChange`. A change that has no value to show is left out. */
 export function showChanges(
   changes: readonly FieldChange[],
   toContent: ToContent,

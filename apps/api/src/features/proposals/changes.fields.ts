@@ -1,4 +1,6 @@
-// The changes of a proposal, as one viewer may see them. Personal values are opened here and stored nowhere.
+// The field `changes` of a proposal lists what takes effect if the proposal is approved. Each change has old and new
+// values, which are filtered by what the viewer may see. Personal values are encrypted in the log. They are decrypted
+// here for each request, and stored nowhere.
 import { uniq } from 'es-toolkit';
 import {
   allEvents,
@@ -35,17 +37,20 @@ const changesShown = defineQuery({
   async answer(requester, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const viewer = await withRightsFor(proposal, requester);
     if (!(await seesChanges(viewer, proposal, models))) return null;
+    // `since` is the number of the event that made the proposal. `upcast` converts the event to its current version.
     const event = registry.upcast(eventAt(proposal.since, models).event);
     const changes =
       proposal.status === 'OPEN'
         ? await listOpenChanges(proposal, event, models)
         : await nameArticles(listProposalChanges(event, undefined), proposal, models);
-    const visible = await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
-    return showChanges(visible, await createFormatter(visible, event, viewer, models));
+    const visibleChanges = await hideOthersDetails(changes, viewer, () =>
+      findInterestedFirms(proposal, viewer, models),
+    );
+    return showChanges(visibleChanges, await createFormatter(visibleChanges, event, viewer, models));
   },
 });
 
-/** While a proposal is open, its changes also have the old values, and further figures for the person who decides. */
+/** Lists the changes of an open proposal with their old values, and further figures for the person who decides. */
 async function listOpenChanges(
   proposal: ProposalDocument,
   event: RecordedEvent,
@@ -64,11 +69,14 @@ async function listOpenChanges(
   return [...changes, ...prices, ...interests, ...figures, ...order];
 }
 
-/** Only the changes in an order round have articles. */
+/** Adds the names of the articles to the changes in an order round. Other changes have no articles. */
 const nameArticles = (changes: FieldChange[], { roundId }: ProposalDocument, models: ReadModels) =>
   roundId ? withArticleNames(changes, roundId, models) : changes;
 
-/** Many people see that a proposal waits. Its changes are for those who decide, and for those who know them anyway. */
+/**
+ * Whether the viewer may see what a proposal changes. The proposer may, and so may a person who can decide on it now. A
+ * viewer who sees all members' figures may too, unless the proposal is about a dispute.
+ */
 async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   if (proposal.proposedById === viewer.person || (viewer.seesMembers && proposal.kind !== 'DISPUTE')) return true;
   return proposal.status === 'OPEN' && mayDecide(viewer, proposal, models);
@@ -78,31 +86,36 @@ const isContact = ({ field, value }: TypedValue): boolean =>
   value instanceof EntryDetail ? value.detail !== 'name' : ['phone', 'email', 'listedAs'].includes(field);
 
 /**
- * People without an office get no contacts, and no rows about other members, except the firms of the officers for whom
- * they stand in. Contacts that are in the register already are only for coordinators and treasurers, and nobody else
- * confirms them with a role or a mandate.
+ * Removes from the changes what the viewer may not see of other people and members.
+ * - A viewer who sees all members' figures gets everything.
+ * - Any other officer gets everything except the contacts that are in the register already.
+ * - A viewer without an office gets no contacts, and no rows about other members. Such a viewer may decide in place of
+ * officers who have an interest, and then does get the rows about these officers' firms.
  */
 async function hideOthersDetails(
   changes: readonly FieldChange[],
   viewer: Viewer,
-  findConcerned: () => Promise<string[]>,
+  findOfficersFirms: () => Promise<string[]>,
 ) {
   if (viewer.seesMembers) return changes;
   const isOfficer = viewer.holds(...offices);
-  const visibleEnterprises = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findConcerned())];
-  const namesAnother = ({ type, value }: TypedValue) =>
+  const visibleEnterprises = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findOfficersFirms())];
+  const namesOtherMember = ({ type, value }: TypedValue) =>
     type === 'REFERENCE' && String(value).startsWith('enterprise_') && !visibleEnterprises.includes(String(value));
-  const isAboutAnother = (row: readonly TypedValue[]) => row.length > 1 && row.some(namesAnother);
+  const isAboutOtherMember = (row: readonly TypedValue[]) => row.length > 1 && row.some(namesOtherMember);
   // An `EntryDetail` stands for a value that is in the register already.
   const isWithheld = (cell: TypedValue) => isContact(cell) && (!isOfficer || cell.value instanceof EntryDetail);
-  const visible = (row: readonly TypedValue[]) =>
-    !isOfficer && isAboutAnother(row) ? [] : row.filter((cell) => !isWithheld(cell));
-  return changes.map(({ field, before, after }) => ({ field, before: visible(before), after: visible(after) }));
+  const keepVisible = (row: readonly TypedValue[]) =>
+    !isOfficer && isAboutOtherMember(row) ? [] : row.filter((cell) => !isWithheld(cell));
+  return changes.map(({ field, before, after }) => ({ field, before: keepVisible(before), after: keepVisible(after) }));
 }
 
 type Entry = { readonly [Field in 'name' | 'title' | 'phone' | 'email']?: SealedAt | string | null };
 
-/** The things that the changes name, by their ids. Contacts come from the register, since they were filtered before. */
+/**
+ * Loads the people, parties and other things that the changes refer to, by their ids. Entries with contacts are read
+ * from the register without a check of rights, since `hideOthersDetails` has removed the hidden contacts.
+ */
 async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
   const values = changes.flatMap(({ before, after }) => [...before, ...after]);
   const referencedIds = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
@@ -115,7 +128,10 @@ async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer,
   return new Map(entries.flat().map((entry) => [entry.id, entry as Entry]));
 }
 
-/** Makes the function that gives a value its text. It leaves out contacts that somebody does not have. */
+/**
+ * Returns a function that gives the text of a value: a decrypted text, a detail from the register, or the name behind
+ * an id. That function returns undefined for a detail that the register lacks, such as a missing phone number.
+ */
 async function createFormatter(
   changes: readonly FieldChange[],
   event: RecordedEvent,

@@ -1,3 +1,6 @@
+// The mutation `decide` approves, rejects or withdraws proposals. A proposal is an entry that waits for a second
+// person. It names the commands that approve and reject it, and keeps their input in `data`. So `decide` only picks the
+// command for each verdict and sends it.
 import { Type, type Static } from '@sinclair/typebox';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
@@ -55,18 +58,21 @@ const input = Type.Object({
 
 type Decision = Static<typeof decision>;
 
-/** What decisions need of the read models. */
-async function loadKnown(ask: Ask, decisions: readonly Decision[]) {
+/** Loads the proposals to decide on, and whether the sender may confirm people's contacts. */
+async function loadDecisionData(ask: Ask, decisions: readonly Decision[]) {
   const ids = decisions.map(({ proposalId }) => proposalId);
   const proposals = await ask(proposalsById, ids);
   return { proposals, confirmsContacts: await ask(seesContacts, {}) };
 }
 
-type Known = Awaited<ReturnType<typeof loadKnown>>;
+type DecisionData = Awaited<ReturnType<typeof loadDecisionData>>;
 
 const withdrawnReason = 'Withdrawn by the person who entered it.';
 
-/** An approval records no reason. A withdrawal without one gets a standard reason if its command requires one. */
+/**
+ * Returns the reason to record with the verdict. An approval records none. A withdrawal without a reason gets a
+ * standard one if its command requires a reason.
+ */
 function chooseReason(verdict: Decision['verdict'], commandType: string, reason: string | undefined) {
   if (verdict === 'FOR') return undefined;
   return verdict === 'WITHDRAW' && requiresReason(commandType) ? (reason ?? withdrawnReason) : reason;
@@ -88,7 +94,7 @@ async function findCommand({ ask }: MutationContext, proposal: ProposalDocument,
 async function decideOnOne(
   work: MutationContext,
   { proposalId, verdict, reason, login }: Decision,
-  { proposals, confirmsContacts }: Known,
+  { proposals, confirmsContacts }: DecisionData,
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw unknownId('proposal', 'proposalId');
@@ -101,27 +107,25 @@ async function decideOnOne(
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
   if (confirmsPerson && confirmsContacts) {
     // Whoever confirms their own successor loses the role, and could not confirm the contacts after that. So the
-    // confirmation is only tried at first, and recorded last.
+    // contacts are confirmed first. Before that, a dry run (`rehearsed`) checks that the approval will be accepted.
     await work.rehearsed().send({ type }, input);
     await work.send(ConfirmFirstContacts, { personId });
   }
-  // The duplicate may have got a history while the proposal waited.
+  // `ConfirmJoin` merges a duplicate entry of the register into the original. The duplicate must have no history, and
+  // may have got one while the proposal waited. The dry run comes first, so that only an officer learns of a history.
   if (type === ConfirmJoin.type) {
     const { repeated } = await work.rehearsed().send({ type }, input);
     if (!repeated) await requireNoHistory(work, proposal.subjectId);
   }
   const outcome = await work.send({ type }, input);
-  // An entry that is approved after the last vote still limits a payout.
+  // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
+  // recorded again while a meeting still has something to decide.
   const book = proposal.data['book'] as string | undefined;
   if (book?.startsWith('consortium_') && (await work.ask(hasOpenVote, book))) await noteNetAssets(work, book);
   return outcome;
 }
 
-/**
- * Decisions are carried out in their order, since one may depend on an earlier one: a sign-in code on the role of its
- * owner, or a payment on the bills that the last one left open. Mandates do not, and a list of members leaves thousands.
- * So if a request has nothing else, they are looked up once and decided at the same time.
- */
+/** Whether the decision is on a mandate, by which a person acts for a member. */
 const isOnMandate = ({ proposalId }: Decision): boolean => proposalId.startsWith('proposal_mandate_');
 
 export const decide = defineMutation(
@@ -129,13 +133,16 @@ export const decide = defineMutation(
   {
     cost: 2_000,
     async resolve({ idempotencyKey, decisions }: Envelope & Static<typeof input>, { run }): Promise<Answer> {
+      // Decisions are carried out in their order, since one may depend on an earlier one. For example, a sign-in code
+      // may need its owner's role. Mandates don't depend on each other, and an imported list of members creates
+      // thousands. So if all decisions are on mandates, their proposals are loaded once and decided concurrently.
       const areIndependent = decisions.every(isOnMandate);
       const getId = ({ proposalId }: Decision) => proposalId;
-      let knownOfAll: Promise<Known> | undefined;
-      const knownFor = (item: Decision, ask: Ask) => {
-        if (!areIndependent) return loadKnown(ask, [item]);
-        knownOfAll ??= loadKnown(ask, decisions);
-        return knownOfAll;
+      let dataOfAllDecisions: Promise<DecisionData> | undefined;
+      const loadDataFor = (item: Decision, ask: Ask) => {
+        if (!areIndependent) return loadDecisionData(ask, [item]);
+        dataOfAllDecisions ??= loadDecisionData(ask, decisions);
+        return dataOfAllDecisions;
       };
       const list = {
         field: 'decisions',
@@ -146,7 +153,7 @@ export const decide = defineMutation(
         groupOf: areIndependent ? getId : () => 'all',
       };
       const { answer } = await carryOutEach(list, (item, itemEnvelope, inputPath) => {
-        const handle: MutationHandler = async (work) => decideOnOne(work, item, await knownFor(item, work.ask));
+        const handle: MutationHandler = async (work) => decideOnOne(work, item, await loadDataFor(item, work.ask));
         return run(itemEnvelope, { ...item }, handle, { within: inputPath });
       });
       return { ...answer, decidedOn: decisions.map(getId) };

@@ -1,4 +1,6 @@
-// What a joint action waits for, and for whom.
+// The field `dueSteps` lists what a joint action waits for, and who can do it. A step is the name of a mutation. Two
+// steps are special: `decide` means that a proposal waits for approval, and `enterPayments` means that the joint action
+// has unpaid items.
 import type { ReadModels } from '@jointly/installation';
 import { mapAsync, uniq } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
@@ -40,17 +42,19 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
   async answer(viewer, { id }, models) {
     const [action] = (await nodesShownTo(viewer, [id], models)) as [Listed];
     const { officers, seesTotals } = await viewer.withRightsIn(id);
-    // A member could change its answer until a step becomes due, and so learn what the others have answered.
+    // While members are still answering, only viewers who see totals get the steps. Otherwise a member could change its
+    // answer until a step becomes due, and so learn what the others have answered.
     const steps = seesTotals || stageOf(action) !== 'GATHERING' ? await listDueSteps(action, models) : [];
-    // A payment that waits for approval is not asked for again. Money is received before it is paid out.
-    const toEnter = await loadUnentered({ actionId: id }, models);
-    const toReceive = toEnter.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-    const openItems = (toReceive.length > 0 ? toReceive : toEnter).slice(0, maxItems);
+    // These are the unpaid items, except those whose payment is entered already and waits for approval. Money has to be
+    // received before it is paid out, so the items that are owed to the association come first.
+    const unpaidItems = await loadUnentered({ actionId: id }, models);
+    const receivableItems = unpaidItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
+    const sampleItems = (receivableItems.length > 0 ? receivableItems : unpaidItems).slice(0, maxItems);
 
     const officersWithSteps = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
       const officer = await Viewer.of(personId, models);
       const ownSteps = await keepOwnSteps(steps, id, officer, models);
-      const entersPayments = await isAskedToEnterPayments(officer, openItems, models);
+      const entersPayments = await isAskedToEnterPayments(officer, sampleItems, models);
       return { personId, ownSteps: entersPayments ? [...ownSteps, 'enterPayments'] : ownSteps };
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
@@ -60,13 +64,13 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       return officersWithSteps.filter(({ ownSteps }) => ownSteps.includes(command)).map(({ personId }) => personId);
     };
 
-    // The check of a gain holds nothing up, so it is due only if somebody can make it.
+    // A proposal of the kind GAIN blocks no other step. So it counts as due only if somebody can decide on it.
     const awaitsApproval = proposal !== undefined && (proposal.kind !== 'GAIN' || deciders.length > 0);
     return uniq(awaitsApproval ? ['decide', ...steps] : steps).map((command) => ({
       command,
       subjectId: id,
-      isPayout: command === 'enterPayments' && toReceive.length === 0,
-      bookId: openItems[0]?.bookId,
+      isPayout: command === 'enterPayments' && receivableItems.length === 0,
+      bookId: sampleItems[0]?.bookId,
       personIds: findPeople(command),
     }));
   },

@@ -1,4 +1,5 @@
-// The old values of a waiting change that no state keeps. They come from the read models.
+// A proposed change is shown with the values that it would replace. Most old values come from the state of the changed
+// thing. For the commands in this file, the state does not keep them, so they are read from the read models.
 import type { Values } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { JsonObject, RecordedEvent } from '@jointly/kernel';

@@ -1,4 +1,5 @@
-// What the viewer can do with a proposal that waits.
+// These fields say what the viewer can do with an open proposal: withdraw it, or reject it, and why it can't be
+// approved. Each answer comes from trying the command against the present state, without recording anything.
 import { isRefusalOfPerson } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { proposalShape, type ProposalDocument } from '@jointly/read-models';
@@ -9,6 +10,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { addInvolvement, findWithdrawal, refusalOfStep } from './rights';
 
+/** Whether the rules would accept the command of this type on the proposal from the viewer now. */
 async function maySend(viewer: Viewer, type: string | undefined, proposal: ProposalDocument, models: ReadModels) {
   if (!type || proposal.status !== 'OPEN') return false;
   return !(await refusalOfStep(viewer, type, await addInvolvement(viewer, proposal, models), models));
@@ -48,15 +50,17 @@ export const mayReject = defineField(proposalShape, 'mayReject', {
   resolve: (proposal: ProposalDocument, { ask }) => ask(rejectable, proposal),
 });
 
+/** Why the proposal itself can't be approved. Null if it can, and for a viewer who could not reject it. */
 const obstacleToApproval = defineQuery({
   waitsFor,
-  async answer(viewer, stored: ProposalDocument, models) {
-    if (stored.status !== 'OPEN' || stored.proposedById === viewer.person) return null;
-    const proposal = await addInvolvement(viewer, stored, models);
-    const refused = await refusalOfStep(viewer, proposal.approve, proposal, models);
-    // The rules of a change are also those of its proposer, who may have lost the right to make it.
-    if (!refused || (isRefusalOfPerson(refused) && proposal.kind !== 'CHANGE')) return null;
-    return (await maySend(viewer, proposal.reject, stored, models)) ? userError(refused) : null;
+  async answer(viewer, storedProposal: ProposalDocument, models) {
+    if (storedProposal.status !== 'OPEN' || storedProposal.proposedById === viewer.person) return null;
+    const proposal = await addInvolvement(viewer, storedProposal, models);
+    const refusal = await refusalOfStep(viewer, proposal.approve, proposal, models);
+    // A refusal that is only about who the viewer is does not count as an obstacle. A proposal of the kind CHANGE is
+    // the exception: such a refusal can also mean that the proposer has lost the right to make the change.
+    if (!refusal || (isRefusalOfPerson(refusal) && proposal.kind !== 'CHANGE')) return null;
+    return (await maySend(viewer, proposal.reject, storedProposal, models)) ? userError(refusal) : null;
   },
 });
 

@@ -75,8 +75,9 @@ export const proposalList = defineField('Query', 'proposals', {
 });
 
 /**
- * The people and enterprises of which a proposal has to name one, or undefined for all proposals. With these the
- * database leaves out what can't be the viewer's, so that a short page does not read all proposals.
+ * Returns the ids of people and enterprises by which the database narrows a search: a proposal has to name one of them.
+ * Returns undefined if all proposals are searched. Without this filter, filling a member's short page could read all
+ * proposals of the association.
  */
 async function listIdsToMatch(viewer: Viewer, { mine }: ProposalsArgs, models: ReadModels) {
   const ownEnterprises = await viewer.ownEnterprises();
@@ -113,13 +114,17 @@ async function readWaitingProposals(
 }
 
 /**
- * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
- * `WORD` is what a signed paper says. A delegate may have to stand in for an officer, if the paper is about an asset, a
- * sale or an officer's own firm.
+ * An imported list of members can create thousands of proposals of these kinds. `WORD` is a command that an officer
+ * entered from a member's signed paper. Only officers, or the delegates of the enterprise concerned, decide on these
+ * kinds. Another member's delegate may stand in for an officer if the proposal is about an asset, a sale or an
+ * officer's own firm.
  */
 const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
-/** The officers' firms. They are looked up only if there is a paper that could be about one. */
+/**
+ * Returns the ids of the enterprises for which officers act. The set is empty where it is not needed: if the viewer is
+ * an officer, or if no proposal comes from a signed paper.
+ */
 async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (viewer.hasOfficeAnywhere || !proposals.some(({ kind }) => kind === 'WORD')) return new Set<string | undefined>();
   const firms = await flatMapAsync(viewer.officers, async (officer) =>
@@ -128,6 +133,7 @@ async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer:
   return new Set<string | undefined>(firms);
 }
 
+/** Keeps the proposals on which the viewer can decide now. */
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (proposals.length === 0) return [];
   const ownEnterprises = await viewer.ownEnterprises();
@@ -137,7 +143,8 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
     [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id));
   const mayNeedSubstitute = (proposal: ProposalDocument) =>
     proposal.assetId ?? proposal.saleId ?? (proposal.kind === 'WORD' && isAboutOfficersFirm(proposal));
-  // This is cheap to check, and leaves few proposals of a member for the full rules.
+  // Running the rules for every proposal would be slow. This cheap filter first drops most of those that a member can't
+  // decide on.
   const candidates = proposals.filter(
     (proposal) =>
       isInReach(proposal.subjectId) ||
@@ -150,6 +157,9 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
   );
 }
 
+/**
+ * Whether a search lists the proposal: it must involve the viewer unless they are an officer, and be visible to them.
+ */
 async function isListed(proposal: ProposalDocument, { mine }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
   if (mine) return proposal.proposedById === viewer.person;
   const ownEnterprises = await viewer.ownEnterprises();

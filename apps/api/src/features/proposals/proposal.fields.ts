@@ -1,3 +1,5 @@
+// Queries and fields that lead to proposals: by their ids, from a joint action, and from the payload of a mutation. A
+// proposal is an entry that waits for a second person's approval.
 import { personalInput } from '@jointly/domain';
 import { ifSet, indexBy, isSealed, sealedAt, type CommandId } from '@jointly/kernel';
 import {
@@ -24,8 +26,8 @@ import { maySee, seenBy, withOwnInvolvement } from './rights';
 export const waitsFor = [proposals, directory, disputes, history];
 
 /**
- * The proposals with these ids, in the same order. They are read from the latest state of the log, since somebody
- * decides by them.
+ * The proposals with these ids, in the same order. Decisions are based on this answer, so `latest` makes the query wait
+ * until the read models contain the whole log.
  */
 export const proposalsById = defineQuery({
   waitsFor,
@@ -40,8 +42,9 @@ export const proposalsById = defineQuery({
 });
 
 /**
- * Adds the decrypted reason, notes and paper of a change's proposer to its input, as `opened`. The events that carry
- * the change out record these, and only the server can decrypt them.
+ * Returns a proposed change whose input (`data`) also has the proposer's reason, notes and paper in plain text, in the
+ * field `opened`. The proposal's event has these values encrypted, and only the server can decrypt them. The command
+ * that approves the change needs them, because its events record them again.
  */
 function withOpenedInput(change: ProposalDocument, models: ReadModels): ProposalDocument {
   const { event } = eventAt(change.since, models);
@@ -95,8 +98,8 @@ export const proposedPaymentAccount = defineField(associationShape, 'proposedPay
 });
 
 /**
- * The proposals of a mutation, for the person who sent it. A member that gives a booking back does not see whose booking
- * can be approved because of that.
+ * The proposals that these commands created, as far as the viewer may see them. For example, a member that releases a
+ * booking does not see the proposal for the other member's booking that gets the free time.
  */
 export const proposalsByCommands = defineQuery({
   waitsFor,

@@ -1,4 +1,6 @@
-// Who sees a proposal, and who may decide on it.
+// Who sees a proposal, and who may decide on it. A proposal is an entry that waits for a second person. It names the
+// commands that `approve`, `reject` or `withdraw` it, and keeps their input in `data`. To find out whether somebody may
+// decide, such a command is tried for that person against the present state, and nothing is recorded.
 import { mapAsync } from 'es-toolkit';
 import { allCommands, bookOfCommand, isRefusalOfPerson, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -21,8 +23,8 @@ export async function seenBy(viewer: Viewer, proposals: readonly ProposalDocumen
 }
 
 /**
- * The kinds that officers who see totals may read, unless the proposal is about one enterprise. All other kinds are
- * closed to them, and so is every new kind.
+ * An officer who sees only totals may read proposals of these kinds, unless the proposal is about one enterprise. A
+ * kind that is not listed here is hidden from such an officer.
  */
 const kindsOfTotals: readonly ProposalDocument['kind'][] = [
   'AWARD',
@@ -46,8 +48,8 @@ export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDoc
   viewer.withRightsIn('book' in data ? bookOfCommand(data) : (assetId ?? roundId ?? subjectId));
 
 /**
- * Whoever may not read a thing may not read the proposal of it. Besides, people see what they proposed, what they can
- * decide on now, and what they decided.
+ * Whether the viewer may see the proposal. People see a proposal if they may read the thing that it is about. They also
+ * see what they proposed, what they can decide on now, and what they decided.
  */
 export async function maySee(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { kind, enterpriseId, proposedById, decidedBy, status } = proposal;
@@ -61,7 +63,9 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
 }
 
 /**
- * Prepares proposals for a viewer: hides others' details, and adds the viewer's involvement to the input for deciding.
+ * Prepares proposals for a viewer. Each gets the viewer's involvement (see `addInvolvement`). Its contact is removed
+ * unless the viewer may see contacts and the proposal is open. A paper that several proposals share is a list that
+ * names other members, and is removed unless the viewer may see such lists.
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   const sharedPapers = await models.proposals.sharedPapers(proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []));
@@ -77,7 +81,10 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
   });
 }
 
-/** Contacts, and papers that name other members, are for bookkeepers, and for an officer who has to compare them. */
+/**
+ * Whether the viewer may see the proposal's contact, and a paper that names other members. Coordinators and treasurers
+ * may. Another officer may only while they can decide on the proposal.
+ */
 async function seesContactsAndLists(proposal: ProposalDocument, viewer: Viewer, models: ReadModels): Promise<boolean> {
   const viewerWithRights = await withRightsFor(proposal, viewer);
   if (viewerWithRights.isCoordinatorOrTreasurer) return true;
@@ -85,8 +92,9 @@ async function seesContactsAndLists(proposal: ProposalDocument, viewer: Viewer, 
 }
 
 /**
- * Adds to `data`, the input of the command that decides, the person's own enterprise or involvement. Members' delegates
- * can decide on some proposals, and people who are involved can't decide on others.
+ * Returns the proposal with the viewer's involvement added to `data`, the input of the command that decides. The
+ * involvement is a member for which the viewer acts (`memberId`). In a dispute, it can also be that the viewer recorded
+ * something about the disputed item. The rules need this to admit delegates and to refuse involved people.
  */
 export async function addInvolvement(
   viewer: Viewer,
@@ -111,16 +119,16 @@ export function fieldsAcceptedBy(type: string, input: JsonObject): JsonObject {
 }
 
 /**
- * Whether the viewer is asked to decide on the proposal now. Their involvement must have been added to it. What a
- * member ordered or promised is not put before an officer who acts for another member, as long as a coordinator or a
- * treasurer can decide.
+ * Whether the viewer is asked to decide on the proposal now. The proposal must have passed through `addInvolvement`.
+ * The rules of the command decide, with one exception. A member's signed paper (WORD) or order by phone is kept from an
+ * officer who acts for another member, as long as a coordinator or a treasurer can decide on it.
  */
 export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { kind, enterpriseId } = proposal;
   if (!(await rulesLetDecide(viewer, proposal, models))) return false;
   if (!enterpriseId || (kind !== 'WORD' && kind !== 'PHONE_ORDER')) return true;
-  const isRival = (await viewer.ownEnterprises()).length > 0;
-  if (!isRival) return true;
+  const actsForMember = (await viewer.ownEnterprises()).length > 0;
+  if (!actsForMember) return true;
   const viewerWithRights = await withRightsFor(proposal, viewer);
   if (await viewerWithRights.sees(enterpriseId)) return true;
   const { association, bookkeepers } = viewer;
@@ -138,27 +146,31 @@ export function refusalOfStep(sender: Who, type: string, { data }: ProposalDocum
   return refusalNow(requireDefinition(type), fieldsAcceptedBy(type, data), sender, models);
 }
 
-/** These refusals of an approval pass by themselves, or say that the person has approved already. */
-const passingRefusals = ['ALREADY_APPROVED', 'GAIN_OUTDATED', 'NOTICE_RUNS'];
+/** These refusals of an approval are temporary, or say that the person has approved already. */
+const temporaryRefusalCodes = ['ALREADY_APPROVED', 'GAIN_OUTDATED', 'NOTICE_RUNS'];
 
 /**
- * Whether the person can decide on the proposal now, by the rules of its commands. A proposal can become impossible
- * while it waits: a refund, if the money for it bounced, or a dispute's outcome, if its bill was entered again. Then it
- * can only be rejected, and those who would have approved it are asked to. A change is also impossible once its proposer
- * may not make it any more.
+ * Whether the rules let the person decide on the proposal now. That is so if the person could approve it.
+ * It is also so if the proposal has become impossible while it waited, and the person could reject it. A refund becomes
+ * impossible if the money for it bounced, and a change if its proposer has lost the right to make it.
  */
 export async function rulesLetDecide(sender: Who, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { approve, reject, kind, proposedById } = proposal;
-  const refused = await refusalOfStep(sender, approve, proposal, models);
-  if (!refused) return true;
+  const refusal = await refusalOfStep(sender, approve, proposal, models);
+  if (!refusal) return true;
   const isImpossible =
-    kind === 'PAYMENT' || kind === 'CHANGE' || !(isRefusalOfPerson(refused) || passingRefusals.includes(refused.code));
+    kind === 'PAYMENT' ||
+    kind === 'CHANGE' ||
+    !(isRefusalOfPerson(refusal) || temporaryRefusalCodes.includes(refusal.code));
   if (!isImpossible || proposedById === sender.person) return false;
   const refusalToReject = await refusalOfStep(sender, reject, proposal, models);
   return !refusalToReject;
 }
 
-/** The command by which the person withdraws the proposal. Undefined unless they entered it. */
+/**
+ * Returns the type of the command by which the proposer withdraws the proposal, and undefined for anybody else. If the
+ * proposal has no `withdraw` command, or that command would be refused, the proposer withdraws by rejecting.
+ */
 export async function findWithdrawal(sender: Who, proposal: ProposalDocument, models: ReadModels) {
   const { withdraw, reject, proposedById } = proposal;
   if (proposedById !== sender.person) return undefined;

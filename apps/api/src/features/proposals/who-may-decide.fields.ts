@@ -1,3 +1,5 @@
+// These fields say who can decide on a proposal. Officers are asked first. Members' delegates stand in only if no
+// officer can decide, for example because all officers have an interest in the matter.
 import { flatMapAsync, uniq, sortBy } from 'es-toolkit';
 import { bookOfCommand, refusalsForInterest } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
@@ -35,6 +37,7 @@ export const whoMayDecide = defineField(proposalShape, 'waitsFor', {
   },
 });
 
+/** Everybody who can decide on the proposal with this id, including people whom the viewer may not see. */
 const allDeciders = defineQuery({
   waitsFor: whoMayDecide.waitsFor,
   answer: (viewer, id: string, models) => findDeciders(id, viewer, models, { seesAll: true }),
@@ -53,6 +56,7 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
   },
 });
 
+/** The delegates who can decide on the proposal with this id. Empty if it is not open, or if an officer can decide. */
 const delegatesInPlaceOfOfficers = defineQuery({
   waitsFor: whoMayDecide.waitsFor,
   async answer(viewer, id: string, models): Promise<PersonId[]> {
@@ -78,6 +82,7 @@ async function findDeciders(id: string, viewer: Viewer, models: ReadModels, { se
   if (proposal?.status !== 'OPEN') return undefined;
   const officers = await officersWhoMayDecide(proposal, viewer, models);
   if (officers.length > 0) return officers;
+  // A proposal that is about no enterprise gets an id that matches no mandate.
   const { enterpriseId = 'none' } = proposal;
   const visibleMandates = seesAll
     ? await models.directory.mandates()
@@ -92,7 +97,7 @@ async function findDeciders(id: string, viewer: Viewer, models: ReadModels, { se
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
-  // A change keeps the input of its command in `said`.
+  // The officers are those of the book that the command's input names. A proposed change keeps that input in `said`.
   const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data['said'] ?? proposal.data));
   return keepDeciders([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
 }
@@ -102,11 +107,12 @@ export async function findInterestedFirms(proposal: ProposalDocument, viewer: Vi
   if (proposal.status !== 'OPEN' || proposal.proposedById === viewer.person) return [];
   return flatMapAsync([...viewer.officers], async (person): Promise<string[]> => {
     const officer = await Viewer.of(person, models);
-    const refused = await refusalOfStep(officer, proposal.approve, proposal, models);
-    return refused && refusalsForInterest.includes(refused.code) ? [...(await officer.ownEnterprises())] : [];
+    const refusal = await refusalOfStep(officer, proposal.approve, proposal, models);
+    return refusal && refusalsForInterest.includes(refusal.code) ? [...(await officer.ownEnterprises())] : [];
   });
 }
 
+/** Keeps the people who can decide on the proposal now. */
 const keepDeciders = (
   people: readonly PersonId[],
   proposal: ProposalDocument,

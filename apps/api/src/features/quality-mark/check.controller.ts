@@ -6,7 +6,7 @@ import { Fault } from '../../core/http/fault';
 import { setFaultHeaders, sendFault, toFault } from '../../core/http/respond';
 import { checkPath, MarkChecks } from './checks.service';
 
-/** Allows each address to check a few hundred licences per minute. */
+/** What one check takes from the caller's work budget. It allows an IP address a few hundred checks per minute. */
 const cost = 1_000;
 
 /** Lets anybody check a licence: as a page for browsers, and as JSON for programs. */

@@ -12,7 +12,10 @@ export const checkPath = '/marks';
 export class MarkChecks {
   constructor(@Inject(READ_MODELS) private readonly models: AllReadModels) {}
 
-  /** The licence as it is now, or as it was `at` some day. @throws Fault */
+  /**
+   * Returns the licence as it is now, or as it was at the time `at`.
+   * @throws Fault if there was no such licence, or if `at` is no time in the past
+   */
   async read(code: string, at?: unknown) {
     const { models } = this;
     const now = models.clock.now();
@@ -41,7 +44,10 @@ export class MarkChecks {
   }
 }
 
-/** @throws Fault */
+/**
+ * Reads a time that must not be in the future. A time that is only slightly ahead, as from a fast clock, counts as now.
+ * @throws Fault
+ */
 function parsePastTime(at: unknown, now: Instant): Instant {
   try {
     const time = instant(String(at));

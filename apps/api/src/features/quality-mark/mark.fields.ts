@@ -1,3 +1,4 @@
+// The queries on quality marks. A member applies for a mark, is audited, and then holds a licence to use the mark.
 import {
   AnswerMarkNotice,
   ApplyForMark,
@@ -65,6 +66,7 @@ const actions = [
   WithdrawMarkLicence,
 ].map(({ type }) => fieldName(type));
 
+/** Tells `actionsOn` how to try the commands on a mark: which input field has its id, and which members to try. */
 const target: CommandTarget = {
   aggregate: qualityMark,
   id: 'markId',
@@ -75,10 +77,15 @@ const target: CommandTarget = {
   },
 };
 
-/** Hides the findings. That includes `isWithdrawable`, which could give away a failed check. */
+/**
+ * These values replace a holder's application and audits for a viewer who may not see them. `isWithdrawable` is
+ * replaced too, since it could give away a failed audit.
+ */
 const withoutFindings = { application: null, audits: null, isWithdrawable: false };
 
-/** Licences are public. Applications and findings are not. */
+/**
+ * Lists the holders of a mark. Only a holder's own people, and viewers who see totals, get its application and audits.
+ */
 export const markHolders = defineField(qualityMarkShape, 'holders', {
   description: 'The members that have or had a licence, and applicants that the viewer may see.',
   type: connectionType(markHolderShape),

@@ -5,7 +5,10 @@ import { flatMapAsync } from 'es-toolkit';
 import { refusalNow } from '../../core/queries/refusal';
 import { type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
 
-/** Findings that an own enterprise can still answer, and applications for a quality mark that the viewer can audit. */
+/**
+ * Finds the viewer's tasks for quality marks: to answer a failed audit of one of their enterprises (`own`), and to
+ * audit a member's application.
+ */
 export const findMarkTasks: FindTasks = async (search) => {
   const { own, models } = search;
   const { entries } = await models.qualityMarks.marks(wholeList);
@@ -17,8 +20,9 @@ export const findMarkTasks: FindTasks = async (search) => {
 };
 
 /**
- * A member can answer a finding until the consequence can be decided (`decidableAt`). It has nothing to answer any more
- * once somebody has decided that there is no consequence.
+ * Returns the task to answer a failed audit, or `[]` for `flatMap` if there is none. A member can answer until
+ * `decidableAt`, from when the consequence of the audit can be decided. The task also ends once somebody has decided
+ * that the audit has no consequence.
  */
 function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument, now: Instant): PossibleTask | [] {
   const notice = audits?.find(
@@ -29,13 +33,14 @@ function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument
   return { definition: AnswerMarkNotice, input, subjectId: markId, dueAt: notice.decidableAt, enterpriseId };
 }
 
-/** One task for a mark, however many members applied. */
+/** Returns one task if the viewer can audit any unchecked application for the mark, however many members applied. */
 async function findMarkToAudit(markId: string, { viewer, models }: TaskSearch): Promise<ToDo[]> {
   if (!viewer.hasOfficeAnywhere) return [];
   const { entries: holders } = await models.qualityMarks.holders(markId, wholeList);
   for (const { enterpriseId, application } of holders) {
     if (!application || application.isChecked) continue;
-    // Whoever found the fault that cost a member its licence can't pass its application, and so gets no task.
+    // The viewer gets the task only if the rules would let them pass the application. The rules refuse the person who
+    // found the fault that cost this member its licence.
     const audit = { markId, enterpriseId, subject: 'APPLICATION', passed: true };
     const refusal = await refusalNow(RecordMarkAudit, audit, viewer, models);
     if (!refusal) return [{ command: 'recordMarkAudit', dueAt: null, subjectId: markId }];

@@ -14,13 +14,14 @@ import { rank, rankTerm, type Term } from './terms';
 const maxWaitMs = 2_000;
 
 /**
- * The first search after a start reads all entries. If that takes too long, the search fails and the reading goes on.
+ * Returns all invoices and account items from the search index. The first search after a start has to build that index.
+ * If this takes too long, the search fails, and the building goes on for the next search.
  * @throws Fault PROJECTION_BEHIND
  */
 async function waitForEntries(models: ReadModels, parties: readonly Party[]): Promise<Iterable<MoneyEntry>> {
-  const erasedParties = parties.filter(({ isErased }) => isErased).length;
+  const erasedPartyCount = parties.filter(({ isErased }) => isErased).length;
   try {
-    return await withTimeout(() => loadMoneyEntries(models, erasedParties), maxWaitMs);
+    return await withTimeout(() => loadMoneyEntries(models, erasedPartyCount), maxWaitMs);
   } catch (error) {
     if (!(error instanceof TimeoutError)) throw error;
     const message = 'This server is still preparing the search. Try again in a moment.';
@@ -30,7 +31,7 @@ async function waitForEntries(models: ReadModels, parties: readonly Party[]): Pr
 
 type Match = { readonly entry: MoneyEntry; readonly rank: number };
 
-/** An entry is also found by the name of its member or supplier. */
+/** Returns the entries that match all terms. A term may also match the name of the entry's member or supplier. */
 function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], parties: readonly Party[]): Match[] {
   const idsNamedBy = (term: Term) =>
     new Set(parties.filter(({ name }) => rankTerm(term, name) > 0).map(({ id }) => id));
@@ -44,25 +45,26 @@ function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], part
 }
 
 /**
- * The period for which the viewer sees everything in the entry's book or joint action. It is `{}` for all time, and
- * undefined for none.
+ * Returns the period for which the viewer may see everything in the entry's book or joint action. The result is `{}` if
+ * there is no limit in time, and undefined if the viewer may see only the entries of their own enterprises.
  */
-async function findOpenPeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
+async function findVisiblePeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
   if (group !== 'MEMBER_INVOICES' || placeId === null) return findPeriod(viewer, { book: placeId });
   return (await viewer.withRightsIn(placeId)).seesMembers ? {} : undefined;
 }
 
+/** Returns a hit for each matching invoice or account item that the viewer may see. */
 export async function findMoney(viewer: Viewer, terms: readonly Term[], parties: readonly Party[], models: ReadModels) {
   const matches = findMatches(await waitForEntries(models, parties), terms, parties);
   const ownEnterprises = new Set<string>(await viewer.ownEnterprises());
   // A place is a book or a joint action. The viewer's rights are looked up once for each.
   const byPlace = groupBy(matches, ({ entry }) => entry.placeId ?? '');
   const hits = await mapAsync([...byPlace.values()], async (matchesInPlace) => {
-    const period = matchesInPlace[0] && (await findOpenPeriod(viewer, matchesInPlace[0].entry));
+    const period = matchesInPlace[0] && (await findVisiblePeriod(viewer, matchesInPlace[0].entry));
     return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
-      const isOpen = period !== undefined && isWithin(period, datedAt);
-      return isOpen || ownEnterprises.has(partyId)
-        ? [{ group, subjectId: id, isSeenAsMember: !isOpen, rank, since }]
+      const isInVisiblePeriod = period !== undefined && isWithin(period, datedAt);
+      return isInVisiblePeriod || ownEnterprises.has(partyId)
+        ? [{ group, subjectId: id, isSeenAsMember: !isInVisiblePeriod, rank, since }]
         : [];
     });
   });

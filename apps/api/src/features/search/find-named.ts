@@ -25,18 +25,24 @@ export interface Party {
   readonly isErased: boolean;
 }
 
-/** All parties, whoever may see them. Duplicates that were joined to a member keep their accounts. */
+/**
+ * Loads all enterprises and suppliers, without a check of the viewer's rights. Duplicates that were merged into a
+ * member are included, since they keep their accounts.
+ */
 export async function loadParties(models: ReadModels): Promise<Party[]> {
   const { directory } = models;
-  const { entries: listed } = await directory.enterprises(wholeList);
-  const joined = await directory.enterprisesById(listed.flatMap(({ duplicateIds }) => duplicateIds ?? []));
+  const { entries: listedEnterprises } = await directory.enterprises(wholeList);
+  const mergedDuplicates = await directory.enterprisesById(
+    listedEnterprises.flatMap(({ duplicateIds }) => duplicateIds ?? []),
+  );
   const { entries: allSuppliers } = await directory.suppliers(wholeList);
-  return [...listed, ...joined, ...allSuppliers].map(({ id, name: sealedName }) => {
+  return [...listedEnterprises, ...mergedDuplicates, ...allSuppliers].map(({ id, name: sealedName }) => {
     const name = models.name(sealedName);
     return { id, name: toFindable({ names: [name] }), isErased: name === null };
   });
 }
 
+/** Something that the viewer may read, with the texts and keys by which a search finds it. */
 interface Candidate {
   readonly group: Group;
   readonly document: { readonly id: string; readonly since: number };
@@ -66,14 +72,20 @@ async function listSuppliers(viewer: Viewer, models: ReadModels): Promise<Candid
 
 type Invoices = readonly { readonly number: string; readonly total: Money }[];
 
-/** A supplier's invoice that waits for approval is on no account yet, so it leads to its joint action. */
+/**
+ * Returns the suppliers' invoices by which a joint action is found. An invoice that waits for approval is on no account
+ * yet, so the search can find it only through its joint action.
+ */
 async function loadInvoices(viewer: Viewer, action: Listed & { invoices?: Invoices | null }, models: ReadModels) {
   const isRunningPurchase = action.id.startsWith('purchase_') && ['RUNNING', 'SETTLING'].includes(stageOf(action));
   if (!isRunningPurchase || !(await viewer.withRightsIn(action.id)).seesTotals) return action.invoices ?? [];
   return (await models.bulkPurchases.purchase(action.id))?.invoices ?? [];
 }
 
-/** Titles are read without an audit permit. Otherwise each search would be recorded as a look at every joint action. */
+/**
+ * Lists the joint actions and quality marks. The viewer's audit permit is ignored here, since each search would
+ * otherwise be recorded as an auditor's look at every joint action.
+ */
 async function listJointActions({ person }: Viewer, models: ReadModels): Promise<Candidate[]> {
   const viewer = await Viewer.of(person, models, { ignoresPermit: true });
   const lists = [...kinds().map(({ list }) => list), markList];
@@ -88,10 +100,12 @@ async function listJointActions({ person }: Viewer, models: ReadModels): Promise
   });
 }
 
-/** What is closed to an auditor or a former member is left out here, so that no count includes it. */
+/** Returns a hit for each member, supplier and joint action that matches the terms and that the viewer may see. */
 export async function findNamed(viewer: Viewer, terms: readonly Term[], models: ReadModels): Promise<Hit[]> {
   const candidates = await flatMapAsync([listMembers, listSuppliers, listJointActions], (list) => list(viewer, models));
   const matches = candidates.filter(({ found }) => rank(terms, found) > 0);
+  // Auditors and former members have a `limit` on what they may open. It is applied here, so that the number of hits
+  // does not include what is closed to them.
   const { limit } = await findPart(viewer, models);
   const visibleMatches = limit ? await filterAsync(matches, ({ document }) => limit.opens(document)) : matches;
   return visibleMatches.map(({ group, document: { id, since }, found }) => ({

@@ -4,7 +4,7 @@ import { idSchema } from '@jointly/domain';
 import { described, enumSchema } from '@jointly/kernel';
 import { defineDocument, type ItemDocument } from '@jointly/read-models';
 
-/** In the order in which hits are listed. */
+/** The groups of hits with their descriptions, in the order in which hits are listed. */
 const groups = {
   MEMBERS:
     'Enterprises in the register, by name or member number. Coordinators and treasurers also find them by who speaks for them.',
@@ -32,9 +32,9 @@ export const hitShape = defineDocument('SearchHit', 'Something that a search fou
 });
 
 export interface Hit extends Static<typeof hitShape> {
-  /** One of `ranks`. */
+  /** How well it matches: one of `ranks` in terms.ts. Higher is better. */
   readonly rank: number;
-  /** The number of the first event about it. */
+  /** The number of the first event about the thing that was found. Newer things have higher numbers. */
   readonly since: number;
 }
 

@@ -1,5 +1,6 @@
-// Keeps in memory what invoices and account items are found by. References are sealed, so the database can't search
-// them, and opening them all for each search would take seconds.
+// A search index in memory for the invoices and account items of each association. The references of payments are
+// encrypted, so the database can't search them, and decrypting them all for each search would take seconds. Each search
+// first brings the index up to date with the documents that have changed.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, compact } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
@@ -21,7 +22,10 @@ export interface MoneyEntry extends Findable {
   readonly id: string;
   readonly group: Group;
   readonly partyId: string;
-  /** Whose rights decide who sees it: the joint action of an invoice, or the book of an item. Null for the association's. */
+  /**
+   * The joint action of an invoice, or the book of an account item. The viewer's rights there decide whether they see
+   * the entry. It is null for an item in the association's own book.
+   */
   readonly placeId: string | null;
   readonly datedAt: Instant;
   readonly since: number;
@@ -38,12 +42,14 @@ function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
   return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...findable };
 }
 
-/** These items, and those whose amounts they change by taking something back. */
+/**
+ * Reads the entries for these items. If an item undoes another one, the other item has changed too and is read again.
+ */
 async function readItems(ids: readonly string[], models: ReadModels): Promise<MoneyEntry[]> {
   if (ids.length === 0) return [];
   const items = await models.accounts.itemsById(ids);
-  const undone = await readItems(compact(items.map(({ undoesId }) => undoesId)), models);
-  return [...items.map((item) => fromItem(item, models)), ...undone];
+  const undoneEntries = await readItems(compact(items.map(({ undoesId }) => undoesId)), models);
+  return [...items.map((item) => fromItem(item, models)), ...undoneEntries];
 }
 
 function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
@@ -60,16 +66,17 @@ function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
   };
 }
 
+/** A read model that feeds the index. `bookmark` marks how far its changes have been read. */
 interface Source {
   readonly changes: ReadModels['itemChanges' | 'invoiceChanges'];
   readonly read: (ids: readonly string[]) => Promise<MoneyEntry[]>;
   bookmark: Bookmark;
 }
 
-/** Other requests are answered after this many documents. */
+/** After reading this many documents, an update pauses so that the server can answer other requests. */
 const documentsAtOnce = 100;
 
-/** The entries of one association, whoever may see them. */
+/** The entries of one association, without regard to any viewer's rights. */
 class MoneyIndex {
   readonly entries = new Map<string, MoneyEntry>();
   private readonly sources: readonly Source[];
@@ -105,7 +112,7 @@ class MoneyIndex {
   }
 }
 
-/** The most entries of all associations together. An association that has more still keeps its own. */
+/** The most entries that are cached for all associations together. A single larger index is still kept whole. */
 const mostEntries = 300_000;
 
 const indexes = new LRUCache<ReadModels, MoneyIndex>({
@@ -116,12 +123,13 @@ const indexes = new LRUCache<ReadModels, MoneyIndex>({
 });
 
 /**
- * All invoices and items of the association, as they are now. The index is made again after an erasure, so that it has
- * no erased text, and after a read model was made again.
+ * Returns the entries for all invoices and items of the association, as they are now. The index is built anew when the
+ * number of erased parties changes, so that it keeps no erased text. It is also built anew after a rebuild of one of
+ * its read models.
  */
-export async function loadMoneyEntries(models: ReadModels, erasedParties: number): Promise<Iterable<MoneyEntry>> {
+export async function loadMoneyEntries(models: ReadModels, erasedPartyCount: number): Promise<Iterable<MoneyEntry>> {
   const rebuildCounts = [accounts, memberInvoices].map(({ name }) => models.status.timesRemade(name));
-  const version = [erasedParties, ...rebuildCounts].join();
+  const version = [erasedPartyCount, ...rebuildCounts].join();
   const cachedIndex = indexes.get(models);
   const index = cachedIndex?.version === version ? cachedIndex : new MoneyIndex(models, version);
   indexes.set(models, index);

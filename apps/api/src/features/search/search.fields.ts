@@ -46,9 +46,9 @@ export const search = defineField('Query', 'search', {
   cost: 2_000,
   waitsFor: [directory, accounts, memberInvoices, qualityMarks, readModelsOfKinds()],
   async answer(viewer, args, models): Promise<Connection<Hit>> {
-    // A page asks for each group, and they share one search.
+    // The console's page asks for each group of hits separately, in one request. `once` lets them share one search.
     const hits = await viewer.once(SearchArgs, args.text, () => findAll(viewer, args.text, models));
-    const wanted = args.group ? hits.filter(({ group }) => group === args.group) : hits;
-    return sortedPage(wanted, { keyOf: calculateSortKey }, { ...args, descending: true });
+    const hitsOfGroup = args.group ? hits.filter(({ group }) => group === args.group) : hits;
+    return sortedPage(hitsOfGroup, { keyOf: calculateSortKey }, { ...args, descending: true });
   },
 });

@@ -4,7 +4,11 @@ import { currencyDigits, type Currency, type Money } from '@jointly/kernel';
 import { namesMeasure, writtenFigure } from '@jointly/tables';
 import { plain } from '../../core/lists/search';
 
-/** What something can be found by. Each value stands between line breaks, so that one comparison covers all. */
+/**
+ * The values by which a search finds something. They are joined into one string, with a line break before and after
+ * each value: "\nfirst\nsecond\n". So `includes('fir')` finds a part of a value, and `includes('\nfirst\n')` a whole
+ * one.
+ */
 export interface Findable {
   /** Names, numbers and references. A part of one is enough. */
   readonly texts: string;
@@ -15,7 +19,10 @@ export interface Findable {
 /** A word or a figure of the search. */
 export interface Term {
   readonly text: string;
-  /** The text as a whole, and the amounts that it can mean, each between line breaks. */
+  /**
+   * What is looked for in `Findable.keys`: the amounts that the text can mean, or else the text. Each has line breaks
+   * around it.
+   */
   readonly keys: readonly string[];
 }
 
@@ -40,6 +47,7 @@ function extractLastDigits(number: string): string[] {
   return digits ? [digits] : [];
 }
 
+/** Prepares values for searching. `plain` removes case, accents, apostrophes, hyphens and blanks. */
 export function toFindable({ names = [], numbers = [], codes = [], amounts = [] }: Values): Findable {
   return {
     texts: betweenBreaks(compact([...names, ...numbers]).map(plain)),
@@ -52,8 +60,8 @@ export function toFindable({ names = [], numbers = [], codes = [], amounts = [] 
 }
 
 /**
- * The amounts that a text can mean. "9,360" means 9360, and also 9.36 in a currency with three decimals. "000017" is a
- * number and no amount.
+ * Returns the amounts that a text can mean. "9,360" means 9360, and also 9.36 in a currency with three decimals. A text
+ * with leading zeros, such as "000017", is taken for a document's number and gives no amount.
  */
 function readAmounts(text: string, currency: Currency): string[] {
   const figure = writtenFigure(text);
@@ -63,10 +71,10 @@ function readAmounts(text: string, currency: Currency): string[] {
   return figure.values.slice(0, possibleMeanings).map(({ value }) => value);
 }
 
-/** Blanks, except those between the groups of a figure, as in "9 360" and "4512 3397". */
+/** Matches the blanks between words, but not those between the groups of a figure, as in "9 360" and "4512 3397". */
 const betweenWords = /(?<!(?:^|\s)\d+)\s+|\s+(?!\d{3,4}(?!\d))/;
 
-/** Each term is compared with every entry, so later ones are left out. */
+/** Terms beyond this number are ignored, since each term has to be compared with every entry. */
 const mostTerms = 6;
 
 /** The terms of a search. An amount such as "9 360,00" or "ETB 9,360" is one term. */
@@ -93,8 +101,8 @@ export function rankTerm({ text, keys }: Term, findable: Findable): number {
 }
 
 /**
- * Every term has to match, and the worst match counts.
- * @param isOtherwiseMet whether a term matches something that belongs to it, such as the name of an invoice's member
+ * Returns how well something matches all terms, which is the rank of the term that matches worst.
+ * @param isOtherwiseMet whether a term matches something related, such as the name of an invoice's member
  */
 export function rank(terms: readonly Term[], findable: Findable, isOtherwiseMet?: (term: Term) => boolean): number {
   let worst: number = ranks.whole;

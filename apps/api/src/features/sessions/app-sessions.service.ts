@@ -44,8 +44,9 @@ const refreshRefusals = {
 };
 
 /**
- * Sessions of people who signed in to an app. A refresh token is a session and a serial number, signed. So every
- * server computes the same successor, and no token has to be stored.
+ * Sessions of people who signed in to an app. A refresh token consists of the session's ids, a serial number
+ * (`rotation`) and a signature. Each refresh returns the token with the next number. So every server computes the same
+ * next token, and no token has to be stored.
  */
 @Injectable()
 export class AppSessions {
@@ -62,26 +63,28 @@ export class AppSessions {
   }
 
   /**
+   * Exchanges a one-time code for the first tokens of a new session.
    * @param key lets an app repeat the request if the answer was lost, until it has used the first refresh token
    * @throws Fault RATE_LIMITED
    */
   async enter(code: string, device: Device, key?: string): Promise<Tokens | NoTokens> {
     const session = await this.codes.use(code, key);
+    // Only a refusal has the field `code`.
     if ('code' in session) return session;
     if (await this.sessions.hasEnded(session)) return refusal('CODE_USED');
-    const listed = await this.sessions.noteUse(session, device);
+    const listedSession = await this.sessions.noteUse(session, device);
     // A repeated request gets the tokens again only until the first refresh token was used.
-    return listed.rotation ? refusal('CODE_USED') : this.issueTokens(listed, 1);
+    return listedSession.rotation ? refusal('CODE_USED') : this.issueTokens(listedSession, 1);
   }
 
-  /** @throws Fault RATE_LIMITED */
+  /** Exchanges a refresh token for a new access token and the next refresh token. @throws Fault RATE_LIMITED */
   async refresh(token: string): Promise<Tokens | NoTokens> {
     const claims = this.readRefreshToken(token);
     if (!claims) return refreshRefusals.UNKNOWN;
     this.chargeBudget(claims);
     const session = (await this.sessions.of(claims)).find(({ id }) => id === claims.id);
     if (!session) return refreshRefusals.ENDED;
-    // A log that was restored may lack the sign-in.
+    // If the log was restored from a backup, it may lack the sign-in that began this session.
     const person = await this.viewers.personOf(holderOfSession(accessGrant(session)), session.association);
     if (!person) return refreshRefusals.ENDED;
     const outcome = await this.sessions.rotate(session, claims.rotation);
@@ -97,8 +100,8 @@ export class AppSessions {
   }
 
   /**
-   * Refreshes have a work budget of their own for each session. So neither the session's queries nor other people's
-   * wrong codes can use it up and sign the person out.
+   * Charges a refresh or a revocation to a work budget that only this session's tokens use. Neither the session's
+   * queries nor other people's wrong codes can use that budget up, which would sign the person out.
    */
   private chargeBudget({ id }: Pick<Session, 'id'>): void {
     this.budget.spend({ issuer: codeIssuer, subject: id }, costOfRefresh);
@@ -122,9 +125,9 @@ export class AppSessions {
   /** Returns what a refresh token says, or undefined if its proof, the last of its parts, is wrong. */
   private readRefreshToken(token: string) {
     const parts = token.split('.').slice(0, -1);
-    const sent = Buffer.from(token);
-    const issued = Buffer.from(this.withProof(parts.join('.')));
-    if (sent.length !== issued.length || !timingSafeEqual(sent, issued)) return undefined;
+    const sentToken = Buffer.from(token);
+    const expectedToken = Buffer.from(this.withProof(parts.join('.')));
+    if (sentToken.length !== expectedToken.length || !timingSafeEqual(sentToken, expectedToken)) return undefined;
     const [, association, person, id, rotation] = parts as [string, AssociationId, PersonId, string, string];
     return { association, person, id, rotation: Number(rotation) };
   }
@@ -135,7 +138,10 @@ export class AppSessions {
   }
 }
 
-/** Like all bearer tokens, an access token expires by the real time, even if the log's clock is set by hand. */
+/**
+ * Returns what an access token for the session says. Like all bearer tokens, it expires by the real time, even if the
+ * log's clock is set by hand.
+ */
 const accessGrant = ({ id, association, person, subject, since }: Session): SessionGrant => ({
   id,
   association,

@@ -12,8 +12,9 @@ import { idleUntil, Sessions } from './sessions.service';
 const renewedAfter = days(1);
 
 /**
- * Sessions of people who signed in to the pages. The browser keeps an encrypted cookie. Pages go on working while the
- * shared files can't be written: the session is then listed when its cookie is next renewed.
+ * Sessions of people who signed in to the pages. The browser keeps its session in an encrypted cookie. Each session is
+ * also noted in the person's list of sessions, a file that all servers share. If that file can't be written, the pages
+ * still work, and the session is noted when its cookie is next renewed.
  */
 @Injectable()
 export class BrowserSessions {
@@ -33,18 +34,21 @@ export class BrowserSessions {
     this.cookies = sessionTokens(installation.keys.secrets.session);
   }
 
-  /** @throws Fault RATE_LIMITED */
+  /** Exchanges a one-time code for the cookie of a new session. @throws Fault RATE_LIMITED */
   async enter(
     code: string,
     userAgent?: string,
   ): Promise<{ readonly cookie: string; readonly association: string } | Refusal> {
     const session = await this.codes.use(code);
+    // Only a refusal has the field `code`.
     if ('code' in session) return session;
     await this.noteUse(session, userAgent);
     return { cookie: this.encodeCookie(session), association: session.association };
   }
 
-  /** Returns undefined for a person who is not signed in here, or not any more. */
+  /**
+   * Returns the session in the cookie. Returns undefined if it is for another association, has expired or was ended.
+   */
   async holderOf(cookie: string | undefined, association: string): Promise<SessionGrant | undefined> {
     const decoded = cookie ? this.cookies.decode(cookie) : undefined;
     if (!decoded || decoded.association !== association) return undefined;
@@ -54,7 +58,10 @@ export class BrowserSessions {
     return (await this.sessions.hasEnded(grant)) ? undefined : grant;
   }
 
-  /** Returns a new cookie once a day, so that a session in use does not expire. No page waits for the shared files. */
+  /**
+   * Returns a new cookie once a day, so that a session in use does not expire, and otherwise undefined. The list of
+   * sessions is updated in the background.
+   */
   renewed(grant: SessionGrant, userAgent?: string): string | undefined {
     const now = this.installation.time.now();
     // A new cookie is due if it would expire more than a day after the present one.
@@ -68,7 +75,10 @@ export class BrowserSessions {
     return this.encodeCookie(grant);
   }
 
-  /** The browser forgets its cookie in any case, so a person can sign out while the log can't be written. */
+  /**
+   * Ends the session. A failure is only logged: the browser forgets its cookie in any case, so a person can sign out
+   * while the event log can't be written.
+   */
   leave(grant: SessionGrant): Promise<void> {
     return this.sessions.end(grant).catch((err: unknown) => this.log.warn({ err }, 'a session could not be ended'));
   }

@@ -14,7 +14,7 @@ import { WrongCodes } from './wrong-codes.service';
 /** A session, apart from the cookie or the token that carries it. */
 export type Session = Omit<SessionGrant, 'expiresAt'>;
 
-/** The same login and the same text always give the same id. */
+/** Returns the id of a session as a hash. The same login (`subject`) and the same text always give the same id. */
 export const deriveSessionId = (subject: string, text: string): string =>
   `session_${hash('sha256', `${subject} ${text}`, 'hex').slice(0, 32)}`;
 
@@ -28,13 +28,14 @@ export class Codes {
   ) {}
 
   /**
-   * Uses up a one-time code. A person gets its halves from two people, and may type them in any order.
-   * @param key the same code with the same key gives the same session again
+   * Uses up a one-time code, and returns the new session or a refusal. A person gets the two halves of the code from
+   * two people, and may type them in any order.
+   * @param key makes the request repeatable: the same code with the same key gives the same session again
    * @throws Fault RATE_LIMITED
    */
-  async use(typed: string, key: string = randomUUID()): Promise<Session | Refusal> {
+  async use(typedCode: string, key: string = randomUUID()): Promise<Session | Refusal> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
-    const halves = splitHalves(typed);
+    const halves = splitHalves(typedCode);
     const match = halves && (await this.findPerson(halves));
     if (!match) return refusal('CODE_NOT_GOOD');
     const { executor, keys, models, time, clock } = this.installation;
@@ -42,7 +43,7 @@ export class Codes {
     const subject = `${sheet.sheetId}.${person}`;
     const id = deriveSessionId(subject, key);
     const identity = keys.secrets.identityKey(association, codeIssuer, subject);
-    const { refusal: refused, repeated } = await executor.execute({
+    const { refusal: signInRefusal, repeated } = await executor.execute({
       type: SignIn.type,
       association,
       actor: person,
@@ -50,17 +51,19 @@ export class Codes {
       data: { identity, personId: person, sheetId: sheet.sheetId },
     });
     // Only demonstrations have a clock that can be moved. There, a code can be used again.
-    const isReuseInDemo = clock && refused?.code === 'CODE_USED';
-    if (refused && !isReuseInDemo) return refused;
-    // A repeated command is not decided again, and the person may have been signed out everywhere since.
+    const isReuseInDemo = clock && signInRefusal?.code === 'CODE_USED';
+    if (signInRefusal && !isReuseInDemo) return signInRefusal;
+    // For a repeated request, the executor returns the first outcome without running the rules. The person may have
+    // been signed out everywhere since then, so this is checked here.
     if (repeated && !isStillTheirs(sheet, await loadPerson(person, models.of(association))))
       return refusal('CODE_NOT_GOOD');
     return { id, association, person, subject, since: time.now() };
   }
 
   /**
-   * Codes are not stored, so the entered one is compared with all codes that are valid now. Wrong attempts are counted
-   * by the half that was right and not by address, since a whole village may share one address.
+   * Finds the person whose code has these halves. Codes are not stored, so all codes that are valid now are computed
+   * and compared. A wrong attempt is counted against the half that was right. It is not counted against the caller's IP
+   * address, since a whole village may share one.
    */
   private async findPerson(halves: readonly string[]) {
     const { keys, models, time } = this.installation;
@@ -83,6 +86,7 @@ export class Codes {
   }
 }
 
+/** Loads the sheets whose codes are valid now. The new code of a person who lost their phone is a sheet of its own. */
 async function loadValidSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
   const { sheets } = await loadSignIn(models);
   const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
@@ -93,8 +97,8 @@ async function loadValidSheets(models: ReadModels, time: Clock): Promise<SignInS
 }
 
 /** Splits a typed code into its two halves of five characters. O, I and L are read as the digits that they resemble. */
-function splitHalves(typed: string): string[] | undefined {
-  const code = typed
+function splitHalves(typedCode: string): string[] | undefined {
+  const code = typedCode
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')
     .replace(/O/g, '0')

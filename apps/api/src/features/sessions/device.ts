@@ -8,7 +8,9 @@ export interface Device {
   readonly system?: string | undefined;
 }
 
-/** Most browsers also name those that they descend from, so the first match counts. */
+/**
+ * The order matters, since the first match counts. The `User-Agent` of Edge, for example, also names Chrome and Safari.
+ */
 const browsers = {
   Edge: /\bEdg(e|A|iOS)?\//,
   Opera: /\bOPR\/|\bOpera\b/,
@@ -36,7 +38,7 @@ function firstMatch(patternsByName: Readonly<Record<string, RegExp>>, text: stri
   return undefined;
 }
 
-/** Only these two names are kept of the header `User-Agent`. */
+/** Reads the names of the browser and the operating system from the header `User-Agent`. Nothing else of it is kept. */
 export const describeDevice = (kind: Device['kind'], userAgent = ''): Device => ({
   kind,
   browser: firstMatch(browsers, userAgent),

@@ -49,12 +49,15 @@ export class Parameters {
   }
 }
 
-/** OAuth allows only printable ASCII in a description, without quotation marks and backslashes. */
+/** Reduces a text to what OAuth allows in a description: printable ASCII without double quotes and backslashes. */
 const inAscii = (text: string): string => text.replace(/[’"]/g, "'").replace(/[^ -[\]-~]/g, '');
 
 const unreadable = 'Send at most 4 KB, as application/x-www-form-urlencoded or as a JSON object.';
 
-/** Only `invalid_grant` means that the person has to sign in again. A server that is busy or fails never says it. */
+/**
+ * Answers any error in the form of OAuth. Apps take `invalid_grant` to mean that the person has to sign in again, so a
+ * server that is busy or fails never answers with that code.
+ */
 export function sendOAuthError(cause: unknown, request: FastifyRequest, reply: FastifyReply): void {
   const send = (status: number, error: string, description: string, reason?: string): void =>
     void reply.code(status).send({ error, error_description: inAscii(description), reason });

@@ -11,7 +11,9 @@ type CodeSender = Pick<MessageServer, 'sendCodes'> | undefined;
 
 const appName: Rule = [/^\P{Cc}{1,60}$/u, 'the name of the app, in one line of at most 60 characters'];
 const associationId: Rule = [/^[\w-]{1,80}$/, 'the id of an association'];
-/** With the used code, this key gives the tokens again, so nobody must be able to guess it. */
+/**
+ * The rule for `idempotency_key`. The key and a used code together give the tokens again, so it must not be guessable.
+ */
 const secretKey: Rule = [/^.{16,200}$/, 'a random text of 16 to 200 characters, such as a UUID'];
 const outOfBand: Rule = [
   /^urn:ietf:wg:oauth:2\.0:oob$/,
@@ -20,7 +22,10 @@ const outOfBand: Rule = [
 
 const limits = { bodyLimit: 4_096 };
 
-/** A plugin and not a controller, so that no other route accepts forms. It reads no cookies. */
+/**
+ * Returns the routes as a Fastify plugin. In a Nest controller, the parser for forms would apply to all other routes
+ * too. The routes read no cookies.
+ */
 export const oauthRoutes =
   (sessions: AppSessions, sender: CodeSender, publicUrl: string | undefined): FastifyPluginCallback =>
   (http, _options, done) => {
@@ -51,7 +56,7 @@ export const oauthRoutes =
     done();
   };
 
-/** RFC 8414. */
+/** The server's metadata, from which apps learn the endpoints (RFC 8414). */
 const describeServer = (issuer: string) => ({
   issuer,
   authorization_endpoint: `${issuer}/oauth/authorize`,
@@ -65,8 +70,9 @@ const describeServer = (issuer: string) => ({
 });
 
 /**
- * Apps are not registered, so no address is known to be theirs. Neither a code nor an error is redirected to one
- * (RFC 6749, section 4.1.2.1): people type their code into the app.
+ * Checks an authorization request, and refuses any real `redirect_uri`. Apps are not registered, so the server can't
+ * know that an address belongs to the app. It therefore redirects neither a code nor an error to one (RFC 6749, section
+ * 4.1.2.1). People type their code into the app.
  */
 function checkAuthorization(parameters: Parameters): void {
   parameters.optional('redirect_uri', outOfBand);
@@ -74,7 +80,7 @@ function checkAuthorization(parameters: Parameters): void {
     throw new OAuthError('unsupported_response_type', 'response_type must be code.');
 }
 
-/** The answer does not tell who is known here. */
+/** Has a sign-in code sent to the contact `to`. The answer is the same whether or not anybody here has that contact. */
 function sendCode(sender: CodeSender, parameters: Parameters): void {
   const to = parameters.required('to');
   const association = parameters.optional('association', associationId) ?? '';

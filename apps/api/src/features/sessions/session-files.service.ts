@@ -32,8 +32,8 @@ export class SessionFiles {
   }
 
   /**
-   * Servers change a file one after the other.
-   * @param change is called again if another server was faster
+   * Replaces a person's list of sessions with the result of `change`.
+   * @param change is called again with the newer list if another server has changed the file meanwhile
    * @returns the sessions just before the change
    */
   async change(owner: Owner, change: (before: ListedSession[]) => ListedSession[]): Promise<ListedSession[]> {

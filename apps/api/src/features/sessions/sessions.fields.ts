@@ -27,7 +27,10 @@ const sessionShape = defineDocument('Session', 'A browser or an app in which a p
   isCurrent: described(Type.Boolean(), 'Whether this request came from it.'),
 });
 
-/** People see their sessions even when they have no part in the association any more. */
+/**
+ * Returns who the viewer is. `isAboutViewer` lets people ask this, and so see their sessions, even when they have no
+ * part in the association any more.
+ */
 const viewerIdentity = defineQuery({
   waitsFor: [],
   isAboutViewer: () => true,

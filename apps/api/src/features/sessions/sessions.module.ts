@@ -42,6 +42,7 @@ export class SessionsModule implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
+    // `contacts` lists the kinds of contact to which this installation can send messages, and so sign-in codes.
     const sender = this.installation.models.contacts.length > 0 ? this.messages : undefined;
     void this.host.httpAdapter
       .getInstance<FastifyInstance>()

@@ -10,10 +10,10 @@ import type { Session } from './codes.service';
 import type { Device } from './device';
 import { SessionFiles, type ListedSession, type Owner } from './session-files.service';
 
-/** A session ends if it is not used for this long. */
+/** Returns the time at which a session expires if it is not used again after `usedAt`. */
 export const idleUntil = (usedAt: Instant): Instant => daysAfter(usedAt, 180);
 
-/** The most sessions of one person. A further one ends the one that was not used for the longest time. */
+/** The most sessions of one person. A further sign-in ends the session that has been unused for the longest time. */
 const mostSessions = 100;
 
 type SessionKey = Owner & Pick<Session, 'id'>;
@@ -54,29 +54,34 @@ export class Sessions {
     const listOthers = (sessions: readonly ListedSession[]) =>
       sessions.filter((listed) => listed.id !== id && isActive(listed));
     // The session moves to the front of the list, so the ones beyond the limit are those that were used longest ago.
-    const before = await this.files.change(session, (sessions) => [markUsed(sessions), ...listOthers(sessions)]);
-    const surplusSessions = listOthers(before).slice(mostSessions - 1);
+    const sessionsBefore = await this.files.change(session, (sessions) => [
+      markUsed(sessions),
+      ...listOthers(sessions),
+    ]);
+    const surplusSessions = listOthers(sessionsBefore).slice(mostSessions - 1);
     for (const surplus of surplusSessions) await this.end(surplus);
-    return markUsed(before);
+    return markUsed(sessionsBefore);
   }
 
   /**
-   * Records the use of a refresh token. One step decides and writes, so requests to several servers can't overtake each
-   * other. A token is valid until its successor is used. If it comes again after that, two parties have it, and
-   * nobody knows which one is its owner.
+   * Records the use of the refresh token with the serial number `rotation`, and returns the outcome:
+   * - ROTATED: the token is valid. It stays valid until a newer token of the session is used.
+   * - COPIED: a newer token was used already, so two parties have tokens of this session. The session is ended.
+   * - ENDED: the session is not listed any more.
+   * The check and the write are one change of the file, so requests to several servers can't overtake each other.
    */
   async rotate(session: Session, rotation: number): Promise<'ROTATED' | 'COPIED' | 'ENDED'> {
     const usedAt = this.installation.time.now();
     const isThisSession = ({ id }: Session): boolean => id === session.id;
     const usedNewerToken = (listed: ListedSession): boolean => (listed.rotation ?? 0) > rotation;
-    const before = await this.files.change(session, (sessions) => {
+    const sessionsBefore = await this.files.change(session, (sessions) => {
       const stored = sessions.find(isThisSession);
       const otherSessions = sessions.filter((listed) => !isThisSession(listed));
       // A session whose token was copied is dropped. Otherwise it moves to the front of the list.
       if (!stored || usedNewerToken(stored)) return otherSessions;
       return [{ ...stored, rotation, usedAt }, ...otherSessions];
     });
-    const storedBefore = before.find(isThisSession);
+    const storedBefore = sessionsBefore.find(isThisSession);
     if (!storedBefore) return 'ENDED';
     if (!usedNewerToken(storedBefore)) return 'ROTATED';
     const { association, person: personId, id: sessionId } = session;

@@ -8,8 +8,9 @@ import { INSTALLATION } from '../../core/installation/tokens';
 const maxTries = 10;
 
 /**
- * Counts wrong sign-in codes of which one half was right. All servers count together: each try adds a byte to the
- * half's file. There are at most two such files for each code that was ever given to a person.
+ * Limits the guessing of sign-in codes. A code has two halves, and two officers each know one. This counts the wrong
+ * codes in which one half was right. All servers count together: each try adds a byte to a shared file for that half.
+ * There are at most two such files for each code that was ever given to a person.
  */
 @Injectable()
 export class WrongCodes {

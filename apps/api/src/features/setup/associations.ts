@@ -4,8 +4,8 @@ import type { AssociationId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 
 /**
- * All associations in the log. A read model that is being rebuilt has none at first, and would make a server look
- * empty.
+ * Returns the ids of all associations, after the read model has caught up with the log. Without that wait, a server
+ * would look empty while the read model is being rebuilt.
  * @throws ProjectionBehind
  */
 export async function loadAssociationIds({ models }: Installation, maxWaitMs = 10_000): Promise<AssociationId[]> {

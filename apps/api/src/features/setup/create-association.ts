@@ -1,4 +1,5 @@
-// Sends the form for the first association as the operator's mutation, so that both have the same rules.
+// Creates the first association from the setup form. It sends the GraphQL mutation `createAssociation` in the
+// operator's name, so that the form and the API have the same rules.
 import { randomUUID } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import type { Answer, Founding, Refusal } from '@jointly/console-contract';
@@ -11,7 +12,7 @@ const document = `mutation($input: CreateAssociationInput!) {
   created: createAssociation(input: $input) { userErrors { code message path values { name text } } }
 }`;
 
-/** The page then keeps the form, and offers to send it again. */
+/** Returns a temporary fault, after which the page keeps the form and offers to send it again. */
 export const tryAgain = (message: string): Fault => new Fault('OVERLOADED', message, 503, { retryAfter: 5 });
 
 /** Returns the id of the new association, or the refusals. @throws Fault if the server can't record anything now */
@@ -30,9 +31,10 @@ export async function createAssociation(
   const { data, errors } = (await http.graphql(document, context, { input })) as Answer;
   const { created } = (data ?? {}) as { readonly created?: { readonly userErrors: readonly Refusal[] } | null };
   if (!created) throw tryAgain(errors?.[0]?.message ?? 'Nothing was recorded.');
-  const refused = created.userErrors.map((userError) => ({
+  // The form calls the first officer `treasurer`, so the paths of the errors are translated for it.
+  const refusals = created.userErrors.map((userError) => ({
     ...userError,
     path: userError.path?.replace('officers.0.person', 'treasurer') ?? null,
   }));
-  return refused.length > 0 ? refused : (associationId as AssociationId);
+  return refusals.length > 0 ? refusals : (associationId as AssociationId);
 }

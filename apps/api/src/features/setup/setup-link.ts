@@ -2,7 +2,7 @@ import { hash, randomBytes } from 'node:crypto';
 import { daysAfter, later, type Clock, type Instant } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
 
-interface Stored {
+interface StoredLink {
   readonly hash?: string;
   readonly expiresAt?: Instant;
   /** Set while a server creates the association. It runs out, since that server may be killed. */
@@ -12,8 +12,8 @@ interface Stored {
 const fileName = 'setup-link';
 const claimMs = 60_000;
 
-const parse = (bytes: Buffer | undefined): Stored => (bytes ? (JSON.parse(bytes.toString()) as Stored) : {});
-const toBytes = (stored: Stored): Buffer => Buffer.from(JSON.stringify(stored));
+const parse = (bytes: Buffer | undefined): StoredLink => (bytes ? (JSON.parse(bytes.toString()) as StoredLink) : {});
+const toBytes = (stored: StoredLink): Buffer => Buffer.from(JSON.stringify(stored));
 
 /** The one link to the form for the first association. All servers share its hash, and the link is stored nowhere. */
 export class SetupLink {
@@ -50,7 +50,7 @@ export class SetupLink {
     return this.update(() => ({ claimedUntil: undefined }));
   }
 
-  private update(changesTo: (stored: Stored) => Stored): Promise<void> {
+  private update(changesTo: (stored: StoredLink) => StoredLink): Promise<void> {
     return this.files.change(fileName, (bytes) => {
       const stored = parse(bytes);
       return toBytes({ ...stored, ...changesTo(stored) });

@@ -33,7 +33,10 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
   private readonly link: SetupLink;
   /** Forms are carried out one after the other. */
   private lastSubmission: Promise<unknown> = Promise.resolve();
-  /** The browser that has sent the form gets the same answer again, as after a double tap or a reload. */
+  /**
+   * Who created the association, and the result. For an hour, that browser gets the same answer again, as after a
+   * double tap or a reload.
+   */
   private done: (SetupVisitor & { readonly founded: Founded; readonly until: Instant }) | undefined;
 
   constructor(
@@ -53,6 +56,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     });
   }
 
+  /** Whether the server has no association yet. */
   async isNeeded(): Promise<boolean> {
     // If the read models can't be read, the server counts as set up, so that people can still sign in.
     return this.isEmpty(2_000).catch(() => false);
@@ -65,6 +69,10 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     throw new Fault('BAD_REQUEST', `This server has an association already. ${advice}`, 409);
   }
 
+  /**
+   * Says what the setup page shows to a visitor: the form (OPEN), the result of their own form (DONE), that an
+   * association exists already (TAKEN), or that the link is wrong or has expired (INVALID).
+   */
   async stateOf({ secret, browser }: SetupVisitor): Promise<SetupState> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
     const { done } = this;
@@ -80,6 +88,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     return submission;
   }
 
+  /** Carries out one form. The claim on the link keeps other servers from creating an association at the same time. */
   private async submitAlone(visitor: SetupVisitor, founding: Founding): Promise<SetupState> {
     const state = await this.stateOf(visitor);
     if (state.is !== 'OPEN') return state;
@@ -96,6 +105,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     const { authIssuer: issuer = localIssuerName, operatorSubject: subject } = this.settings;
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();
     const created = await createAssociation(http, { issuer, subject }, founding);
+    // `created` is the id of the association, or a list of refusals.
     if (typeof created !== 'string') return { is: 'OPEN', refused: created };
     const founded = { name: founding.name, officers: await this.officersWithCodes(created) };
     this.done = { ...visitor, founded, until: later(this.installation.time.now(), anHour) };
@@ -103,7 +113,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
   }
 
   private async officersWithCodes(association: AssociationId): Promise<Founded['officers']> {
-    // The officers' names, and the check of their codes, need the read model.
+    // This call only waits for the read model, which the officers' names and the check of their codes need.
     await loadAssociationIds(this.installation, 60_000);
     return mapAsync(await loadOfficers(this.installation.models.of(association)), async ({ id, ...officer }) => ({
       ...officer,
@@ -111,7 +121,10 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
     }));
   }
 
-  /** An association never ends, so only an empty read model has to be up to date. */
+  /**
+   * Whether no association exists. Associations are never deleted, so if the read model has one, there is no need to
+   * wait until it has caught up with the log.
+   */
   private async isEmpty(maxWaitMs?: number): Promise<boolean> {
     const known = await this.installation.models.acrossAssociations.associationIds();
     return known.length === 0 && (await loadAssociationIds(this.installation, maxWaitMs)).length === 0;

@@ -32,7 +32,7 @@ export class SignInLinks {
   }
 
   /**
-   * A link for each association of the person. Empty if nobody is meant.
+   * Creates a sign-in link for each association of the person. The list is empty if the identifier matches nobody.
    * @param identifier the `sub` of a person's token, or an officer's handle, id or name
    */
   async print(identifier: string): Promise<SignInLink[]> {
@@ -45,7 +45,10 @@ export class SignInLinks {
     }));
   }
 
-  /** @param isFirst set for the officers of an association that was created just now; nobody is told of these codes */
+  /**
+   * Records that a sign-in link was made for the person, and returns its whole one-time code.
+   * @param isFirst set for the officers of an association that was created just now; nobody is told of these codes
+   */
   async newCode(association: AssociationId, personId: PersonId, isFirst?: true): Promise<string> {
     const { models, keys } = this.installation;
     const data = { personId, ...ifSet({ isFirst }) };
@@ -71,6 +74,7 @@ export class SignInLinks {
     throw new Fault('BAD_REQUEST', `Several officers are called ${identifier}. Name one of them: ${handles}.`, 409);
   }
 
+  /** Loads the officers of all associations. Each gets a `handle`, a short name to type on the command line. */
   private async loadAllOfficers() {
     return flatMapAsync(await loadAssociationIds(this.installation), async (association) =>
       (await loadOfficers(this.installation.models.of(association))).map((officer) => ({

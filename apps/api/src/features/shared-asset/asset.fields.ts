@@ -1,3 +1,5 @@
+// The queries on shared assets, such as a machine that members own together and book. What a viewer gets depends on
+// `assetVisibility`: with `all` they see every member's use, and with `totals` the sums over all members.
 import { mapAsync } from 'es-toolkit';
 import {
   assetFileShape,

@@ -1,3 +1,5 @@
+// The mutations on shared assets that need options. `returns` lists the fields of a mutation's payload. `creates` names
+// the input field that the server fills with a new id, and the function that makes this id.
 import {
   BillBooking,
   CancelMaintenance,
@@ -74,7 +76,8 @@ const displacedField: PayloadField = {
 };
 
 /**
- * The free slots that a refused request offers. They come from the state that refused it: a read model may be older.
+ * Offers other slots if a requested slot is taken. They are computed from the state that refused the request, since a
+ * read model may be older.
  */
 const freeSlotsField: PayloadField = {
   field: 'nextFreeSlots',
@@ -94,7 +97,8 @@ const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterprise
 const bookingOptions = { returns: [asset, booking], part: bookingPart };
 const requestOptions = {
   returns: [asset, booking, freeSlotsField],
-  // `creates` also passes the stream. `newBookingId` must not get it: its second parameter is the number in a series.
+  // The function in `creates` is called with the stream as its second argument. `newBookingId` would take that for the
+  // booking's number in a series, so it gets only the command.
   creates: ['bookingId', (command: CommandId) => newBookingId(command)],
 } as const;
 

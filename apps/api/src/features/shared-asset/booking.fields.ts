@@ -121,7 +121,10 @@ interface BookingFilter {
 
 const allTime = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T23:59:59.999Z' as Instant };
 
-/** Merges the pages of several enterprises. Each begins after the same booking, in the same order. */
+/**
+ * Reads one page of the bookings that match any of the filters. A page is read for each filter, from the same cursor
+ * and in the same order, and these pages are merged.
+ */
 async function readBookingPage(
   { start, end, statuses, ...pageArgs }: BookingsArgs,
   filters: readonly BookingFilter[],

@@ -1,3 +1,5 @@
+// The calendar of a shared asset: when it is taken, and when it can be booked. `knownAsset` loads the asset and throws
+// NOT_FOUND if there is none, so some fields call it only for that check.
 import type { Period } from '@jointly/indicators';
 import { openings, overlap, slotSchema, type Slot } from '@jointly/domain';
 import {
@@ -99,7 +101,9 @@ export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
   },
 });
 
-/** Everybody sees that a time is taken, but only some people see by whom. */
+/**
+ * Lists what occupies the asset in the period. Of a booking that the viewer may not see, only the time and kind remain.
+ */
 async function listEntries(viewer: Viewer, asset: AssetDocument, period: Period, models: ReadModels): Promise<Entries> {
   const takenTimes = await models.sharedAssets.calendar(asset.id, period, models.clock.now());
   const { names: seesNames, own } = await assetVisibility(viewer, asset.id, models);

@@ -1,3 +1,5 @@
+// A recorded use of an asset can be corrected afterwards, which may change its bill. These fields show the effect
+// beforehand: `correctionQuote` to the person who enters the correction, and `correctedUse` to the one who approves it.
 import { ID } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { Matches } from 'class-validator';
@@ -20,7 +22,10 @@ const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times some
   correctedAmount: nullable(moneySchema, 'The bill after the correction. Null if the use is not billed yet.'),
 });
 
-/** Calculated from the asset's present state, since it may have changed after the correction was recorded. */
+/**
+ * The use that a waiting correction is about, with its bill before and after. `wordId` is the id of the correction. The
+ * amounts come from the asset's present state, which may have changed since the correction was entered.
+ */
 const correctedUse = defineQuery({
   // The state is loaded from the log, so no read model has to catch up.
   waitsFor: [],
@@ -81,10 +86,11 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
     if (asset.status === 'ABSENT') return null;
     const use = asset.bookings.get(id);
     if (!use?.bill || !use.usage) return null;
+    // Without an enterprise, only the times are corrected. With one, a new entry for that enterprise replaces the use.
     if (!enterpriseId) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
-    const [user] = await models.directory.enterprisesById([enterpriseId]);
+    const [usingEnterprise] = await models.directory.enterprisesById([enterpriseId]);
     const readings = ifSet({ firstReading, lastReading });
     const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...readings };
-    return quoteEntry(asset, entry, models.clock.now(), user?.membership === 'MEMBER') ?? null;
+    return quoteEntry(asset, entry, models.clock.now(), usingEnterprise?.membership === 'MEMBER') ?? null;
   },
 });

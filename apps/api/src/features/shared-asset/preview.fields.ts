@@ -1,4 +1,5 @@
-// What a release or a corrected tariff would cost. Both are calculated from the asset's present state.
+// These fields calculate in advance what releasing a booking would cost, and how a corrected tariff would change
+// members' bills. Both use the asset's present state, and record nothing.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Matches } from 'class-validator';

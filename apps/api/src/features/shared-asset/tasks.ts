@@ -1,4 +1,5 @@
-// What officers, custodians and members have to do with shared assets.
+// What officers, custodians and members have to do with shared assets. Most functions return a `PossibleTask`: a
+// command (`definition`) with its input. It becomes a task only if the rules would accept it from the viewer now.
 import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAsset, UpholdUse } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type AssetDocument } from '@jointly/read-models';
@@ -42,7 +43,10 @@ async function findMissingRunCosts(models: ReadModels): Promise<PossibleTask[]> 
   return uniqBy(tasks, ({ subjectId }) => subjectId);
 }
 
-/** What is due before members can book an asset, for the first time or after a breakdown. */
+/**
+ * Lists the mutations that are due before members can book an asset, for the first time or after a breakdown. An entry
+ * that is `false` stands for no step.
+ */
 export async function listAssetSteps(
   id: string,
   models: ReadModels,
@@ -58,7 +62,10 @@ export async function listAssetSteps(
   return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
 }
 
-/** The bookings for which the viewer hands the asset over to a member, or takes it back. A use as booked needs neither. */
+/**
+ * Finds the bookings for which the viewer has to record that the asset was handed over or returned. A booking that is
+ * simply billed for its booked time needs neither record.
+ */
 async function findHandOversAndReturns(
   { id: assetId, custodianIds }: AssetDocument,
   { viewer, models }: TaskSearch,
@@ -66,11 +73,11 @@ async function findHandOversAndReturns(
   if (!custodianIds.includes(viewer.person) && !(await viewer.within(assetId)).holds('COORDINATOR')) return [];
   const filter = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
   const { entries } = await models.bookings.bookings({ first: searchLimit }, filter);
-  const toRecord = entries.filter(({ isBilledAsBooked, handOver }) => {
+  const bookingsToRecord = entries.filter(({ isBilledAsBooked, handOver }) => {
     const isUsedAsBooked = handOver ? handOver.isAsBooked : isBilledAsBooked;
     return !isUsedAsBooked;
   });
-  return toRecord.map(({ id, enterpriseId, status, end, noShowAt }) => ({
+  return bookingsToRecord.map(({ id, enterpriseId, status, end, noShowAt }) => ({
     ...(status === 'IN_USE'
       ? { definition: RecordReturn, dueAt: end }
       : { definition: RecordHandOver, dueAt: noShowAt }),
@@ -79,11 +86,14 @@ async function findHandOversAndReturns(
   }));
 }
 
-/** Bookings that are held until the enterprise confirms them. Some of them wait for an approval instead. */
+/**
+ * Finds the bookings that are held for the viewer's enterprises (`own`) until these confirm them. A held booking may
+ * wait for an approval instead.
+ */
 export const findBookingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
-    const held = await models.bookings.heldFor(enterpriseId);
-    return held.map(({ id, assetId, expiresAt }) => ({
+    const heldBookings = await models.bookings.heldFor(enterpriseId);
+    return heldBookings.map(({ id, assetId, expiresAt }) => ({
       definition: ConfirmBooking,
       input: { assetId, bookingId: id, enterpriseId },
       subjectId: id,

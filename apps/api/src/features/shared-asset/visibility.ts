@@ -6,9 +6,10 @@ import { visibleParts, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 
 /**
- * Everybody sees that a time is taken. Only people who manage the asset or keep the accounts, and people who act for
- * the enterprise, see whose booking it is, its purpose and its cost. If the asset's disclosure is open, everybody sees
- * the names. Owners, also of a share, see the totals.
+ * What a viewer may see of an asset. Everybody sees that a time is taken, and the details of their own bookings.
+ * - `all`: people who manage the asset or keep the accounts see every booking with its purpose and its cost.
+ * - `totals`: these people, officers who see totals, and owners of the asset or of a share see sums over all members.
+ * If the asset's disclosure is OPEN, everybody sees the totals and the names.
  */
 export interface AssetVisibility extends Required<Visibility> {
   /** Whether the viewer sees whose booking takes the time. */
@@ -29,25 +30,25 @@ type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
 export async function findVisibility(viewer: Viewer, asset: AssetFields, models: Models): Promise<AssetVisibility> {
   const isManager = await managesAsset(viewer, asset);
   const isOpenToMembers = asset.disclosure === 'OPEN';
-  const own = await viewer.ownEnterprises();
+  const ownEnterprises = await viewer.ownEnterprises();
   // Roles in the association count here, except those that are limited to other joint actions. For an asset of a
   // consortium, offices in the consortium count as well, such as a seat on its board.
   const seesTotals = isManager || isOpenToMembers || (await viewer.within(asset.id)).seesTotals;
   return {
     all: isManager,
     names: isManager || isOpenToMembers,
-    totals: seesTotals || (await ownsAssetOrShare(own, asset, models)),
-    own,
+    totals: seesTotals || (await ownsAssetOrShare(ownEnterprises, asset, models)),
+    own: ownEnterprises,
   };
 }
 
 async function ownsAssetOrShare(
-  own: readonly EnterpriseId[],
+  ownEnterprises: readonly EnterpriseId[],
   { id, owner, shareCapital }: AssetFields,
   { sharedAssets }: Models,
 ): Promise<boolean> {
-  if (owner.enterpriseId !== undefined && own.includes(owner.enterpriseId)) return true;
-  if (!shareCapital?.issued || own.length === 0) return false;
+  if (owner.enterpriseId !== undefined && ownEnterprises.includes(owner.enterpriseId)) return true;
+  if (!shareCapital?.issued || ownEnterprises.length === 0) return false;
   const details = await sharedAssets.file(id);
-  return visibleParts(details?.shares ?? [], { own }).length > 0;
+  return visibleParts(details?.shares ?? [], { own: ownEnterprises }).length > 0;
 }

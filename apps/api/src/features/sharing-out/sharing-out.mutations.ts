@@ -7,7 +7,7 @@ import { latestDistribution } from './sharing-out.queries';
 const distribution: PayloadField = {
   field: 'distribution',
   type: distributionShape,
-  // `id` is that of the joint action.
+  // `id` is the id of the joint action whose surplus is shared.
   read: ({ id }, ask) => ask(latestDistribution, { id }),
 };
 

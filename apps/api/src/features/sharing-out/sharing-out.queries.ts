@@ -1,3 +1,5 @@
+// A joint action can share its surplus among members. Each such payout is a distribution, and the sharing terms say how
+// it is divided. The kinds of joint action use these queries for their own fields.
 import { orThrow } from '@jointly/kernel';
 import { distributions, distributionShape, type DistributionDocument, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -25,10 +27,10 @@ async function loadVisibleDistributions(
   return documents.map((distribution) => visiblePart(visibility, distributionShape, distribution));
 }
 
-/** Returns the latest last. */
+/** The distributions of a joint action, the latest last. */
 export const actionDistributions = defineQuery({ waitsFor, answer: loadVisibleDistributions });
 
-/** Null if none was ever proposed. */
+/** The latest distribution of a joint action. Null if none was ever proposed. */
 export const latestDistribution = defineQuery({
   waitsFor,
   answer: async (viewer, action: Identified, models): Promise<DistributionDocument | null> =>
@@ -39,6 +41,7 @@ export const sharingTermsShape = defineDocument('SharingTerms', 'How a surplus i
 
 const loadPool = stateLoader<SharingOutState>(sharingOutStream);
 
+/** The terms that were agreed last, even if they are not in force yet (`next`). Without any, the default terms. */
 export const latestSharingTerms = defineQuery({
   // The state is loaded from the log, so no read model has to catch up.
   waitsFor: [],

@@ -1,4 +1,5 @@
-// The reports of lost phones. Every member reads them, so that anybody can object to a wrong one.
+// The reports of lost phones. An officer reports the loss, and a second person confirms it. Every member can read the
+// report and has a day to object. After that, each of the two people hands the owner one half of a new sign-in code.
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync, mapAsync } from 'es-toolkit';
 import {
@@ -62,8 +63,8 @@ interface Decision {
 }
 
 /**
- * Finds the input with which the viewer can confirm or cancel a report. It tries them as an officer first, and then as
- * the delegate of each of their enterprises.
+ * Finds the input with which the viewer can confirm or cancel a report. The command is first tried with the viewer as
+ * an officer, and then as the delegate of each of their enterprises (`memberId`).
  */
 export const inputToDecide = defineQuery({
   waitsFor: [directory],
@@ -71,17 +72,21 @@ export const inputToDecide = defineQuery({
     const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
     const ownEnterprises = await viewer.ownEnterprises();
     const inputs = [{ personId, reportId }, ...ownEnterprises.map((memberId) => ({ personId, reportId, memberId }))];
-    const [allowed] = await filterAsync(
+    const [allowedInput] = await filterAsync(
       inputs,
       async (input) => !(await refusalNow(definition, input, viewer, models)),
     );
-    // A delegate who is refused hears the reason for a delegate, such as that the report was cancelled.
+    // If every input is refused, the last one is returned. Sending it gives a delegate the refusal that applies to
+    // delegates, such as that the report was cancelled.
     const lastInput = orThrow(inputs.at(-1), 'the last input');
-    return { input: allowed ?? lastInput, isAllowed: allowed !== undefined };
+    return { input: allowedInput ?? lastInput, isAllowed: allowedInput !== undefined };
   },
 });
 
-/** Reports that are over are shown only to those who can still lift the block on the old contacts. */
+/**
+ * Lists the reports. A confirmed report that is over still blocks codes to the old contacts. It is shown only to people
+ * who can cancel it, which lifts that block.
+ */
 export const lostPhones = defineField('Query', 'lostPhones', {
   description: 'The reports of lost phones. Every member sees them until the new code has expired, and can object.',
   type: [lostPhoneShape],
@@ -89,8 +94,8 @@ export const lostPhones = defineField('Query', 'lostPhones', {
   async answer(viewer, _args, models) {
     const allReports = await loadReports(models);
     const reports = allReports.filter(({ confirmed, status }) => Boolean(confirmed) || status !== 'OVER');
-    const shown = await mapAsync(reports, (report) => describeReport(viewer, report, models));
-    return shown.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
+    const describedReports = await mapAsync(reports, (report) => describeReport(viewer, report, models));
+    return describedReports.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
   },
 });
 

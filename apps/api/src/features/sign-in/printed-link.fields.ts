@@ -1,4 +1,5 @@
-// Whoever has the server's keys can sign in as anybody. So every officer is told when they do.
+// Whoever has the server's keys can make a link that signs in as any person, with `jointly sign-in`. This query shows
+// such links to every officer, so that none goes unnoticed.
 import { Type } from '@sinclair/typebox';
 import { idSchema, instantSchema, personIdSchema } from '@jointly/domain';
 import { daysAfter, described } from '@jointly/kernel';
@@ -22,10 +23,10 @@ export const printedSignInLinks = defineField('Query', 'printedSignInLinks', {
   async answer(viewer, _args, models) {
     const now = models.clock.now();
     const { printedLinks = [] } = await loadSignIn(models);
-    const recent = printedLinks.filter(({ printedAt }) => now < daysAfter(printedAt, 90));
-    if (recent.length === 0) return [];
+    const recentLinks = printedLinks.filter(({ printedAt }) => now < daysAfter(printedAt, 90));
+    if (recentLinks.length === 0) return [];
     const hasRole = (await loadRolesInForce(models)).some(({ personId }) => personId === viewer.person);
-    return recent
+    return recentLinks
       .filter(({ personId }) => hasRole || personId === viewer.person)
       .map(({ sheetId: id, ...link }) => ({ id, ...link, isNew: now < daysAfter(link.printedAt, 7) }))
       .reverse();

@@ -1,4 +1,4 @@
-// Who has signed in, so that officers send codes only to the others.
+// Lists who has signed in already, so that officers send codes only to people who have not.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { personIdSchema } from '@jointly/domain';

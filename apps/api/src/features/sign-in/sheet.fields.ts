@@ -59,8 +59,9 @@ async function loadVisibleSheets(viewer: Viewer, models: ReadModels): Promise<Si
   const mayApprove = viewer.holds(...mayApproveSheets);
   const { sheets } = await loadSignIn(models);
   const isCurrent = (sheet: SignInSheet): boolean => !sheet.handedOut || hasValidCodes(sheet, models.clock.now());
-  // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
-  // access token that is valid for minutes could begin another session that lasts for months.
+  // `isOwn` marks a sheet with a code that somebody requested for themselves. A viewer who is signed in with a session
+  // does not see such a sheet. Otherwise an access token that is valid for minutes could begin another session that
+  // lasts for months.
   const isVisible = ({ preparedBy, handedOut, isOwn }: SignInSheet): boolean => {
     const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : mayApprove);
     const handsOut = handedOut?.by === person && !isOwn && mayApprove;
@@ -81,8 +82,8 @@ export const signInSheets = defineField('Query', 'signInSheets', {
   waitsFor: [directory],
   isAboutViewer: () => true,
   async answer(viewer, _args, models) {
-    const shown = await loadVisibleSheets(viewer, models);
-    return mapAsync(shown, async (sheet) => ({
+    const visibleSheets = await loadVisibleSheets(viewer, models);
+    return mapAsync(visibleSheets, async (sheet) => ({
       id: sheet.sheetId,
       personIds: sheet.personIds,
       preparedById: sheet.preparedBy,
@@ -115,16 +116,18 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
   async answer(viewer, _args, models) {
     if (!viewer.isCoordinatorOrTreasurer) return null;
     const { sheets } = await loadSignIn(models);
-    const expired = sheets.filter(isHandedOut).filter(({ handedOut }) => handedOut.expiresAt <= models.clock.now());
-    if (expired.length === 0) return null;
-    const withNewerCode = difference(sheets, expired).flatMap(({ personIds }) => personIds);
-    const needNoCode = new Set([...(await loadSignedIn(sheets, models)), ...withNewerCode]);
+    const expiredSheets = sheets
+      .filter(isHandedOut)
+      .filter(({ handedOut }) => handedOut.expiresAt <= models.clock.now());
+    if (expiredSheets.length === 0) return null;
+    const peopleWithNewerCode = difference(sheets, expiredSheets).flatMap(({ personIds }) => personIds);
+    const peopleNeedingNoCode = new Set([...(await loadSignedIn(sheets, models)), ...peopleWithNewerCode]);
     const mandates = await models.directory.mandates();
     const activeMandates = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now()));
     const delegates = new Set(activeMandates.map(({ personId }) => personId));
-    const peopleOnExpired = uniq(expired.flatMap((sheet) => sheet.personIds));
-    const personIds = peopleOnExpired.filter((id) => delegates.has(id) && !needNoCode.has(id));
-    const expiredAt = expired.map(({ handedOut }) => handedOut.expiresAt).reduce(latest);
+    const peopleOnExpired = uniq(expiredSheets.flatMap((sheet) => sheet.personIds));
+    const personIds = peopleOnExpired.filter((id) => delegates.has(id) && !peopleNeedingNoCode.has(id));
+    const expiredAt = expiredSheets.map(({ handedOut }) => handedOut.expiresAt).reduce(latest);
     return personIds.length > 0 ? { personIds, expiredAt } : null;
   },
 });
@@ -144,7 +147,10 @@ export const mandatesOnSheet = defineField(sheetShape, 'mandates', {
   },
 });
 
-/** What the viewer hands out of each code: the first half if they prepared the sheet, and otherwise the second one. */
+/**
+ * Lists for each person on the sheet the viewer's half of the code, and whether the code was sent or used. The viewer
+ * who prepared the sheet gets the first half, and the one who approved it the second. A viewer's own code is whole.
+ */
 async function listCodes(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
   const { sheetId, personIds, preparedBy, isOwn } = sheet;
   const { association, person } = viewer;
@@ -153,8 +159,10 @@ async function listCodes(sheet: SignInSheet, viewer: Viewer, models: ReadModels)
   const { failedCodes = [] } = await loadSignIn(models);
   return mapAsync(personIds, async (personId) => {
     const state = await loadPerson(personId, models);
-    const refused = await refusedContacts(personId, await loadMessages(personId, models), models);
-    const hasContact = difference(models.contacts, refused).some((contact) => isContactConfirmed(state, contact));
+    const blockedContacts = await refusedContacts(personId, await loadMessages(personId, models), models);
+    const hasContact = difference(models.contacts, blockedContacts).some((contact) =>
+      isContactConfirmed(state, contact),
+    );
     const hasFailed = !isOwn && failedCodes.some((failed) => failed.personId === personId);
     const isSent = !isOwn && hasContact && !hasFailed;
     const isUsed = usedCodes.some((used) => used.personId === personId);

@@ -14,7 +14,10 @@ const sheets: PayloadField = {
 };
 const returns = [sheets];
 
-/** Refuses people who signed in with a code. They could begin a second session, and keep access when the first ends. */
+/**
+ * Gives the sender a sign-in code for themselves. A sender who signed in with a code is refused, since they could begin
+ * a second session and keep access when the first one is ended.
+ */
 const givingOwnCode: MutationHandler = async ({ send, holder }, data) => {
   if (!holder.session) return send(GiveOwnSignInCode, data);
   throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'somebody with a token of their own' })]);

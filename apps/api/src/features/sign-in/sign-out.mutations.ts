@@ -23,8 +23,9 @@ const reports: PayloadField = {
 };
 
 /**
- * Gives the function that ends a person's tokens. Tokens are dated by the real time, so a log whose clock is set by
- * hand must also record the real time of a sign-out. With the wall clock, the function does nothing.
+ * Returns a function that ends a person's tokens. It is a query only to get access to the log and the executor.
+ * Tokens are dated by the real time. A log whose clock is set by hand dates the sign-out differently, so the function
+ * records the real time too. If the log uses the real time (the wall clock), the function does nothing.
  */
 const tokenEnder = defineQuery({
   waitsFor: [],

@@ -32,7 +32,7 @@ interface SentLink extends BidLink {
 /** The cost of one request in the work budget. A request may write the supplier's file, even if nothing changed. */
 const cost = 3_000;
 
-interface Invited {
+interface InvitedSupplier {
   readonly association: AssociationId;
   readonly purchase: Purchase;
   readonly tender: Tender;
@@ -55,21 +55,25 @@ export class Bidding {
     private readonly budget: WorkBudget,
   ) {}
 
-  /** What the supplier reads; undefined if a half of the link is missing or wrong. @throws Fault RATE_LIMITED */
+  /**
+   * Returns the invitation as the supplier reads it, or undefined if a half of the link is missing or wrong.
+   * @throws Fault RATE_LIMITED
+   */
   async invitation(link: SentLink): Promise<Invitation | undefined> {
-    const invited = await this.find(link);
-    if (!invited) return undefined;
-    const { association, purchase, tender, supplierId } = invited;
-    const file = await this.fileOf(invited);
-    // Each visit sets the time of the supplier's file. Otherwise a new time would show that the supplier has bid.
+    const invitedSupplier = await this.find(link);
+    if (!invitedSupplier) return undefined;
+    const { association, purchase, tender, supplierId } = invitedSupplier;
+    const file = await this.fileOf(invitedSupplier);
+    // Each visit updates the modification time of the supplier's file. Otherwise a changed time would reveal to
+    // somebody with access to the files that the supplier has bid.
     if (file) await this.models.bids.touch(file);
     const associationDocument = await this.models.of(association).directory.association();
     const { name, timeZone } = orThrow(associationDocument, 'the association');
     const { title, item, currency, terms, purchaseId } = purchase;
-    // A consortium buys in its own name.
+    // If the purchase is in a consortium's book, the supplier sees the consortium's name in place of the association's.
     const [owner] = await this.models.of(association).consortia.consortiaById([bookOf(purchaseId)]);
     const acceptsBids = lateBidRefusal(purchase, tender, this.models.clock.now()) === undefined;
-    // Suppliers see the members' quantity rounded to two digits.
+    // Suppliers see the members' total quantity only rounded to two significant digits: 12,340 becomes 12,000.
     const roundedQuantity = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const request = {
       ...tender,
@@ -90,24 +94,24 @@ export class Bidding {
    * @throws Fault RATE_LIMITED, UNAVAILABLE
    */
   async send(link: SentLink, bidInput?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
-    const invited = await this.find(link);
-    if (!invited) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
-    const { purchase, tender } = invited;
+    const invitedSupplier = await this.find(link);
+    if (!invitedSupplier) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
+    const { purchase, tender } = invitedSupplier;
     const at = this.models.clock.now();
     const latenessRefusal = lateBidRefusal(purchase, tender, at);
     if (latenessRefusal) {
-      await this.write(invited, (before) => ({ ...before, lateAt: at }));
+      await this.write(invitedSupplier, (before) => ({ ...before, lateAt: at }));
       return [userError(latenessRefusal)];
     }
     if (!bidInput) {
-      await this.write(invited, () => ({}));
+      await this.write(invitedSupplier, () => ({}));
       return { at };
     }
     const bid = checkedBid(purchase, tender, { ...bidInput, ...(scan && { paper: buildPaperReference(scan) }) });
     // `checkedBid` returns the bid, which has `tiers`, or a list of refusals.
     if (!('tiers' in bid)) return bid.map((bidRefusal) => userError(bidRefusal));
     const evidence = createEvidence(bid, at);
-    await this.write(invited, () => ({
+    await this.write(invitedSupplier, () => ({
       bid,
       evidence,
       receivedAt: at,
@@ -117,20 +121,20 @@ export class Bidding {
   }
 
   /** The name of the supplier's file; undefined once the bids are opened. @throws BidsMissing */
-  private async fileOf({ association, tender, supplierId }: Invited): Promise<string | undefined> {
+  private async fileOf({ association, tender, supplierId }: InvitedSupplier): Promise<string | undefined> {
     const files = bidFiles(association, tender);
     await requireAll(this.models, files);
     return files.get(supplierId);
   }
 
   /** Changes the supplier's file. @throws Fault UNAVAILABLE */
-  private async write(invited: Invited, change: (before: SealedBid) => SealedBid): Promise<void> {
-    const { purchase, tender } = invited;
-    const file = await this.fileOf(invited);
+  private async write(invitedSupplier: InvitedSupplier, change: (before: SealedBid) => SealedBid): Promise<void> {
+    const { purchase, tender } = invitedSupplier;
+    const file = await this.fileOf(invitedSupplier);
     let isRetry = false;
     const unlessOpened = (before: SealedBid): SealedBid => {
-      // This is called again if another server changed the file meanwhile. After the deadline, that was the opening of
-      // the bids, which did not see this one.
+      // This function is called again if another server changed the file meanwhile. After the deadline, that change was
+      // the opening of the bids, so the bid that is being written came too late to be among them.
       if (isRetry && lateBidRefusal(purchase, tender, this.models.clock.now()))
         throw new Fault('UNAVAILABLE', 'The bids were opened before this one was stored. It was not received.', 503);
       isRetry = true;
@@ -145,7 +149,7 @@ export class Bidding {
     purchaseId,
     halves,
     address,
-  }: SentLink): Promise<Invited | undefined> {
+  }: SentLink): Promise<InvitedSupplier | undefined> {
     this.budget.spend({ issuer: 'address', subject: address }, cost);
     if (!idPattern.test(associationText) || !idPattern.test(purchaseId) || halves.length !== 2) return undefined;
     const association = associationText as AssociationId;
@@ -160,7 +164,10 @@ export class Bidding {
   }
 }
 
-/** A bid's hash. It includes a random `uri`, so that nobody can find the price by hashing guesses. */
+/**
+ * Returns the evidence of a bid, which is its hash and a random `uri`. The supplier gets the beginning of the hash as a
+ * receipt. The `uri` is hashed too, so that nobody can find the price by hashing guesses.
+ */
 function createEvidence(bid: Bid, receivedAt: Instant) {
   const uri = `bid:${randomUUID()}`;
   return {

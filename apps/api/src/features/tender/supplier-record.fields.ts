@@ -1,3 +1,4 @@
+// The field `record` of a supplier says how well it kept its orders, in the latest purchases and order rounds.
 import { mapAsync } from 'es-toolkit';
 import { supplierRecord, supplierRecordShape, type Purchase } from '@jointly/domain';
 import { bulkPurchases, supplierShape, facts } from '@jointly/read-models';

@@ -1,3 +1,5 @@
+// A tender invites suppliers to send sealed bids for a purchase. Each supplier bids through a link that has two halves.
+// The officer who prepared the invitation sends one half, and the officer who approved it sends the other.
 import { Type } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import {
@@ -23,6 +25,7 @@ import { loadPurchase } from '../../core/queries/states';
 import { contactsFor } from '../messages/people';
 import { restoredWhileSealed } from '../../core/queries/restored';
 
+// The API shows the suppliers in the field `invited`, so their bare ids are left out.
 const { supplierIds: _, ...invitation } = invitationFields;
 
 const invited = defineDocument('InvitedSupplier', 'A supplier that is invited to bid.', {
@@ -63,7 +66,9 @@ async function loadTender(id: string, models: ReadModels) {
   return state.status === 'ABSENT' ? undefined : state.tender;
 }
 
-/** For people who may see totals. Until the bids are opened, nothing that it shows depends on them. */
+/**
+ * Shows the tender to people who may see totals. While the bids are sealed, no value reveals whether anybody has bid.
+ */
 export const tender = defineField(bulkPurchaseShape, 'tender', {
   description: 'The latest invitation to sealed bids. Null if there is none, or the viewer may not see totals.',
   type: tenderShape,
@@ -73,15 +78,15 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
     const latestTender = await loadTender(id, models);
     if (!latestTender || !(await viewer.withRightsIn(id)).seesTotals) return null;
     const { tenderId, supplierIds } = latestTender;
-    // Two people each have one half of every link. Nobody else gets one.
+    // The index is -1 for a viewer who has neither half of the links. That viewer gets no link.
     const halfIndex = linkHolders(latestTender).indexOf(viewer.person);
     const buildLink = (supplierId: string): string | null => {
       const code = models.bidLink(viewer.association, tenderId, supplierId)[halfIndex];
-      // Several suppliers may share a phone, and the end of the id says whose half it is.
+      // Several suppliers may share a phone. The end of the supplier's id tells them which halves belong together.
       return code ? `/enter/bid/${viewer.association}/${id}/${code}?of=${supplierId.slice(-6)}` : null;
     };
     const suppliers = await models.directory.suppliersById(supplierIds);
-    const unawareOfMove = listUntoldSuppliers(latestTender, models.clock.now());
+    const suppliersUnawareOfNewDeadline = listUntoldSuppliers(latestTender, models.clock.now());
     return {
       ...latestTender,
       id: tenderId,
@@ -95,7 +100,7 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
           supplierId,
           ...contacts,
           link: buildLink(supplierId),
-          isUntold: unawareOfMove.includes(supplierId),
+          isUntold: suppliersUnawareOfNewDeadline.includes(supplierId),
           isReachable,
         };
       }),
@@ -107,8 +112,9 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
 });
 
 /**
- * What can be done with the files of sealed bids. Each invited supplier has one, whether it bids or not: `make` creates
- * them, and `require` throws if one is missing. Only mutations ask for this, and only the opening reads the bids.
+ * Returns the operations on the files of a tender's sealed bids. It is a query only so that mutations get access to the
+ * files, and no GraphQL field exposes it. Each invited supplier has one file, whether it bids or not. `make` creates
+ * the files, and `require` throws if one is missing. Only `open` reads the bids.
  */
 export const sealedBids = defineQuery({
   waitsFor: [],

@@ -1,3 +1,5 @@
+// The mutations of a tender, which invites suppliers to send sealed bids. The bids are kept in files, outside the log,
+// until they are opened. So each mutation sends its command and also looks after these files (`sealedBids`).
 import {
   isOpeningAgreed,
   InviteSuppliers,
@@ -15,35 +17,36 @@ import { sealedBids } from './tender.fields';
 
 const returns = [changedEntity(bulkPurchaseShape)];
 
-/** Each invited supplier gets a file for its sealed bid at once, so that a missing file is noticed later. */
+/** Invites the suppliers, and creates each one's file at once, so that a lost file is noticed later. */
 const invite: MutationHandler = async (work, data) => {
-  const invited = await work.send(InviteSuppliers, data);
+  const outcome = await work.send(InviteSuppliers, data);
   const bidFiles = await work.ask(sealedBids, data);
   await bidFiles.make();
-  return invited;
+  return outcome;
 };
 
 const withdraw: MutationHandler = async (work, data) => {
-  // Once the invitation is withdrawn, nothing says which files belonged to it.
+  // The files are looked up first. Once the invitation is withdrawn, nothing says which files belonged to it.
   const bidFiles = await work.ask(sealedBids, data);
-  const withdrawn = await work.send(WithdrawInvitation, data);
+  const outcome = await work.send(WithdrawInvitation, data);
   await bidFiles.remove();
-  return withdrawn;
+  return outcome;
 };
 
-/** Once two people have agreed, the bids are opened and recorded. */
+/** Records that the sender agrees to open the bids. Once two people have agreed, the bids are opened and recorded. */
 const open: MutationHandler = async (work, data) => {
   const bidFiles = await work.ask(sealedBids, data);
   // Missing bids are reported before the first person agrees, while the invitation can still be withdrawn.
   await bidFiles.require();
-  const agreed = await work.send(OpenBids, data);
-  const { purchaseId, tender } = agreed.state as Purchase;
-  // `areBidsSealed` is true until all bids are on record, even if they were opened.
-  if (!isOpeningAgreed(tender) || !areBidsSealed(tender)) return agreed;
+  const agreementOutcome = await work.send(OpenBids, data);
+  const { purchaseId, tender } = agreementOutcome.state as Purchase;
+  // Nothing more is to do if the second person's agreement is missing, or if the bids are recorded already. They count
+  // as sealed until all are recorded, so an interrupted opening is finished by the next request.
+  if (!isOpeningAgreed(tender) || !areBidsSealed(tender)) return agreementOutcome;
   // 'bids' gives this second command an idempotency key of its own.
-  const recorded = await work.send(RecordBids, { purchaseId, bids: await bidFiles.open() }, 'bids');
+  const recordingOutcome = await work.send(RecordBids, { purchaseId, bids: await bidFiles.open() }, 'bids');
   await bidFiles.remove();
-  return recorded;
+  return recordingOutcome;
 };
 
 export const tenderMutations = [
