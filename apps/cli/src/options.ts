@@ -46,7 +46,10 @@ export const serverUrl = (): Option =>
     .env('JOINTLY_URL')
     .default(listeningAt(process.env));
 
-/** The address in the data directory comes before the default, but not before one that was given. */
+/**
+ * Removes the value of `--url` if it is only the default. The command then prefers the address that a running server
+ * has noted in the data directory. An address that the user gave is kept.
+ */
 export function forgetDefaultUrl(command: Command): void {
   if (command.getOptionValueSource('url') === 'default') command.setOptionValue('url', undefined);
 }

@@ -25,7 +25,10 @@ export interface ReachedServer {
   readonly issuer: LocalIssuer;
 }
 
-/** The running server accepts forms only from its own public address, so that one comes before this command's setting. */
+/**
+ * Finds the addresses of the server, and opens the issuer that signs tokens for it. For links, the public address of
+ * the running server is preferred to JOINTLY_PUBLIC_URL, since the server accepts forms only from that address.
+ */
 export async function reachServer({ url: givenUrl, dataDir }: ServerOptions): Promise<ReachedServer> {
   requireKeys(dataDir);
   const running = await findRunningServer(dataDir);
@@ -36,7 +39,10 @@ export async function reachServer({ url: givenUrl, dataDir }: ServerOptions): Pr
 
 const withoutSlash = (address: string): string => address.replace(/\/$/, '');
 
-/** `openLocalIssuer` would make new keys in a wrong directory, which no server accepts. */
+/**
+ * Fails unless the directory has a server's keys for tokens. Otherwise `openLocalIssuer` would create new keys there,
+ * which no server accepts.
+ */
 function requireKeys(dataDir: string): void {
   requireInstallation(dataDir);
   if (statSync(join(dataDir, 'auth'), { throwIfNoEntry: false })) return;
@@ -52,7 +58,7 @@ export function warnOfLocalLinks({ publicUrl }: ReachedServer): void {
 
 const minuteInSeconds = 60;
 
-/** @throws Failure */
+/** Posts the input to one of the server's routes for the command line, and returns the answer. @throws Failure */
 export async function askServer<Name extends keyof CommandLineAnswers>(
   { url, issuer }: ReachedServer,
   name: Name,

@@ -20,7 +20,10 @@ function withOperatorAccess(dataDir: string, print: (rows: LogRows, access: Oper
   }
 }
 
-/** Prints a checkpoint, which an association gives to people who should be able to prove the past later. */
+/**
+ * Prints a checkpoint: the number of an association's events and the hash of them all, signed. Whoever keeps it can
+ * prove later that none of these events was changed.
+ */
 export const printCheckpoint = (association: string, { dataDir }: Options): void =>
   withOperatorAccess(dataDir, (rows, access) => {
     const tree = rows.trees().find((candidate) => candidate.association === association);

@@ -1,3 +1,5 @@
+// `jointly audit explain` recomputes a figure of one enterprise from a log or an export, and prints the events that the
+// figure follows from. These events are called steps. The class `Explained` collects them while the log is read.
 import { Explained, type AskedFigure, type ExplainedSaving, type RecomputedPeriod, type Step } from '@jointly/audit';
 import { savings, calculateSaving } from '@jointly/indicators';
 import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
@@ -16,10 +18,10 @@ const advice = 'Check its id, and the time. An export from the browser has no na
 
 /** Prints the savings or another figure of an enterprise, with the events that it follows from. */
 export async function explain(path: string, enterprise: string, { figure, to, json }: Options): Promise<void> {
-  // An export may lack names, so a party is named by its id then.
+  // Only enterprises, people and suppliers have names. Where an export lacks a name, the id is printed.
   const nameOf = (id: string) => (/^(enterprise|person|supplier)_/.test(id) ? explained.nameOf(id) : undefined);
   const explained: Explained = new Explained(enterprise, (event) => describeEvent(event, { nameOf }));
-  await readUntil(path, to, 'Calculating', (evidence) => explained.take(evidence));
+  await readUntil(path, to, 'Calculating', (input) => explained.take(input));
   const { namesakes } = explained;
   if (namesakes.length > 1)
     throw new Failure(`Several enterprises are called ${enterprise}. Give the id of one: ${namesakes.join(', ')}.`);
@@ -33,19 +35,22 @@ export async function explain(path: string, enterprise: string, { figure, to, js
 
 function printSavings(enterprise: string, explained: Explained, json?: true): void {
   const period = explained.ofPeriod;
-  const saved = period && limitToFigure('savings', period);
-  if (explained.savings.length === 0 && !saved?.figures.length)
+  const periodSavings = period && limitToFigure('savings', period);
+  if (explained.savings.length === 0 && !periodSavings?.figures.length)
     throw new Failure(`There are no savings of ${enterprise} up to that time. ${advice}`);
   if (json) {
     const { figures, savings: lines } = explained;
-    console.log(JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines, period: saved }));
+    console.log(
+      JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines, period: periodSavings }),
+    );
     return;
   }
   for (const saving of latestStages(explained.savings))
     for (const line of sentencesFor(saving, explained)) console.log(line);
-  if (saved) console.log([periodHeading(saved), ...figuresInWords(saved)].join('\n'));
+  if (periodSavings) console.log([periodHeading(periodSavings), ...figuresInWords(periodSavings)].join('\n'));
 }
 
+/** For each figure that can be asked for, the names of the figures of a permit's period that belong to it. */
 const figuresOfPeriod = {
   savings: ['saved'],
   participation: ['actions'],
@@ -58,14 +63,15 @@ const limitToFigure = (wantedFigure: Options['figure'], period: RecomputedPeriod
   figures: period.figures.filter(({ figure }) => figuresOfPeriod[wantedFigure].includes(figure)),
 });
 
+/** Prints a figure for the period of an auditor's permit, where the events outside of the permit are hidden. */
 function printFigureOfPeriod(
   figure: AskedFigure,
   enterprise: string,
-  ofEnterprise: RecomputedPeriod,
+  periodWithAllFigures: RecomputedPeriod,
   steps: readonly Step[],
   json?: true,
 ): void {
-  const period = limitToFigure(figure, ofEnterprise);
+  const period = limitToFigure(figure, periodWithAllFigures);
   if (period.figures.length === 0 && steps.length === 0)
     throw new Failure(`There is no ${figure} of ${enterprise} in the period of the permit. ${advice}`);
   if (json) return console.log(JSON.stringify({ figure, period, steps }));
@@ -73,6 +79,7 @@ function printFigureOfPeriod(
   console.log([periodHeading(period), ...figures, ...steps.flatMap(stepLines)].join('\n'));
 }
 
+/** Prints a figure that is calculated from all events. @throws Failure if any event is hidden */
 function printFigure(figure: AskedFigure, enterprise: string, explained: Explained, json?: true): void {
   const { hidden } = explained;
   if (hidden > 0)
@@ -89,6 +96,7 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
   for (const line of steps.flatMap(stepLines)) console.log(line);
 }
 
+/** Writes one event as a line with its number, time, description and papers, and below it the parts of a charge. */
 function stepLines({ sequence, recordedAt, says, shares: chargeLines, evidence: paperHashes }: Step): string[] {
   const papers = paperHashes.map((hash) => ` [paper ${hash.slice(0, 12)}…]`).join('');
   const line = `  ${String(sequence).padStart(6)}  ${recordedAt.slice(0, 16)}  ${says}${papers}`;
@@ -111,7 +119,10 @@ function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generato
   yield '';
 }
 
-/** The latest stage of each joint action and basis; earlier stages were estimates. */
+/**
+ * Keeps the latest saving of each joint action, part and basis, since earlier ones were estimates. In the map, a later
+ * saving replaces an earlier one with the same key.
+ */
 const latestStages = (savings: readonly ExplainedSaving[]): ExplainedSaving[] => [
   ...new Map(
     savings.map((saving) => [`${saving.action.id} ${saving.action.part ?? ''} ${saving.basis}`, saving]),

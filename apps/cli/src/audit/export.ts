@@ -1,3 +1,7 @@
+// `jointly audit export` writes the log of an association to a file that an auditor can verify without the server. The
+// log has a hash tree for each association, and one for the installation itself (`platform`). An export contains the
+// events of the association and of the installation. It also has a checkpoint for each of these two trees, which is the
+// signed number of events and the root hash.
 import { createReadStream, createWriteStream, existsSync, statSync, truncateSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
@@ -42,7 +46,8 @@ export async function exportLog(association: string, { dataDir, to, names, permi
     const scope = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
     if (scope && to && existsSync(to)) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
     const written = to && existsSync(to) ? await cutToLastCheckpoint(to, association, rows) : new Map<string, number>();
-    // The figures are read before the trees, so that the export has all events that they follow from.
+    // The server's figures are read before the events. So the export has every event that the figures follow from, even
+    // if the server records more meanwhile.
     const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
     const trees = exportedTrees(rows.trees(), association);
     progress.begin('Exporting', countTreeEvents(trees));
@@ -82,24 +87,25 @@ function* selectForExport(
   const writtenEvents = written.get(treeAssociation) ?? 0;
   let lastEntry: Entry | undefined;
   for (const input of inputs) {
-    const evidence = input.is === 'event' ? { ...input, entry: asExported(input.entry, scope) } : input;
-    if (evidence.is === 'event') lastEntry = evidence.entry;
+    const exportedInput = input.is === 'event' ? { ...input, entry: asExported(input.entry, scope) } : input;
+    if (exportedInput.is === 'event') lastEntry = exportedInput.entry;
     // An existing export continues after the events that it has.
     const isNew = (lastEntry?.sequence ?? 0) > writtenEvents;
     if (!isNew) continue;
-    // "opened" is the plain text of an event's name. It is exported only on request, and not for a hidden event.
-    if (evidence.is !== 'opened' || (withNames && lastEntry?.event)) yield evidence;
-    if (evidence.is !== 'event' || treeAssociation !== association) continue;
-    for (const figure of shownFigures) if (figure.sequence === evidence.entry.sequence) yield figure;
+    // An input of the kind "opened" is the decrypted name in the event before it. It is exported only on request, and
+    // only if that event is not hidden.
+    if (exportedInput.is !== 'opened' || (withNames && lastEntry?.event)) yield exportedInput;
+    if (exportedInput.is !== 'event' || treeAssociation !== association) continue;
+    for (const figure of shownFigures) if (figure.sequence === exportedInput.entry.sequence) yield figure;
   }
 }
 
-function formatLine({ identity }: LogRows, evidence: AuditInput): string {
-  if (evidence.is === 'unreadable')
+function formatLine({ identity }: LogRows, exportedInput: AuditInput): string {
+  if (exportedInput.is === 'unreadable')
     throw new Failure(
-      `Event ${evidence.sequence} of ${evidence.association}: ${evidence.says}. Restore the log first.`,
+      `Event ${exportedInput.sequence} of ${exportedInput.association}: ${exportedInput.says}. Restore the log first.`,
     );
-  return `${exportLine({ logId: identity.logId, epoch: identity.restoreEpoch }, evidence)}\n`;
+  return `${exportLine({ logId: identity.logId, epoch: identity.restoreEpoch }, exportedInput)}\n`;
 }
 
 /** What an auditor may see now, according to the log. @throws Failure */
@@ -121,14 +127,17 @@ function permittedScope(rows: LogRows, association: AssociationId, person: strin
   return permit.scope;
 }
 
-/** Finds the association of an export's line and, in a checkpoint, the number of events and the root. */
+/**
+ * Matches the beginning of a line of an export. The first group is the association. In the line of a checkpoint, the
+ * second group is the number of events and the third is the root hash.
+ */
 const lineForm =
   /^\{"specversion":"1\.0","source":"jointly\/[^"/]+\/([^"/]+)\/\d+"(?:,"type":"jointly\.checkpoint","id":"checkpoint\/(\d+)","data":"[^"\\]+\\n\d+\\n([^"\\]+)\\n)?/;
 
 /**
- * The number of events of each association in a file, up to its last checkpoint. Lines after that checkpoint are
- * removed.
- * @throws Failure when the file is no export of the association, or has events that the log lacks; it is then left
+ * Prepares an existing export to be continued, by removing the lines after its last checkpoint. Returns the number of
+ * events that the file then has of each association.
+ * @throws Failure if the file is no export of the association, or has events that the log lacks; the file is then left
  * unchanged
  */
 async function cutToLastCheckpoint(path: string, association: string, rows: LogRows): Promise<Map<string, number>> {
@@ -159,7 +168,7 @@ async function cutToLastCheckpoint(path: string, association: string, rows: LogR
   return written;
 }
 
-/** The root of an association's first events in the log, in base64. */
+/** Returns the root hash of the tree over an association's first `events` events, in base64. */
 function rootOfFirst(events: number, association: AssociationId, rows: LogRows): string {
   let tree = emptyFrontier;
   for (const { leaf } of rows.rows(association, 1, events)) tree = withLeaf(tree, leaf);

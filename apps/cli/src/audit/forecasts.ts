@@ -1,3 +1,5 @@
+// `jointly audit forecasts` checks whether the figure of reliability predicts anything. It takes the reliability that a
+// member had as a forecast, and compares it with how the member kept its commitments afterwards.
 import { ForecastReplay, type CheckedForecasts } from '@jointly/audit';
 import { enoughForecasts } from '@jointly/indicators';
 import { Failure } from '@jointly/terminal';
@@ -32,9 +34,11 @@ function describeForecasts({
     return [
       `${title} That is too little: it takes ${enoughForecasts.inAll} forecasts about ${enoughForecasts.members} members.`,
     ];
+  // A band groups the forecasts within a range of reliability. The bands are sorted from the highest down, so each one
+  // ends where the band before it begins.
   const ranges = bands.map(({ from, n: months, expected, outcome, keptInFull }, index) => {
-    const above = bands[index - 1]?.from;
-    const range = `From ${Number(from)}${above ? ` to below ${Number(above)}` : ''}`;
+    const upperBound = bands[index - 1]?.from;
+    const range = `From ${Number(from)}${upperBound ? ` to below ${Number(upperBound)}` : ''}`;
     return keptInFull
       ? `  ${range}: expected ${expected}, kept ${outcome}. All was on time in ${keptInFull.k} of ${months} months.`
       : `  ${range}: ${months} forecasts, too few to show.`;

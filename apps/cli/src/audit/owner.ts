@@ -19,7 +19,7 @@ const keyDatabasePath = (dataDir: string): string => join(keyDirectory(dataDir),
 
 export const isInstallation = (path: string): boolean => existsSync(keyDatabasePath(path));
 
-/** @throws Failure, UnusableMasterKey, WrongMasterKey */
+/** Opens the keys in a data directory. @throws Failure, UnusableMasterKey, WrongMasterKey */
 export function operatorAccess(dataDir: string): OperatorAccess {
   if (!isInstallation(dataDir))
     throw new Failure(`There are no keys in ${dataDir}. Only the operator of the installation can sign its log.`);

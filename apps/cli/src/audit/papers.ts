@@ -8,11 +8,14 @@ import { listNamedPapers, type AuditInput } from '@jointly/audit';
 export class Papers {
   private readonly named = new Set<string>();
 
-  take(evidence: AuditInput): void {
-    for (const hash of listNamedPapers(evidence)) this.named.add(hash);
+  take(input: AuditInput): void {
+    for (const hash of listNamedPapers(input)) this.named.add(hash);
   }
 
-  /** Finds the files in a folder and its subfolders that are papers named in the log, byte for byte. */
+  /**
+   * Compares the files in a folder and its subfolders with the collected hashes. Returns the number of papers that the
+   * log names, the paths of the files that are such papers (`found`), and the paths of all other files (`unknown`).
+   */
   async in(folder: string): Promise<{ readonly named: number; readonly found: string[]; readonly unknown: string[] }> {
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     const found: string[] = [];

@@ -1,4 +1,6 @@
-// Prints the figures of a permit's period beside those of the server.
+// An auditor's permit can be limited to a period. This file prints the figures of that period as they were `recomputed`
+// from the exported events, and compares each with the figure that the server has `shown`. Earlier events are hidden
+// from the auditor, so the calculation starts from opening values that the server has `given`.
 import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
 
 const labels: Readonly<Record<ComparedFigure['figure'], string>> = {
@@ -33,7 +35,9 @@ function describeComparison(compared: ComparedFigure, currency: RecomputedPeriod
   return `${sentence} The server shows ${format(shown)}, which differs by ${format(shown - recomputed)}.`;
 }
 
-/** The figures of single parties are listed only if they differ. */
+/**
+ * Returns the lines of the report. The figure of a single member or supplier is listed only if the server's differs.
+ */
 export function periodInWords(period: RecomputedPeriod): string[] {
   const isListed = ({ of, shown, recomputed }: ComparedFigure) => !isOfParty({ of }) || shown !== recomputed;
   const figures = period.figures.filter(isListed);

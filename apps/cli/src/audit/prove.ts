@@ -22,16 +22,17 @@ export const prove = (path: string, wanted: string, { to }: { to: string }) =>
     const { association, prover, says } = existsSync(wanted)
       ? await growthRequest(source, wanted)
       : await eventRequest(source, wanted);
-    await forEachAuditInput(source, 'Proving', (evidence) => {
-      if (evidence.is === 'event' && evidence.entry.place.association === association) prover.add(evidence.entry);
+    await forEachAuditInput(source, 'Proving', (input) => {
+      if (input.is === 'event' && input.entry.place.association === association) prover.add(input.entry);
     });
     writeFileSync(to, prover.proof());
     console.log(`${to} proves ${says}. Anybody who has the log’s public key can check it.`);
   });
 
+/** Prepares the proof that the log has only grown since the checkpoint in the file at `path`. */
 async function growthRequest(source: Source, path: string): Promise<ProofRequest> {
   const { association, size } = readArgument(() => readCheckpoint(readTextOrFile(path)));
-  // Only the checkpoints are needed here. No event has an empty name.
+  // Only the checkpoints are needed here, so the search is for an empty name, which no event has.
   const { notes } = await findCheckpointsAndEvent(source, '');
   const note = requiredNote(notes, association);
   if (readCheckpoint(note).size < size)
@@ -40,6 +41,7 @@ async function growthRequest(source: Source, path: string): Promise<ProofRequest
   return { association, prover: new GrowthProver(size, note), says };
 }
 
+/** Prepares the proof that the event `wanted` is in the log. */
 async function eventRequest(source: Source, wanted: string): Promise<ProofRequest> {
   const { notes, found } = await findCheckpointsAndEvent(source, wanted);
   if (!found)
@@ -54,13 +56,13 @@ async function eventRequest(source: Source, wanted: string): Promise<ProofReques
 
 /** Finds the last checkpoint of each association, and the place of the requested event. */
 async function findCheckpointsAndEvent(source: Source, wanted: string) {
-  /** Signed checkpoints. */
+  /** A note is the signed text of a checkpoint. */
   const notes = new Map<AssociationId, string>();
   let found: { readonly association: AssociationId; readonly sequence: number; readonly isShown: boolean } | undefined;
-  await forEachAuditInput(source, 'Searching', (evidence) => {
-    if (evidence.is === 'checkpoint' && evidence.note) notes.set(evidence.checkpoint.association, evidence.note);
-    if (evidence.is !== 'event') return;
-    const { event, place, sequence } = evidence.entry;
+  await forEachAuditInput(source, 'Searching', (input) => {
+    if (input.is === 'checkpoint' && input.note) notes.set(input.checkpoint.association, input.note);
+    if (input.is !== 'event') return;
+    const { event, place, sequence } = input.entry;
     if (wanted === event?.eventId || wanted === `${place.association}/${sequence}`)
       found = { association: place.association, sequence, isShown: event !== undefined };
   });

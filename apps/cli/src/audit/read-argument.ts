@@ -12,7 +12,7 @@ export function readArgument<Read>(read: () => Read): Read {
   try {
     return read();
   } catch (error) {
-    const foreseen = [InvalidCheckpoint, InvalidNoteKey, InvalidProof, UntrustedNote];
-    throw foreseen.some((kind) => error instanceof kind) ? new Failure((error as Error).message) : error;
+    const expectedErrors = [InvalidCheckpoint, InvalidNoteKey, InvalidProof, UntrustedNote];
+    throw expectedErrors.some((kind) => error instanceof kind) ? new Failure((error as Error).message) : error;
   }
 }

@@ -6,9 +6,10 @@ import { openReadModel, readFileStatus } from '@jointly/projections';
 import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQueries } from '@jointly/read-models';
 
 /**
- * The figures of an association as the server shows them. Empty if its read models contain nothing yet, and for the
- * installation's own log, which has no figures.
- * @param scope that of a permit. The figures of its period come with opening values.
+ * Returns the figures of an association as the server shows them. The list is empty if the read models contain nothing
+ * yet, and for the installation's own log, which has no figures.
+ * @param scope what an auditor's permit covers. If it is limited, the figures are those of its period, with their
+ * opening values.
  */
 export async function serverFigures(
   dataDir: string,

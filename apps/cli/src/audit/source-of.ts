@@ -19,20 +19,23 @@ export async function withSource<Result>(path: string, use: (source: Source) => 
 export async function forEachAuditInput(
   source: Source,
   task: string,
-  take: (evidence: AuditInput) => void,
+  take: (input: AuditInput) => void,
 ): Promise<void> {
-  for await (const evidence of source(task)) take(evidence);
+  for await (const input of source(task)) take(input);
 }
 
-/** The same for an export or a data directory, without the events after `to`. */
+/**
+ * Opens an export or a data directory, and passes its events and checkpoints to `take`. Events after `to`, which is a
+ * time or an event's number, are left out.
+ */
 export function readUntil(
   path: string,
   to: string | undefined,
   task: string,
-  take: (evidence: AuditInput) => void,
+  take: (input: AuditInput) => void,
 ): Promise<void> {
   const isBefore = filterUntil(to);
   return withSource(path, async (source) => {
-    for await (const evidence of source(task)) if (evidence.is !== 'event' || isBefore(evidence.entry)) take(evidence);
+    for await (const input of source(task)) if (input.is !== 'event' || isBefore(input.entry)) take(input);
   });
 }

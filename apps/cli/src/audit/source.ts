@@ -45,8 +45,8 @@ async function* readFromExport(path: string, task: string): AsyncGenerator<Audit
   progress.begin(task, statSync(path).size);
   const file = createReadStream(path);
   try {
-    for await (const evidence of readExport(createInterface({ input: file, crlfDelay: Infinity }))) {
-      yield evidence;
+    for await (const input of readExport(createInterface({ input: file, crlfDelay: Infinity }))) {
+      yield input;
       progress.at(file.bytesRead);
     }
   } finally {

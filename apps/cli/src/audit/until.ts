@@ -7,13 +7,13 @@ export function filterUntil(to: string | undefined): (entry: Entry) => boolean {
   if (to === undefined) return () => true;
   if (/^\d+$/.test(to)) return ({ sequence }) => sequence <= Number(to);
   const end = parseTime(to);
-  // Times are in order only within a stream. An event of another stream can come later in the sequence and have an
-  // earlier time, so the latest time so far counts.
-  const reached = new Map<AssociationId, Instant>();
+  // Times are in order only within a stream, so a later event of another stream can have an earlier time. The filter
+  // remembers the latest time of each association, and rejects every event once that time has passed the end.
+  const latestTimes = new Map<AssociationId, Instant>();
   return ({ place: { association, recordedAt } }) => {
-    const now = latest(recordedAt, reached.get(association) ?? recordedAt);
-    reached.set(association, now);
-    return now <= end;
+    const latestTime = latest(recordedAt, latestTimes.get(association) ?? recordedAt);
+    latestTimes.set(association, latestTime);
+    return latestTime <= end;
   };
 }
 

@@ -1,3 +1,6 @@
+// `jointly audit verify` checks a log, an export or a proof. A checkpoint is the signed number and hash of a log's
+// first events. A "kept" checkpoint is one that somebody received earlier: if the log still matches it, nobody has
+// rewritten these events. Most of this file turns the verdict into sentences.
 import { existsSync, statSync } from 'node:fs';
 import {
   checkEvent,
@@ -35,7 +38,7 @@ interface Options {
 }
 
 /** The exit code if everything could be read and something is wrong. */
-const foundWrong = 2;
+const exitCodeForFaults = 2;
 
 /** Checks a log, an export or a proof, and prints what the result shows and what it does not show. */
 export async function verify(path: string, options: Options): Promise<void> {
@@ -50,30 +53,34 @@ export async function verify(path: string, options: Options): Promise<void> {
   // Only an export also contains figures that the server showed, which can be compared.
   const verification = new Verification(allChecks(isExport, permit), keptCheckpoints, key);
   const papers = new Papers();
-  for await (const evidence of source('Verifying')) {
-    await verification.take(evidence);
-    if (folder !== undefined) papers.take(evidence);
+  for await (const input of source('Verifying')) {
+    await verification.take(input);
+    if (folder !== undefined) papers.take(input);
   }
   const verdict = verification.verdict();
   if (verdict.associations.length === 0)
     throw new Failure(`There is no event in ${path}. It is empty, or is no export.`);
   const papersInFolder = folder === undefined ? undefined : await papers.in(folder);
   const isWrong = verdict.faultsInAll > 0 || verdict.unmet.length > 0 || (papersInFolder?.unknown.length ?? 0) > 0;
-  if (!isWrong && isExport && verdict.associations.every(isUnconfirmedPlatform)) throw new Failure(cutOff(path));
+  if (!isWrong && isExport && verdict.associations.every(isUnconfirmedPlatform))
+    throw new Failure(describeCutOffExport(path));
   if (json) console.log(JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) }));
   else
     for (const line of [...verdictInWords(verdict, isExport, key), ...papersInWords(papersInFolder)]) console.log(line);
-  if (isWrong) process.exitCode = foundWrong;
+  if (isWrong) process.exitCode = exitCodeForFaults;
 }
 
-/** An export begins with the log of the installation. If nothing follows, only a checkpoint of it shows that it is whole. */
+/**
+ * Whether this is the installation's own log (`platform`), and no kept checkpoint confirms it. Every export begins with
+ * that log, so an export that has nothing else was probably cut off.
+ */
 const isUnconfirmedPlatform = ({ association, confirmed }: Verified): boolean =>
   association === platform && confirmed === 0;
 
-const cutOff = (path: string): string =>
+const describeCutOffExport = (path: string): string =>
   `${path} was cut off: it has no event of an association. Export it again. If you exported the log of \`${platform}\` alone, give a checkpoint of it with --checkpoint.`;
 
-/** @throws InvalidCheckpoint, Failure */
+/** Reads a kept checkpoint from an argument of `--checkpoint`. @throws InvalidCheckpoint, Failure */
 function keptCheckpoint(text: string, key: NoteKey | undefined): Kept {
   try {
     return readKept(readTextOrFile(text), key);
@@ -86,8 +93,8 @@ function keptCheckpoint(text: string, key: NoteKey | undefined): Kept {
 }
 
 /**
- * A proof is a small file. It begins with "c2sp" if it proves that an event is in the log, and with "old" if it proves
- * that the log still has its earlier events.
+ * Whether the path is the file of a proof, which is small. A proof that an event is in the log begins with "c2sp". A
+ * proof that the log still has its earlier events begins with "old".
  */
 const isProof = (path: string): boolean =>
   existsSync(path) &&
@@ -95,7 +102,7 @@ const isProof = (path: string): boolean =>
   statSync(path).size < 1_000_000 &&
   /^(c2sp|old )/.test(readTextOrFile(path));
 
-/** @throws Failure if the proof is not valid */
+/** Checks a proof, and returns the lines that say what it proves. @throws Failure if the proof is not valid */
 function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey | undefined): string[] {
   if (!key) throw new Failure('A proof is checked with the public key of the log. Give it with --key.');
   if (provesEvent(proof)) {
@@ -116,7 +123,10 @@ function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey 
   ];
 }
 
-/** @param logId the id in a checkpoint that the key signed */
+/**
+ * Yields a note for the case that the key signed a checkpoint of a log with another id than expected.
+ * @param logId the id in that checkpoint
+ */
 function* otherIdInWords(logId: string, key: NoteKey): Generator<string> {
   yield 'Note: the log has another id than your key or checkpoint names. Your key signed it, so the log was moved to another store, or this is a copy of it.';
   yield '  Ask the association whether it moved the log. A checkpoint from a recent receipt shows whether it uses this one.';

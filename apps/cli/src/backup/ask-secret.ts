@@ -1,4 +1,5 @@
-// The secret is never an argument, since those are seen by other users and kept in the shell's history.
+// Reads the secret that opens backups. It is never an argument of the command, since other users can see arguments, and
+// the shell keeps them in its history.
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
@@ -12,20 +13,27 @@ export interface SecretOptions {
 /** Pasted lines follow each other faster than this. */
 const pasteMs = 300;
 
-/** @throws BackupFailed, Failure */
+/**
+ * Returns the secret from the given file, or else from JOINTLY_BACKUP_SECRET, or else from standard input.
+ * @throws BackupFailed, Failure
+ */
 export async function askSecret({ secretFile }: SecretOptions): Promise<string> {
   if (secretFile === undefined) {
-    const readFromInput = process.stdin.isTTY ? prompt : piped;
+    const readFromInput = process.stdin.isTTY ? prompt : readPipedInput;
     return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await readFromInput()));
   }
+  // The user has passed the secret itself in place of a file's name.
   if (extractBackupSecret(secretFile))
     throw new Failure('--secret-file names a file. Without it, the command asks for the secret.');
   return readSecret(readFileSync(secretFile, 'utf8'));
 }
 
-const piped = (): Promise<string> => text(process.stdin);
+const readPipedInput = (): Promise<string> => text(process.stdin);
 
-/** Reads all that is pasted, so that no line of it reaches the shell. Without `output`, nothing is shown. */
+/**
+ * Asks for the secret in the terminal. It reads all pasted lines, so that none of them reaches the shell. The interface
+ * has no `output`, so the secret is not echoed.
+ */
 function prompt(): Promise<string> {
   const terminal = createInterface({ input: process.stdin, terminal: true });
   process.stderr.write('Paste the secret and press Enter. It is not shown: ');

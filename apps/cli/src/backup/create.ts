@@ -27,8 +27,8 @@ JOINTLY_BACKUP_PUBLIC_KEY=${publicKey}`);
 export async function create(place: string | undefined, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   requireEmbedded(eventStoreUrl, 'back up');
   requireOwnInstallation(dataDir);
-  const order = { ...backupSettings(dataDir), to: placeOrSetting(place), backupKeep: backupKeep(), version };
-  const { path, size, manifest, lostPapers, removed, whyNotRemoved } = await createInTurn(order);
+  const backupOptions = { ...backupSettings(dataDir), to: placeOrSetting(place), backupKeep: backupKeep(), version };
+  const { path, size, manifest, lostPapers, removed, whyNotRemoved } = await createAfterRunningBackup(backupOptions);
   console.log(`${path} (${inMegabytes(size)}) has ${describeBackupContents(manifest)}.`);
   if (removed.length > 0) console.log(`Deleted ${counted(removed.length, 'older backup')}.`);
   if (whyNotRemoved) console.error(`Older backups could not be deleted. ${whyNotRemoved}`);
@@ -39,11 +39,13 @@ export async function create(place: string | undefined, { dataDir, eventStoreUrl
   console.error('Check that JOINTLY_PAPERS_DIR is set as for the server. An earlier backup may have these papers.');
 }
 
-/** The server may be making its daily backup, as it does just after a start. */
-async function createInTurn(order: Parameters<typeof createBackup>[0]): ReturnType<typeof createBackup> {
+/** Creates the backup, and waits first while another one is being made, such as the server's daily backup. */
+async function createAfterRunningBackup(
+  backupOptions: Parameters<typeof createBackup>[0],
+): ReturnType<typeof createBackup> {
   for (let tries = 0; ; tries++) {
     try {
-      return await createBackup(order);
+      return await createBackup(backupOptions);
     } catch (error) {
       if (!(error instanceof BackupRuns)) throw error;
       if (tries === 0) console.error('Another backup is being made. This one begins after it.');
@@ -52,7 +54,10 @@ async function createInTurn(order: Parameters<typeof createBackup>[0]): ReturnTy
   }
 }
 
-/** Another user, such as root, would leave files that stop the server's own backups. */
+/**
+ * Fails unless the data directory has an installation that belongs to the current user. Another user, such as root,
+ * would leave files that stop the server's own backups.
+ */
 function requireOwnInstallation(dataDir: string): void {
   if (!isInstallation(dataDir))
     throw new Failure(`There is no installation in ${dataDir}. Set JOINTLY_DATA_DIR as for the server.`);

@@ -9,7 +9,10 @@ export const inUtc = (instant: string): string => `${instant.slice(0, 10)} ${ins
 export const describeBackupContents = ({ events, papers, bids }: Manifest): string =>
   `${counted(events, 'event')}, ${counted(papers, 'paper')}, ${counted(bids, 'file')} of sealed bids, and the keys`;
 
-/** A line for each paper, and their number last. @param where such as "in the backup" */
+/**
+ * Returns a line for each missing or damaged paper, and then a line with their number.
+ * @param where ends that last sentence, such as "in the backup"
+ */
 export function lostPapersInWords(papers: readonly LostPaper[], where: string): string {
   const lines = papers.map(
     ({ state, name, event }) =>

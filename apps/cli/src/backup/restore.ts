@@ -9,13 +9,14 @@ import { askSecret, type SecretOptions } from './ask-secret';
 import { describeBackupContents, inUtc, lostPapersInWords } from './in-words';
 import { backupSettings } from './settings';
 
-async function withSecret(backupName: string, options: SecretOptions) {
+/** Finds the backup and asks for its secret. Returns all that is needed to open the backup. */
+async function findBackupWithSecret(backupName: string, options: SecretOptions) {
   const found = await findBackup(backupName, process.env['JOINTLY_BACKUP_TO']);
   return { ...found, version, secret: await askSecret(options) };
 }
 
 export async function verify(backupName: string, options: SecretOptions): Promise<void> {
-  const backup = await withSecret(backupName, options);
+  const backup = await findBackupWithSecret(backupName, options);
   const { manifest, lostPapers } = await verifyBackup(backup);
   console.log(
     `${backup.place.shown}${backup.name} is from ${inUtc(manifest.createdAt)}, by Jointly ${manifest.version}.`,
@@ -34,10 +35,10 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
     throw new Failure(
       'A backup is restored to the embedded log. Run this without JOINTLY_EVENT_STORE_URL; `jointly store migrate` then moves the log to EventStoreDB.',
     );
-  const order = { ...backupSettings(dataDir), replace, prepare: makeReadModels };
-  requireEmptyPlace(order);
-  const backup = await withSecret(backupName, options);
-  const { manifest, lostPapers, setAside } = await restoreBackup(backup, order);
+  const restoreOptions = { ...backupSettings(dataDir), replace, prepare: makeReadModels };
+  requireEmptyPlace(restoreOptions);
+  const backup = await findBackupWithSecret(backupName, options);
+  const { manifest, lostPapers, setAside } = await restoreBackup(backup, restoreOptions);
   console.log(
     `${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${describeBackupContents(manifest)}.`,
   );
@@ -55,14 +56,14 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
 const needNoReminder =
   /^JOINTLY_(MASTER_KEY|NEW_MASTER_KEY|PAPERS_DIR|DATA_DIR|CLOCK.*|BACKUP_SECRET|URL|.*_(STORE|MODEL)_URL)$/;
 
-/** How the settings here differ from those of the server that made the backup. */
+/** Returns sentences about how the settings here differ from those of the server that made the backup. */
 function notesOnSettings({ settings, clock }: Manifest, dataDir: string): string[] {
-  const unset = settings.filter((name) => !process.env[name]);
-  const settingsToMention = unset.filter((name) => !needNoReminder.test(name));
+  const missingSettings = settings.filter((name) => !process.env[name]);
+  const settingsToMention = missingSettings.filter((name) => !needNoReminder.test(name));
   const notes = [
-    unset.includes('JOINTLY_MASTER_KEY') &&
+    missingSettings.includes('JOINTLY_MASTER_KEY') &&
       `JOINTLY_MASTER_KEY is not set here, so the master key is in ${join(dataDir, 'keys', 'master.key')}. The server needs no other.`,
-    unset.includes('JOINTLY_PAPERS_DIR') &&
+    missingSettings.includes('JOINTLY_PAPERS_DIR') &&
       'JOINTLY_PAPERS_DIR is not set here, so the papers are in the data directory.',
     clock !== (process.env['JOINTLY_CLOCK'] ?? 'wall') && `This log starts only with JOINTLY_CLOCK=${clock}.`,
     settingsToMention.length > 0 &&

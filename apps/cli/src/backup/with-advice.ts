@@ -2,11 +2,14 @@ import { BackupFailed } from '@jointly/backup';
 import { BucketRefused, BucketUnreachable } from '@jointly/papers';
 import { Failure } from '@jointly/terminal';
 
-/** Ending by `exit` removes the folder with unencrypted copies, which the signal alone would leave. */
+/**
+ * Handles a signal by `process.exit`. That removes the folder with unencrypted copies, which a killed process would
+ * leave.
+ */
 const exit = (): never => process.exit(1);
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
-/** Makes a command end with a sentence if a backup or the store of papers fails. */
+/** Wraps a command's action, so that a failure of a backup or a bucket is printed as a plain sentence. */
 export const withAdvice =
   <Args extends unknown[]>(action: (...args: Args) => Promise<void>) =>
   async (...args: Args): Promise<void> => {

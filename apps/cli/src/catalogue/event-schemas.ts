@@ -56,8 +56,9 @@ interface Parts {
 }
 
 /**
- * `opens` is the schema of the value in a sealed field. `of` is the neighbouring field that names the person or
- * enterprise whose key seals it.
+ * Converts one of our schemas into standard JSON Schema for the form that the log stores. A sealed (encrypted) field
+ * becomes a reference to `SealedField` with two notes for readers. `opens` is the schema of the decrypted value. `of`
+ * is the neighbouring field that names the person or enterprise whose key encrypts the value.
  */
 function toStoredSchema(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(toStoredSchema);

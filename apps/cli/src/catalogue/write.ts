@@ -11,7 +11,7 @@ import { refusalCatalogue } from './refusal-catalogue';
 // Writes the pages in docs that are generated from the code. Part of `npm run generated`.
 
 const eventDefinitions = new EventRegistry(allEvents).all();
-const rewrite = (path: string, change: (present: string) => string): void =>
+const rewrite = (path: string, change: (presentText: string) => string): void =>
   writeFileSync(path, change(readFileSync(path, 'utf8')));
 
 // The golden events are examples that name the command which led to them.
@@ -19,16 +19,16 @@ rewrite('docs/reference/events.md', () =>
   eventCatalogue(eventDefinitions, allCommands, readEventOrigins('test/storage/golden-events')),
 );
 // In this page, only the last section is generated.
-rewrite('docs/reference/errors.md', (present) => {
-  const writtenByHand = present.slice(0, present.indexOf('## Refusals\n'));
+rewrite('docs/reference/errors.md', (presentText) => {
+  const writtenByHand = presentText.slice(0, presentText.indexOf('## Refusals\n'));
   return writtenByHand + refusalCatalogue(allRefusals);
 });
 for (const language of languageTags())
-  rewrite(`libs/languages/texts/${language}.json`, (present) =>
-    sortedTexts(present, language === 'en' ? refusalTexts(allRefusals) : {}),
+  rewrite(`libs/languages/texts/${language}.json`, (presentText) =>
+    sortedTexts(presentText, language === 'en' ? refusalTexts(allRefusals) : {}),
   );
-rewrite('docs/event-schemas.json', (present) => {
-  const { $defs: presentSchemas } = JSON.parse(present) as ReturnType<typeof eventSchemas>;
+rewrite('docs/event-schemas.json', (presentText) => {
+  const { $defs: presentSchemas } = JSON.parse(presentText) as ReturnType<typeof eventSchemas>;
   // A schema is named by type and version, such as AccessRulesChanged.v1. Earlier versions are kept, since existing
   // logs contain them.
   const keptSchemas = Object.entries(presentSchemas).filter(([name]) =>
@@ -37,5 +37,6 @@ rewrite('docs/event-schemas.json', (present) => {
   const { $defs, ...about } = eventSchemas(eventDefinitions, Object.fromEntries(keptSchemas));
   // Each schema is on one line, so that a diff shows which events changed.
   const lines = Object.entries($defs).map(([name, schema]) => `${JSON.stringify(name)}: ${JSON.stringify(schema)}`);
+  // `slice` removes the closing brace, so that `$defs` can be appended as the last property.
   return `${JSON.stringify(about).slice(0, -1)},"$defs":{\n${lines.join(',\n')}\n}}\n`;
 });

@@ -42,7 +42,7 @@ async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void
  * @param masterKey by default the one in the settings or in the key directory
  */
 async function synchronizeKeys(url: string, dataDir: string, masterKey?: Buffer): Promise<void> {
-  // Without a kind of clock, a missing log is not created.
+  // Opening the log exchanges the keys. The third argument is left out, so that a missing log is not created.
   const log = await openLog(url, dataDir, undefined, masterKey);
   try {
     await orThrow(log.keys, 'the keys beside the log').settled();

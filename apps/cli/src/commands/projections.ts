@@ -83,7 +83,7 @@ export const makeReadModels = (dataDir: string): Promise<void> =>
   );
 
 async function printStatus({ feed, logPath, dataDir }: OpenLog): Promise<void> {
-  // The files are read first, so that none is ahead of the log's end.
+  // The read models are read before the end of the log, so that none of them appears to be ahead of it.
   const files = readModels.map((readModel) => readFileStatus(join(dataDir, 'read'), readModel));
   const head = await feed.head();
   const rows = new LogRows(logPath);
@@ -102,11 +102,13 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   const directory = join(dataDir, 'read');
   const lock = await unlessLocked(async () => holdLock(directory));
   if (!lock) throw new Failure(`Another rebuild runs on ${dataDir}. Wait until it has ended.`);
-  // If no server runs, the open store locks the log, so that none starts while the read models are replaced.
+  // Opening the store locks the log, so that no server starts while the read models are replaced. If a server is
+  // running, it holds that lock already, and `store` is undefined.
   const store = await unlessLocked(() => openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }));
   try {
-    // If the log has lost events, the present read models show it, and new ones would not. So this is checked first. A
-    // running server has done so. The local copy of a log on EventStoreDB is not checked, since it may be incomplete.
+    // If the log has lost events, the present read models are ahead of it, and rebuilding them would hide the loss. So
+    // this is checked first. A running server has made this check itself. The local copy of a log on EventStoreDB is
+    // not checked, since it may be incomplete.
     if (store && logPath === logDirectory(dataDir, embedded)) await requireWholeLog(feed, directory, readModels);
     verifyLog(logPath);
     await buildFromLog(feed, directory, projections, { isInUse: !store });
@@ -123,6 +125,7 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   if (!store) console.log(await awaitHandOver(directory, projections));
 }
 
+/** Returns what `open` opens, or undefined if another process holds its lock. */
 const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | undefined> =>
   open().catch((error: unknown) => {
     if (error instanceof LogLocked) return undefined;

@@ -2,26 +2,26 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { Command } from 'commander';
 
-const server = join(__dirname, '../../../api/src/main.js');
+const serverScript = join(__dirname, '../../../api/src/main.js');
 /** The options of Node.js that `npm start` has in a checkout. */
-const memory = ['--max-old-space-size=768', '--max-semi-space-size=32'];
+const memoryOptions = ['--max-old-space-size=768', '--max-semi-space-size=32'];
 
 /** Node.js can replace a process from 22.15 on, except on Windows. */
 type Replaceable = { execve?: (file: string, args: readonly string[], environment: NodeJS.ProcessEnv) => never };
 
-/** `jointly start` runs Node.js again, since the server needs these options. */
+/** `jointly start` runs the server in a new Node.js, since the options for memory can be set only at the start. */
 export const startCommand = (): Command =>
   new Command('start')
     .description('start the server; environment variables, listed in docs/operations.md, are its settings')
     .action(() => {
       const { execve } = process as Replaceable;
       if (execve && process.platform !== 'win32')
-        execve(process.execPath, [process.execPath, ...memory, server], process.env);
+        execve(process.execPath, [process.execPath, ...memoryOptions, serverScript], process.env);
       else startAsChild();
     });
 
 function startAsChild(): void {
-  const child = spawn(process.execPath, [...memory, server], {
+  const child = spawn(process.execPath, [...memoryOptions, serverScript], {
     // The server stops when the channel `ipc` closes, which happens even if this process is killed.
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   });

@@ -5,7 +5,7 @@ import { backup, restore, restored, verify } from '../store/backup';
 import { migrate } from '../store/migrate';
 import { scavenge } from '../store/scavenge';
 
-const defaultEnd = 'without it, JOINTLY_EVENT_STORE_URL';
+const defaultUrlHelp = 'without it, JOINTLY_EVENT_STORE_URL';
 
 /** `jointly store backup|verify|restore|restored|scavenge|migrate` works on the event log as a whole. */
 export const storeCommand = (): Command =>
@@ -55,7 +55,7 @@ export const storeCommand = (): Command =>
       new Command('migrate')
         .description('copy the log to another store and compare both; the server has to be stopped')
         .addOption(dataDirectory())
-        .option('--from <url>', `where the log is: sqlite: (in the data directory) or esdb://…; ${defaultEnd}`)
-        .option('--to <url>', `where it is to be: nothing yet, or the beginning of this log; ${defaultEnd}`)
+        .option('--from <url>', `where the log is: sqlite: (in the data directory) or esdb://…; ${defaultUrlHelp}`)
+        .option('--to <url>', `where it is to be: nothing yet, or the beginning of this log; ${defaultUrlHelp}`)
         .action(migrate),
     );

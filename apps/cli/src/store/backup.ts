@@ -78,15 +78,15 @@ export async function verify(backup: string | undefined, { dataDir, eventStoreUr
 async function reportLostPapers(log: string, dataDir: string, place: string, where: string): Promise<boolean> {
   const files = storedFiles(place);
   const keys = keysIfAny(dataDir);
-  const lost = await findLostPapers(log, keys, async (name) => {
+  const lostPapers = await findLostPapers(log, keys, async (name) => {
     const bytes = await files.read(name);
     return bytes ? stateOfPaper(name, [bytes]) : 'missing';
   }).finally(() => keys?.store.close());
-  if (lost.length > 0) console.error(lostPapersInWords(lost, where));
-  return lost.length > 0;
+  if (lostPapers.length > 0) console.error(lostPapersInWords(lostPapers, where));
+  return lostPapers.length > 0;
 }
 
-/** These commands also work without the keys, and without the master key. */
+/** Opens the installation's keys. Returns undefined if they or the right master key are missing. */
 function keysIfAny(dataDir: string): Keys | undefined {
   try {
     return isInstallation(dataDir) ? openKeys(keyDirectory(dataDir), masterKeySetting()) : undefined;
@@ -144,6 +144,8 @@ const afterRestore =
 const inWords = ({ events, recordedAt }: LogSummary): string =>
   recordedAt === undefined ? 'no events' : `${events} events, the last of ${recordedAt}`;
 
-/** The store counts in pages, and knows their number only once it has begun. */
+/**
+ * Shows the progress of work that counts database pages. The bar is in percent, since the total is not known at first.
+ */
 const withPages = <Result>(label: string, work: (onPages: (done: number, total: number) => void) => Promise<Result>) =>
   withProgress(label, 100, (onProgress) => work((done, total) => onProgress((100 * done) / total)));

@@ -19,8 +19,8 @@ export async function migrate({ dataDir, ...options }: MigrateOptions): Promise<
     const target = await openLog(to, dataDir, source.feed.identity.clock).catch(explainOtherKeys);
     try {
       const count = await copy(source, target);
-      // Only a log on EventStoreDB has `keys`, which its servers share. This waits until they include all keys of the
-      // data directory, and the key that signs tokens too.
+      // Only a log on EventStoreDB has `keys`, which its servers share. The issuer itself is not needed here. Opening
+      // it waits until the shared keys include all keys of the data directory, and the key that signs tokens.
       await openLocalIssuer(dataDir, source.keys ?? target.keys);
       console.log(
         `${count} events are in both logs, in the same order, in the same sequences and with the same leaves.`,
@@ -35,7 +35,10 @@ export async function migrate({ dataDir, ...options }: MigrateOptions): Promise<
   }
 }
 
-/** The usual advice, to move the file of keys aside, would lose the only keys of the log that is copied. */
+/**
+ * Replaces the message of the error that the target has other keys. The usual message advises moving the file of keys
+ * aside, which here would lose the only keys of the log that is copied.
+ */
 function explainOtherKeys(error: unknown): never {
   if (!(error instanceof OtherKeys)) throw error;
   throw new Failure('The target holds another log, with other keys. Choose an empty database. Nothing was changed.');

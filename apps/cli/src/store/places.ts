@@ -36,7 +36,7 @@ export async function openLog(
   const directory = logDirectory(dataDir, url);
   if (url !== embedded) {
     let keys!: SharedKeys;
-    // Even a log that is created here is the copy of an older one, whose keys must exist.
+    // `isNew` is false even if the log is created here: it is then the copy of an older log, whose keys must exist.
     const place = { directory: keyDirectory(dataDir), masterKey, isNew: false };
     const openKeys = async (records: KeyRecords) => (keys = await openSharedKeys(records, place));
     const store = await openEventStoreDb({ url, directory, clock, openKeys });
