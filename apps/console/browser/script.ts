@@ -20,10 +20,10 @@
   };
 
   /** Resolves once no finger or mouse button is down. A button that is replaced while it is pressed gets no click. */
-  let released = Promise.resolve();
+  let pointerReleased = Promise.resolve();
   document.addEventListener('pointerdown', ({ target }) => {
     if (!(target as Element).closest?.('button, a')) return;
-    released = new Promise((resolve) => {
+    pointerReleased = new Promise((resolve) => {
       for (const type of ['pointerup', 'pointercancel'])
         addEventListener(type, () => setTimeout(resolve), { once: true });
       // The browser's own menu can take the release away.
@@ -42,32 +42,32 @@
   /** Puts the page of a response in place of the one that is shown. */
   const showPage = async (response: Response, isWanted = () => true): Promise<void> => {
     const text = await response.text();
-    await released;
+    await pointerReleased;
     if (!isWanted()) return;
     // If the server refuses a request as a whole, it answers with errors in JSON and not with a page.
     if (response.headers.get('content-type')?.includes('json'))
       return explain((JSON.parse(text) as { errors: Error[] }).errors.map(({ message }) => message));
     const page = new DOMParser().parseFromString(text, 'text/html');
-    // The server asks for the same form again. It stays as it is, with its files and its key.
+    // The server is busy and asks to send the form again. So the form stays, with its files and its idempotency key.
     if (page.getElementById('again'))
       return explain([...page.querySelectorAll('[role=alert]')].map(({ textContent }) => textContent));
-    const before = document.querySelector('main');
-    const after = page.querySelector('main');
+    const shownMain = document.querySelector('main');
+    const nextMain = page.querySelector('main');
     const shell = document.querySelector('.shell');
     const nextShell = page.querySelector('.shell');
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
-    if (!before || !after || !shell !== !nextShell) return location.assign(response.url);
+    if (!shownMain || !nextMain || !shell !== !nextShell) return location.assign(response.url);
     updateStyleSheet(page);
     if (shell && nextShell) shell.replaceWith(nextShell);
-    const focused = document.activeElement?.id;
-    if (before.innerHTML !== after.innerHTML) before.replaceWith(after);
+    const focusedId = document.activeElement?.id;
+    if (shownMain.innerHTML !== nextMain.innerHTML) shownMain.replaceWith(nextMain);
     document.title = page.title;
     if (response.url !== location.href) history.pushState(null, '', response.url);
     // Browsers follow this header only for pages that they load themselves.
     const seconds = response.headers.get('refresh');
     if (seconds) setTimeout(() => location.href === response.url && location.reload(), Number(seconds) * 1_000);
     const next =
-      document.querySelector<HTMLElement>('[role=alert], #done') ?? (focused && document.getElementById(focused));
+      document.querySelector<HTMLElement>('[role=alert], #done') ?? (focusedId && document.getElementById(focusedId));
     if (next) {
       if (next.role) next.tabIndex = -1;
       next.focus();
@@ -122,14 +122,14 @@
     }
   };
 
-  /** The basket in which something was typed that the server has not seen. */
+  /** The form of a member's order (its basket), if something was typed in it that the server has not seen. */
   let unsentBasket: HTMLFormElement | null = null;
   const readTyped = (basket: HTMLFormElement): URLSearchParams => {
     const texts = [...new FormData(basket)].filter((field): field is [string, string] => typeof field[1] === 'string');
     return new URLSearchParams([...texts, ['ask', 'update']]);
   };
 
-  /** The answer to another form on the page, such as the choice of a place, shows the basket as the server last saw it. */
+  /** Sends the unsent basket before another form of the page. The answer shows the basket as the server last saw it. */
   const keepTyped = async (sent: FormData): Promise<void> => {
     if (!unsentBasket?.isConnected) return;
     const body = readTyped(unsentBasket);
@@ -161,14 +161,14 @@
     void send(url, {}, () => location.assign(url));
   });
 
-  /** NaN for a text that only the server can read, such as "1,250". */
+  /** Returns the number in a field, or NaN for a text that only the server can read, such as "1,250". */
   const readFigure = ({ value, defaultValue, dataset: { figure } }: HTMLInputElement): number => {
     if (figure && value === defaultValue) return Number(figure);
     // The pattern accepts any number of decimals but three, which could be thousands.
     return /^\d*([.,](\d\d?|\d{4,}))?$/.test(value.trim()) ? Number(value.replace(',', '.')) : NaN;
   };
 
-  /** Three decimals would look like thousands, so they get a fourth. */
+  /** Writes a number for a field. Three decimals would look like thousands, so a zero is added to them. */
   const writeFigure = (figure: number): string =>
     figure
       .toLocaleString(document.documentElement.lang, {
@@ -186,10 +186,11 @@
     if (!button || !field || Number.isNaN(readFigure(field))) return;
     const step = Number(button.dataset['count']);
     const steps = readFigure(field) / step;
-    // The small addition makes up for floating-point errors, as in 0.3 / 0.1.
+    // With `data-whole`, the result is a multiple of the step. 1e-7 makes up for rounding errors, as in 0.3 / 0.1.
     const stepsBefore = 'whole' in button.dataset ? Math.floor(steps + 1e-7) : steps;
     const figure = (stepsBefore + 1) * step;
     field.value = figure > 0 ? writeFigure(figure) : '';
+    // A product can have a second field for a maximum. It is cleared if the quantity is zero or reaches that maximum.
     const maximumField = field.closest('.product')?.querySelector<HTMLInputElement>('[data-most]');
     if (maximumField && (figure <= 0 || readFigure(maximumField) <= figure)) maximumField.value = '';
     if (button instanceof HTMLAnchorElement) {

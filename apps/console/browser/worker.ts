@@ -1,11 +1,12 @@
-// Keeps the last version of each page for times without a connection. It is shown with its time and without buttons
-// that send something.
+// This service worker keeps the last version of each page in the browser's cache. Without a connection, it shows that
+// copy, with the time at which it was loaded and without the buttons that send something.
 {
   const worker = self as unknown as ServiceWorkerGlobalScope;
   const cacheName = 'pages';
 
   /**
-   * Whether somebody else may use this browser from now on. On a shared phone, nobody must find another person's pages.
+   * Whether somebody signs in or out, or the session has ended. The cache is then deleted, so that nobody finds another
+   * person's pages on a shared phone.
    */
   const mayChangePerson = (request: Request, response: Response): boolean =>
     response.status === 401 || /\/(enter|leave)\b/.test(new URL(request.url).pathname);

@@ -1,4 +1,5 @@
-// The frame around every page: the shell, what became of a form, and the page itself.
+// The frame around every page. It has the HTML head, the navigation (`Shell`), the outcome of the form that was just
+// sent, and the page's own content.
 import { hasLimitedPermit } from './components/shell/sections';
 import type { FileContent } from './downloads/download';
 import type { ComponentChildren } from 'preact';
@@ -58,6 +59,8 @@ function Outcome() {
 
 function Page({ title, body, isForWall, isNarrow }: PageContent) {
   const visit = useVisit();
+  // `hasStyle` says whether the browser has the style sheet in its cache. If not, the styles are sent inside the page.
+  // It is undefined before the sign-in, where the style sheet is not linked at all.
   const { t, format, hasStyle } = visit;
   const hasShell = isSignedIn(visit) && !isForWall;
   return (
@@ -120,7 +123,10 @@ const headers = {
   'referrer-policy': 'same-origin',
 };
 
-/** These addresses contain a secret. As a referrer, it would reach a proxy's log with the next request. */
+/**
+ * These addresses contain a secret, so their pages send only the origin as the referrer. Otherwise the secret would
+ * reach a proxy's log with the next request.
+ */
 const secretPaths = /^\/(enter|my-messages)\//;
 
 /** A page as it is sent. */

@@ -32,7 +32,8 @@ export async function loadMember(
     format: visit.format.inZone(who.association?.timeZone ?? 'UTC'),
     who,
     firm: firm && { id: firm.id, name: visit.format.name(firm) },
-    // Links name the firm only if the address of this page does. Otherwise a person with a role would leave its pages.
+    // A link names the firm (`?for=`) only if the address of this page does. Otherwise an officer who also acts for a
+    // firm would get from the pages for officers to those for the firm.
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,
     lists,
@@ -43,8 +44,9 @@ export async function loadMember(
 }
 
 /**
- * The firm of a person who has not chosen one. A person with a role and several firms first sees the pages for the role.
- * The leader of a network gets their own firm, and never one that they were only elected for.
+ * Returns the firm for which a person acts if the address names none. A person with one firm gets that firm. An officer
+ * with several firms gets none. Anybody else gets the first firm that is their own: the leader of a network also acts
+ * for the firms that elected them, but never by default.
  */
 function chooseDefaultFirm({ me }: MemberVisit['who']) {
   if (!me) return undefined;
@@ -54,15 +56,18 @@ function chooseDefaultFirm({ me }: MemberVisit['who']) {
 }
 
 /**
- * To a person who takes no part in the association, the API refuses its fields, but still answers `me`. That is enough
- * for the page that tells them so.
+ * Returns the data of the query `frame`. For a person who takes no part in the association, the API answers only `me`,
+ * with errors for the other fields. These errors are ignored, so that a page can tell the person so.
  */
 function unwrapViewer(answer: Answer): MemberVisit['who'] {
   const isOutsider = answer.errors?.every(({ extensions }) => extensions?.['code'] === 'ASSOCIATION_UNKNOWN');
   return (isOutsider ? answer.data : unwrapData(answer)) as MemberVisit['who'];
 }
 
-/** @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts */
+/**
+ * Returns the data of an answer. A field that the viewer may not see throws `Withheld` when a page reads it.
+ * @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts
+ */
 function unwrapData(answer: Answer): object {
   const { data, errors } = answer;
   if (!data || errors) throw unavailableBy(errors) ?? new QueryFailed(errors);

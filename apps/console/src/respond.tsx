@@ -66,6 +66,7 @@ export async function respond(request: Request, server: Server): Promise<Respons
     if (chosenLanguage) return await switchLanguage(request, server, chosenLanguage);
     return await handlers[name]({ request, server, visit }, rest);
   } catch (error) {
+    // Only a temporary fault gets the waiting page. `asUnavailable` throws any other error again.
     const unavailable = asUnavailable(error);
     return waitingPage({ ...visit, form: await readForm(request), done: readDone(request) }, unavailable);
   }
@@ -124,7 +125,7 @@ async function handleSignIn({ request, server, visit }: Call, [code]: readonly s
   return (await server.setup.isNeeded()) ? emptyServerPage(visit) : firstPage(visit, server.messages);
 }
 
-/** The body of a request can be read only once. */
+/** The form of each request is kept here, since the body of a request can be read only once. */
 const forms = new WeakMap<Request, FormData>();
 
 /** Undefined if no form was sent. */
@@ -161,22 +162,23 @@ async function respondForAssociation(
   await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markSheetsAsSent(member, form);
   const findPath = (address?: string) => (address ? parsePagePath(address) : path);
-  // The page is rendered on trial to find what others changed meanwhile. It needs the sections, since pages leave out
-  // the fields of what the association does not use.
+  // Before a form replaces a record, `receiveForm` renders its page again without sending it, to find what others have
+  // changed meanwhile. The page needs `sections`, since it leaves out the fields of features that are not in use.
   const render: RenderPage = async (viewer, address) => {
     const sections = await sectionsFor(viewer, server, Object.keys(pages));
     return renderPageAt(findPath(address), { ...viewer, sections }, request).catch(ignoreWithheld);
   };
-  const sent = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
-  // A secret is shown in this answer, since a redirect would have to keep it somewhere.
-  if (sent?.reasons.length === 0 && !sent.secret) return redirectAfterForm(member, path, sent);
+  const formOutcome = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
+  // A form without reasons for a refusal was carried out, and leads to the next page. A form that made a key is the
+  // exception: the key's secret is shown in this answer, since a redirect would have to store it somewhere.
+  if (formOutcome?.reasons.length === 0 && !formOutcome.secret) return redirectAfterForm(member, path, formOutcome);
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
-  const viewer = sent ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
-  return showPage(findPath(sent?.movedTo), request, {
+  const viewer = formOutcome ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
+  return showPage(findPath(formOutcome?.movedTo), request, {
     ...(await withNavigation(viewer, request, server)),
-    form: sent?.form ?? form,
-    refused: sent?.secret ? undefined : sent,
-    secret: sent?.secret,
+    form: formOutcome?.form ?? form,
+    refused: formOutcome?.secret ? undefined : formOutcome,
+    secret: formOutcome?.secret,
     done: readDone(request),
     hasStyle: readCookie(request.headers, 'style') === assets.style,
     isAlone: server.isAlone,
@@ -196,13 +198,17 @@ function ignoreWithheld(error: unknown): void {
   if (!(error instanceof Withheld)) throw error;
 }
 
-async function showPage(path: string[], request: Request, shown: MemberVisit): Promise<Response> {
+/**
+ * Renders the page. If the page reads a value that the viewer may not see (`Withheld`), the answer says so instead. If
+ * the server can't answer now, the answer is the waiting page.
+ */
+async function showPage(path: string[], request: Request, visit: MemberVisit): Promise<Response> {
   try {
-    return clearDoneCookie(shown, await renderPageAt(path, shown, request));
+    return clearDoneCookie(visit, await renderPageAt(path, visit, request));
   } catch (error) {
-    if (!(error instanceof Withheld)) return waitingPage(shown, asUnavailable(error));
-    const title = shown.t('frame.withheld');
-    return clearDoneCookie(shown, renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 }));
+    if (!(error instanceof Withheld)) return waitingPage(visit, asUnavailable(error));
+    const title = visit.t('frame.withheld');
+    return clearDoneCookie(visit, renderPage(visit, { title, body: <h1>{title}</h1>, status: 403 }));
   }
 }
 
@@ -226,11 +232,12 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
   return { ...viewer, sections, taskCount };
 }
 
-/** @throws Withheld, Unavailable */
+/** Finds the page at the path, and answers with its HTML, its file or its redirect. @throws Withheld, Unavailable */
 async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = withoutBook(path);
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
   const viewer = page ? await withOwnEntries(await withBookOfPage(member, path), rest[0]) : member;
+  // The leader of a network who has no firm of their own first has to choose for whom they act.
   const firmChoice = page && choiceOfFirm(viewer, path);
   const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file, movedTo } = content;
@@ -240,12 +247,12 @@ async function renderPageAt(path: string[], member: MemberVisit, request: Reques
   // instead.
   const downloads: [Sheet, Format][] = [];
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
-  const shown = renderPage(
+  const pageResponse = renderPage(
     { ...viewer, forms: declaredForms, onDownload },
     { ...content, ...(member.refused && { status: 422 }) },
   );
   const download = downloads.at(-1);
-  return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : shown;
+  return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : pageResponse;
 }
 
 function notFoundPage(member: MemberVisit): PageContent {

@@ -51,17 +51,18 @@ export interface Visit {
   readonly format: Formatter;
   /** Whether the browser has the style sheet in its cache. Absent before the sign-in, where pages stay as small as they can. */
   readonly hasStyle?: boolean;
-  /** See `Server.isAlone`. */
+  /** Whether this is the installation's only server, which then gets the browser's next request too. */
   readonly isAlone?: boolean;
   readonly refused?: Refused | undefined;
   /** An earlier entry that fills its form on this page. */
   readonly draft?: Draft | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
+  /** The declared forms by their mutations. A form that `replacesRecord` edits an existing record as a whole. */
   readonly forms?: ReadonlyMap<string, { readonly replacesRecord: boolean }>;
-  /** Gets the first values of each form that replaces a record. */
+  /** Is called during rendering with the values with which a form begins, for each form that replaces a record. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
-  /** Gets the sheet that the address asks for. */
+  /** Is called during rendering with the table that the address asks to download. It is sent in place of the page. */
   readonly onDownload?: (sheet: Sheet, format: Format) => void;
 }
 
@@ -144,8 +145,8 @@ export const isOnlyAuditor = ({ who: { me } }: MemberVisit): boolean =>
   me?.roles.join() === 'AUDITOR' && me.enterprises.length === 0;
 
 /**
- * The firm whose part a page shows. Coordinators and treasurers see the association's, unless the address names a firm
- * of theirs.
+ * Returns the firm whose share a page shows, or undefined if the page shows the whole association. Coordinators and
+ * treasurers see the whole association, unless the address names a firm of theirs.
  */
 export const firmShown = (visit: MemberVisit): Firm | undefined =>
   isStaff(visit) && keepsBooks(visit) ? undefined : visit.firm;

@@ -17,6 +17,10 @@ function findReason({ isLate, percent, retryAfter }: Unavailable): 'busy' | 'una
   return percent === undefined ? 'updating' : 'preparing';
 }
 
+/**
+ * Says why the server can't answer now. A page that was only asked for reloads by itself if waiting helps. If a form
+ * was sent, the page offers to send it again.
+ */
 export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Response {
   const { t, format, form, secret } = visit;
   const { percent, retryAfter, status } = unavailable;
@@ -52,16 +56,18 @@ export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Resp
       </Card>
     </>
   );
-  // After a refusal it waits a minute more, so that the work budget is then enough for a whole download.
+  // If the server named a time to retry, the page waits a minute longer, so that the person's work budget is then
+  // enough for a whole download.
   const reloadAfter = retryAfter ? retryAfter + 60 : 5;
   const content = { title, body, status, retryAfter, isNarrow: true, ...(reloads && { reloadAfter }) };
-  // "Saved" would be about an earlier form, and could be taken for the answer to this one.
+  // `done` is the notice about an earlier form, such as "Saved". After a form it is left out, since it could be taken
+  // for the answer to this one. Otherwise its cookie is renewed, so that the reloaded page still shows the notice.
   return form ? renderPage({ ...visit, done: undefined }, content) : renewDoneCookie(visit, renderPage(visit, content));
 }
 
 /**
- * The form as it was sent, with its key, so that nothing is saved twice. A page can't hold files, but the browser sends
- * them again when it reloads. With scripts, the form itself stays on the screen.
+ * Offers to send a form again. Hidden fields carry its values and its idempotency key, so that nothing is saved twice.
+ * Hidden fields can't carry files, so a form with files asks for a reload, with which the browser sends them again.
  */
 function SendAgain({ form }: { readonly form: FormData }) {
   const { t } = useVisit();

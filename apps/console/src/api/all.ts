@@ -34,7 +34,8 @@ export interface LongList<Row> extends Connection<Row> {
 type LoadPageAfter<Row> = (after: string | null) => Promise<Connection<Row> | null | undefined>;
 
 /**
- * Loads only the first page of a list for a file, so that a refusal comes before the file begins.
+ * Starts to load a list for a download. It loads the first page at once, so that a refusal comes before the file
+ * begins. The other pages are loaded when `later` is read.
  * @throws Withheld if the viewer may not see the list
  */
 export async function beginList<Row>(loadPageAfter: LoadPageAfter<Row>): Promise<LongList<Row>> {
@@ -52,7 +53,8 @@ async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, loadPageAfter
       previous = page.pageInfo;
       yield page.nodes;
     } catch (error) {
-      // A file that has begun can't be refused. If the person's work budget is used up, it goes on more slowly.
+      // A download that has begun can't be refused any more. If the person's work budget is used up, the loop waits and
+      // then asks for the same page again.
       const { retryAfter } = asUnavailable(error);
       if (!retryAfter) throw error;
       await pause(retryAfter * 1_000);
@@ -106,8 +108,11 @@ export const linkToNextPage = (visit: Visit, { pageInfo }: Connection<unknown>):
 const smallestFullPage = 50;
 
 /**
- * Whether an answer has a list that fills its page of 50 or 100, although the query does not ask whether more follow.
- * Shorter lists are meant as a selection, such as the latest ten.
+ * Whether an answer probably shows only the beginning of a list. That is so if a list has exactly as many rows as the
+ * query asks for with `first`, and the query asks for neither `pageInfo` nor `totalCount`. Lists of fewer than 50 rows
+ * don't count, since they are meant as a selection, such as the latest ten.
+ * @param part the data of the answer, or an object within it
+ * @param document the text of the query
  */
 export function hasCutList(part: unknown, document: string): boolean {
   if (!isPlainObject(part)) return false;

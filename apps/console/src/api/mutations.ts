@@ -16,8 +16,9 @@ export const maySend = ({ viewerActions }: WithActions, mutation: Mutation): boo
   viewerActions.some(({ command, refusal }) => command === mutation && refusal === null);
 
 /**
- * The field at a path such as `payments.0.amount`. It is required only if the objects around it are, and never in a
- * list, whose empty rows are left out.
+ * Finds the field of a mutation's input at a path such as `payments.0.amount`. The result counts as required only if
+ * all objects around it are required too. A field in a list never counts as required, since people may leave rows
+ * empty.
  */
 export function findField(mutation: Mutation, path: string): InputField | undefined {
   let current: InputField = { name: mutation, type: '', isRequired: true, fields: forms[mutation] };

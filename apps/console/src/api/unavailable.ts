@@ -9,7 +9,7 @@ const temporaryFaultCodes: readonly unknown[] = [
   'RATE_LIMITED',
 ];
 
-/** After such a fault, a form may be saved in whole or in part. */
+/** Whether a fault with this code leaves it unknown if a form was saved, in whole or in part. */
 export const leavesOutcomeOpen = (code: string): boolean => temporaryFaultCodes.includes(code) || code === 'INTERNAL';
 
 /** The server can't answer now. */

@@ -4,7 +4,10 @@ import type { Answer } from '@jointly/console-contract';
 /** A page used a value that the viewer may not see. They get a page that says so. */
 export class Withheld extends Error {}
 
-/** Pages use these only for choices in forms and for seals on printouts, and leave those out if they are null. */
+/**
+ * These fields stay null when they are withheld, and don't throw. Pages use them only for choices in forms and for
+ * seals on printouts, which they can leave out.
+ */
 const optionalFields: readonly string[] = ['suppliers', 'checkpoint', 'history'];
 
 function findValueAt(data: unknown, path: readonly string[]): unknown {

@@ -101,7 +101,10 @@ interface ApprovalProps extends WithChildren {
   readonly aside?: ComponentChildren;
   /** Something speaks against it, so the button is not highlighted. */
   readonly isDoubtful?: boolean;
-  /** The id of the joint action or agreement whose prices alone are checked before the approval. */
+  /**
+   * The id of the joint action or agreement whose prices the approval accepts. The server first asks the approver about
+   * large gaps between these prices and those of acting alone.
+   */
   readonly pricesOf?: string | undefined;
   /** The page to show after the decision. */
   readonly then?: string;

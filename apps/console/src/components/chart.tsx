@@ -36,7 +36,7 @@ export function chooseTicks(values: readonly number[]): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
 }
 
-/** "Feb", or "Feb 2026" where a month comes twice. */
+/** Returns the label of each month, such as "Feb". With more than twelve months it has the year too: "Feb 2026". */
 const monthNames = ({ format }: Visit, months: ChartProps['months']): string[] =>
   months.map(({ endsAt }) => {
     const at = lastMomentBefore(endsAt);

@@ -1,5 +1,6 @@
-// A list of products with quantities, and its total at the foot of the screen. They stand in one form. Buttons named
-// `ask` only show the page again, with what was typed.
+// The parts of an order form: a row for each product with its quantity, and the total at the foot of the screen. A
+// button with the name `ask` saves nothing: it shows the page again with the prices for what was typed. The attributes
+// `data-count`, `data-whole`, `data-figure` and `data-now` are read by browser/script.ts.
 import type { ComponentChildren } from 'preact';
 import type { Money } from '../texts/formatter';
 import { useVisit } from '../visit';
@@ -7,7 +8,7 @@ import { Figure } from './figures';
 import { classes, Icon } from './icon';
 import type { WithChildren } from './layout';
 
-/** The button that a changed quantity presses. */
+/** The id of the button that the script presses when a quantity has changed, to update the prices. */
 export const updateButtonId = 'update';
 
 interface ProductProps extends WithChildren {
@@ -25,7 +26,10 @@ interface ProductProps extends WithChildren {
   readonly error?: string | undefined;
 }
 
-/** A row in a card that `isFlush`. The children describe the product. */
+/**
+ * One product with its quantity between a − and a + button. It belongs in a `Card` with `isFlush`. The children
+ * describe the product.
+ */
 export function Product({ id, title, name, quantity, figure, step, amount, error, children }: ProductProps) {
   const { t } = useVisit();
   const fieldId = `product-${encodeURIComponent(id)}`;
@@ -81,7 +85,7 @@ interface CheckoutProps extends WithChildren {
   readonly saving?: ComponentChildren;
 }
 
-/** The children are its buttons. */
+/** The bar with the total at the foot of the screen. The children are its buttons. */
 export const Checkout = ({ label, total, saving, children }: CheckoutProps) => (
   <div class="checkout">
     <div class="row ends">

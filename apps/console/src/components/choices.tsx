@@ -15,6 +15,7 @@ interface TickProps {
 export function Checkbox({ name, value = 'true', checked, children }: TickProps) {
   const { refused } = useVisit();
   const label = typeof children === 'string' ? children : undefined;
+  // A form that edits a record notes how each field began, so that the server can tell what the person changed.
   useFirstValues()({ name, value: checked ? value : undefined, kind: 'tick', label });
   return (
     <label class="choice">

@@ -20,7 +20,10 @@ interface DownloadProps {
   readonly isBare?: boolean;
 }
 
-/** Offers a sheet that is not the content of one `Table`, such as a report. Its head is `listHeadings`. */
+/**
+ * Shows the download menu for a sheet that is not the content of one `Table`, such as a report. If the address asks for
+ * the download, rendering this component has the sheet sent in place of the page.
+ */
 export function Download({ sheet, isBare }: DownloadProps) {
   sendIfAsked(useVisit(), sheet);
   return isBare ? (

@@ -21,8 +21,9 @@ interface FormIdentity {
 }
 
 /**
- * The draft, if it is for this form. If a page has several forms for one mutation, their fixed ids tell them apart. A
- * form that replaces a record keeps its present values, since changes are found by comparing with them.
+ * Returns the visit's draft if it is meant for this form, and otherwise undefined. If a page has several forms for one
+ * mutation, the ids among their fixed `values` tell them apart. A form that replaces a record gets no draft: it has to
+ * begin with the record's present values, since changes are found by comparing with them.
  */
 export function draftFor({ draft, forms }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
   if (draft?.mutation !== mutation || forms?.get(mutation)?.replacesRecord) return undefined;

@@ -9,8 +9,8 @@ import { useFirstValues } from './first-values';
 export const reasonsId = 'why';
 
 /**
- * The placeholder of the fields in a form with many rows. While the field of a row still shows it, the style sheet
- * hides the next row.
+ * A blank placeholder for the fields in a form with many rows. It lets the style sheet see that a row's field is still
+ * empty, and hide the next row until something is typed.
  */
 export const showsNextRow = ' ';
 
@@ -28,7 +28,7 @@ export interface FieldProps {
   readonly isLabelHidden?: boolean;
   readonly value?: string | undefined;
   readonly required?: boolean | undefined;
-  /** They make it a list to choose from. With the type `radio`, all are in view. */
+  /** With options, the field is a drop-down list, or a group of radio buttons if its type is `radio`. */
   readonly options?: Options;
   /** The text of a first option that chooses nothing. */
   readonly blank?: string | undefined;
@@ -50,7 +50,7 @@ export interface FieldProps {
   readonly spellcheck?: false;
 }
 
-/** The name of the field beside which a refusal is shown. One about several fields stands only beside the first. */
+/** Remembers for each refusal the field beside which it was shown, so that it is not repeated beside another field. */
 const shownAt = new WeakMap<object, string>();
 
 /** Whether a refusal belongs beside this field. One about `quantity` also belongs beside `quantity.value`. */
@@ -59,11 +59,14 @@ function belongsBeside(refusal: { readonly path?: string | null }, fieldName: st
   return !shownAt.has(refusal) || shownAt.get(refusal) === fieldName;
 }
 
-/** A field that is no part of a mutation's input, such as a search or a filter. All others are an `Input`. */
+/**
+ * A field with its label, hint and error. Pages use it directly only for what is no part of a mutation's input, such as
+ * a search or a filter. For the fields of a mutation they use `Input`.
+ */
 export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   const { refused, format } = useVisit();
   const id = useId();
-  const typed = refused?.form.get(props.name);
+  const typedValue = refused?.form.get(props.name);
   useNoteFirstValue({ label, ...props });
   const reason = refused?.reasons.find((refusal) => belongsBeside(refusal, props.name));
   if (reason) shownAt.set(reason, props.name);
@@ -74,7 +77,7 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
       {error && <p class="error">{error}</p>}
     </div>
   );
-  const control = { ...props, value: typeof typed === 'string' ? typed : props.value };
+  const control = { ...props, value: typeof typedValue === 'string' ? typedValue : props.value };
   if (props.type === 'radio')
     return (
       <fieldset>
@@ -99,7 +102,10 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   );
 }
 
-/** Notes what a browser sends for the field if nobody touches it. */
+/**
+ * Notes what a browser sends for the field if nobody touches it. In a form that edits a record, the server compares
+ * this first value with the sent one to tell what the person changed.
+ */
 function useNoteFirstValue({ name, label, type, options, blank, value, required }: FieldProps): void {
   const { format } = useVisit();
   const noteFirstValue = useFirstValues();
@@ -126,6 +132,7 @@ const isOnlyChoice = (choices: readonly unknown[], { blank, required }: Pick<Fie
 
 type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string };
 
+/** Renders the HTML element of a field. A list with only one choice is shown as a text that can't be changed. */
 function Control({ name, type, options, blank, value, placeholder, ...attributes }: ControlProps) {
   const { format } = useVisit();
   const choices = options && listOptions(format, options);

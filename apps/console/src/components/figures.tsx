@@ -98,7 +98,7 @@ interface MeterProps {
   readonly isThick?: boolean;
 }
 
-/** A bar beside a text that has the same figures. */
+/** A bar that shows `value` as a share of `of`. Screen readers skip it, so a text beside it must have the figures. */
 export function Meter({ value, of, limit, tone, isThick }: MeterProps) {
   const toPosition = (figure: GivenFigure) => toPercent(Number(toDecimal(figure)) / Number(toDecimal(of)));
   return (
@@ -109,7 +109,7 @@ export function Meter({ value, of, limit, tone, isThick }: MeterProps) {
   );
 }
 
-/** A mark for each of the last commitments, beside a text such as "Kept 11 of 12". */
+/** Shows a mark for each of the last 20 commitments, kept or not. It belongs beside a text such as "Kept 11 of 12". */
 export const Ticks = ({ kept, isLarge }: { readonly kept: readonly boolean[]; readonly isLarge?: boolean }) => (
   <span class={classes('ticks', isLarge && 'large')} aria-hidden="true">
     {kept.slice(-20).map((wasKept) => (

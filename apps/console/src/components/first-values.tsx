@@ -1,4 +1,6 @@
-// Collects the values with which a form begins, while its fields are rendered. See `mergeChanges`.
+// Two people may edit the same record at the same time. So a form that replaces a record also sends the values with
+// which it began, its "first values". From them, `mergeChanges` tells what this person changed and what somebody else
+// changed meanwhile. This file collects the first values while the form's fields are rendered.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import {
@@ -13,6 +15,9 @@ import { useVisit } from '../visit';
 /** The list to which fields add their first values. Only a form that replaces a record provides one. */
 export const FirstValuesContext = createContext<FirstValue[] | undefined>(undefined);
 
+/**
+ * Returns the function with which a field notes its first value. In a form that replaces no record, it does nothing.
+ */
 export function useFirstValues(): (value: FirstValue) => void {
   const values = useContext(FirstValuesContext);
   return (value) => void values?.push(value);
@@ -24,10 +29,11 @@ export function useFirstValues(): (value: FirstValue) => void {
  */
 export function FirstValuesField({ values }: { readonly values: readonly FirstValue[] }) {
   const { refused, onForm } = useVisit();
+  // If the person chooses in the form what it is about, the form enters a new record, and there is nothing to merge.
   if (entersNewRecord(values)) return null;
   onForm?.(values);
-  const earlier = refused ? readFirstValues(refused.form) : [];
-  const earlierNames = new Set(earlier.map(({ name }) => name));
-  const added = values.filter(({ name }) => !earlierNames.has(name));
-  return <input type="hidden" name={firstValuesField} value={writeFirstValues([...earlier, ...added])} />;
+  const earlierValues = refused ? readFirstValues(refused.form) : [];
+  const earlierNames = new Set(earlierValues.map(({ name }) => name));
+  const addedValues = values.filter(({ name }) => !earlierNames.has(name));
+  return <input type="hidden" name={firstValuesField} value={writeFirstValues([...earlierValues, ...addedValues])} />;
 }

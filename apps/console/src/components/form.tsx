@@ -27,15 +27,15 @@ export interface MutationFormProps {
    */
   readonly done?: string | undefined;
   /**
-   * For a form that replaces a record and leaves its page once it is saved, as a due step does: the page on which it
-   * stands after that.
+   * Some forms that replace a record disappear from their page once they are saved, as the form of a due step does.
+   * This is the page on which the form can be found after that.
    */
   readonly correctionPage?: string | undefined;
   readonly id?: string;
   /** `form` puts the fields below each other, and `inline` side by side. */
   readonly class?: string;
   readonly children?: ComponentChildren;
-  /** They come last, after the tick boxes of questions. */
+  /** The buttons come last, after any tick boxes with which the person has to confirm something. */
   readonly buttons?: ComponentChildren;
 }
 
@@ -54,9 +54,12 @@ export function MutationForm({
   ...props
 }: MutationFormProps) {
   const visit = useVisit();
-  // Fields show what was typed if the visit has a refused form. Those of the other forms on the page must not.
+  // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each
+  // form gives its fields a copy of the visit, which has `refused` only if this form was refused.
   const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;
   const visitOfThisForm = { ...visit, refused, draft: draftFor(visit, { mutation, values }) };
+  // In a form that replaces a record, each field adds the value with which it begins to this list. The list is sent
+  // with the form, so that the server can merge the person's changes with those that others made meanwhile.
   const firstValues: FirstValue[] | undefined = visit.forms?.get(mutation)?.replacesRecord ? [] : undefined;
   return (
     <form method="post" encType="multipart/form-data" id={visitOfThisForm.draft && draftId} {...props}>
@@ -86,8 +89,9 @@ export function MutationForm({
 }
 
 /**
- * The tick boxes with which the person answers the questions of `forms/questions.ts`. They stay ticked while the form
- * is refused for another reason.
+ * Shows a tick box for each question that the server asked before saving, such as whether an unusual figure is right
+ * (see forms/questions.ts). Each field `asked` of the refused form has the code of a question, followed by the answers
+ * that ticking the box agrees to. The boxes stay ticked if the form is refused for another reason.
  */
 function Answers() {
   const { refused, t } = useVisit();
@@ -103,7 +107,10 @@ function Answers() {
   });
 }
 
-/** A form that may have been saved in spite of a fault keeps its key, so that sending it again saves nothing twice. */
+/**
+ * Returns a new idempotency key. A form that may have been saved in spite of a fault keeps its earlier key, so that
+ * sending it again saves nothing twice.
+ */
 function chooseIdempotencyKey({ refused }: Visit): string {
   const mayBeSaved = refused?.reasons.some(({ code }) => leavesOutcomeOpen(code));
   const earlierKey = refused && mayBeSaved ? readText(refused.form, 'idempotencyKey') : '';
@@ -155,8 +162,9 @@ interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'chi
 }
 
 /**
- * A second button, which sends its form and then takes the next step too. `{id}` in a value stands for what the form
- * creates. The step is left out if the form needs approval. If it is refused, the form's own next page says why.
+ * A second button, which saves its form and then also sends `mutation` as the next step. `{id}` in a value stands for
+ * the id of what the form creates. The next step is left out if the form needs approval. If the step is refused, the
+ * page that follows the form says why.
  */
 export function FollowUpButton({ mutation, values, then, done, children }: FollowUpProps) {
   const fields = omitBy({ do: mutation, then, 'notice.done': done, ...values }, isUndefined);

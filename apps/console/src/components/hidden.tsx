@@ -7,7 +7,7 @@ interface HiddenProps {
   readonly isFixed?: boolean;
 }
 
-/** A hidden field for each value that is defined. */
+/** A hidden field for each value that is defined. Like every field, each notes the value with which the form began. */
 export function Hidden({ values = {}, isFixed }: HiddenProps) {
   const noteFirstValue = useFirstValues();
   const fields = Object.entries(omitBy(values, isUndefined));

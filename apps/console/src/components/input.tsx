@@ -13,30 +13,32 @@ import { Expected, toDecimal, type ExpectedFigure, type GivenFigure } from './ex
 import { Field, type FieldProps } from './fields';
 import { Hidden } from './hidden';
 
-/** The mutation whose fields the `Input`s in it are. Each `MutationForm` provides it. */
+/** Tells each `Input` to which mutation its form belongs. Each `MutationForm` provides it. */
 export const MutationContext = createContext<Mutation | undefined>(undefined);
 
 export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
-  /** Without it, the field has the usual label of its name. That of money names the currency. */
+  /** Without a label, the field gets the usual one for its name. The usual label for money names the currency. */
   readonly label?: FieldProps['label'];
   /** The value to begin with, as the API gives it. */
   readonly value?: GivenFigure;
-  /** A quantity or amount far from this is asked about. By default it is `value`, and null expects nothing. */
+  /** The person has to confirm a figure that is far from this one. The default is `value`, and null turns this off. */
   readonly expected?: ExpectedFigure;
   /** In place of `value`: the text to begin with, as a person would type it. */
   readonly text?: string | undefined;
   /** For money and prices. */
   readonly currency?: string;
-  /** For a quantity: its unit, or the name of the field in which the person enters the unit. */
+  /** The unit of a quantity. */
   readonly unit?: string | undefined;
+  /** In place of `unit`: the name of the field in which the person enters the unit. */
   readonly unitFrom?: string | undefined;
   /** For a moment: people enter only a day, and the form sends its start or its end. */
   readonly day?: 'start' | 'end';
 }
 
 /**
- * A field of the form's mutation, named by its path in the input. A field with `options` is required only if the page
- * says so, since most begin with a choice.
+ * A field of the form's mutation. `name` is its path in the mutation's input, and its type in the schema decides which
+ * control is shown. A field with `options` is required only if the page says so, since most such fields begin with an
+ * option chosen.
  */
 export function Input({
   name,
@@ -52,21 +54,21 @@ export function Input({
   ...rest
 }: InputProps) {
   const { t, format } = useVisit();
-  const declared = useDeclaredField(name);
+  const declaredField = useDeclaredField(name);
   const field = {
     name,
-    label: label ?? (currency ? t('common.amountIn', { currency }) : findLabel(t, declared.name)),
-    required: required ?? (declared.isRequired && !rest.options),
+    label: label ?? (currency ? t('common.amountIn', { currency }) : findLabel(t, declaredField.name)),
+    required: required ?? (declaredField.isRequired && !rest.options),
     ...rest,
   };
-  // The value of a draft goes before both `value` and `text`.
-  const drafted = draftValue(useVisit(), name, currency ?? unit);
-  const firstValue = drafted ?? value ?? undefined;
-  const text = drafted ? undefined : firstText;
+  // A draft is an earlier entry that the person enters again. Its value is preferred to both `value` and `text`.
+  const draftedValue = draftValue(useVisit(), name, currency ?? unit);
+  const firstValue = draftedValue ?? value ?? undefined;
+  const text = draftedValue ? undefined : firstText;
   const renderFigure = (path: string) => (
     <>
       <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, firstValue)} />
-      {declared.type !== 'Int' && (
+      {declaredField.type !== 'Int' && (
         <Expected
           name={path}
           label={typeof field.label === 'string' ? field.label : t('common.quantity')}
@@ -80,7 +82,7 @@ export function Input({
   const firstValueAsText = firstValue as string | undefined;
   if (rest.options) return <Field {...field} value={firstValueAsText} />;
   // The server converts fields whose names end in `.percent`, `.start`, `.end` or `.at` into the API's values.
-  if (declared.isShare)
+  if (declaredField.isShare)
     return (
       <Field
         type="decimal"
@@ -89,7 +91,7 @@ export function Input({
         value={firstValueAsText && format.typedPercent(firstValueAsText)}
       />
     );
-  switch (declared.type) {
+  switch (declaredField.type) {
     case 'Decimal':
     case 'Int':
       return renderFigure(name);
@@ -137,7 +139,10 @@ function writeFigure(format: Formatter, value: GivenFigure): string | undefined 
   return decimal && format.typed(decimal);
 }
 
-/** The end of a day is the first moment after it. */
+/**
+ * Writes a time for a field of a date, or of a date and time. The API gives the end of a day as the first moment of the
+ * next day, so the field shows the day before that moment.
+ */
 function writeMoment(format: Formatter, at: string, day: InputProps['day']): string {
   if (!day) return format.timeField(at);
   return format.field(day === 'end' ? lastMomentBefore(at) : at);
@@ -154,8 +159,8 @@ const Moment = ({ name, day, ...field }: FieldProps & { readonly day: InputProps
 /** A paper that supports a claim: a PDF, or a photo of each page. The server joins several photos into one PDF. */
 function Evidence({ label, required, ...field }: FieldProps) {
   const { t, refused } = useVisit();
-  const attached = refused ? listAttached(refused.form, field.name) : [];
-  const isRequired = required && attached.length === 0;
+  const attachedFiles = refused ? listAttached(refused.form, field.name) : [];
+  const isRequired = required && attachedFiles.length === 0;
   return (
     <>
       <Field
@@ -168,7 +173,7 @@ function Evidence({ label, required, ...field }: FieldProps) {
         multiple
         {...field}
       />
-      {refused && attached.length > 0 && (
+      {refused && attachedFiles.length > 0 && (
         <label class="choice">
           <input
             type="checkbox"
@@ -177,7 +182,7 @@ function Evidence({ label, required, ...field }: FieldProps) {
             form={field.form}
             checked
           />{' '}
-          <span>{t('frame.keepAttached', { names: attached.map(({ name }) => name).join(', ') })}</span>
+          <span>{t('frame.keepAttached', { names: attachedFiles.map(({ name }) => name).join(', ') })}</span>
         </label>
       )}
     </>

@@ -18,7 +18,10 @@ interface PageHeaderProps extends WithChildren {
   readonly actions?: ComponentChildren;
 }
 
-/** What stands beside and below a heading with this title, such as "Edit". */
+/**
+ * Lets a wrapper add content, such as an "Edit" link, `beside` and `below` a page's heading. Only the `PageHeader` with
+ * the same `title` shows it.
+ */
 export const TitleExtras = createContext<Partial<Record<'title' | 'beside' | 'below', ComponentChildren>>>({});
 
 function TitleExtra({ title, place }: Pick<PageHeaderProps, 'title'> & { readonly place: 'beside' | 'below' }) {

@@ -16,7 +16,9 @@ interface PrintSheetProps extends WithChildren {
   readonly isWholePage?: boolean;
 }
 
-/** It prints the whole page, so the style sheet shows it only on the first sheet, and only where scripts run. */
+/**
+ * A button that prints the whole page. The style sheet shows it only on the first sheet, and only where scripts run.
+ */
 export const PrintButton = () => (
   <button type="button" class="no-print" data-print>
     <Icon name="print" />

@@ -3,7 +3,10 @@ import { toPercent } from './figures';
 
 type Part = readonly [value: number, label: ComponentChildren];
 
-/** A bar of two parts with its key: what was paid or earned anyway, and in gold what acting together brought. */
+/**
+ * A bar of two parts with a legend. `base` is what was paid or earned anyway. `saved` is what acting together brought:
+ * it is the gold background that the base leaves uncovered.
+ */
 export function SavingBar({ base, saved }: { readonly base: Part; readonly saved: Part }) {
   const [baseValue, baseLabel] = base;
   const [savedValue, savedLabel] = saved;

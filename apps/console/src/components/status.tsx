@@ -126,7 +126,7 @@ export const Task = ({ title, href, note, icon, tone, children }: TaskProps) => 
 /** Rows of `Task`, for a card that `isFlush`. */
 export const Tasks = ({ children }: WithChildren) => <ul>{children}</ul>;
 
-/** A card that consists of rows of `Task`. `empty` is shown if there are none; with `false`, there is then no card. */
+/** A card with rows of `Task`. Without any rows, it shows `empty`. If `empty` is `false`, the card is then left out. */
 export function TaskCard({ children, empty, ...card }: CardProps & { readonly empty?: ComponentChildren }) {
   const content = empty === undefined || toChildArray(children).length > 0 ? <Tasks>{children}</Tasks> : empty;
   return (
