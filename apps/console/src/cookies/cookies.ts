@@ -1,8 +1,11 @@
-/** The value of a cookie that the browser sent. Its name has no characters that mean something in a pattern. */
+/**
+ * Returns the value of a cookie that the browser sent. `name` goes into a regular expression unescaped, so it must have
+ * no special characters.
+ */
 export const readCookie = (headers: Headers, name: string): string | undefined =>
   headers.get('cookie')?.match(`(?:^|;\\s*)${name}=([^;]+)`)?.[1];
 
-/** The same answer, which also sets this cookie. */
+/** Adds a header that sets the cookie to the response, and returns that response. */
 export function withCookie(answer: Response, cookie: string): Response {
   answer.headers.append('set-cookie', cookie);
   return answer;

@@ -6,7 +6,7 @@ import { readCookie } from './cookies';
 
 const cookieSeconds = 30 * 86_400;
 
-/** Two officers may share a computer. */
+/** Each person has a cookie of their own, because two officers may share a computer. */
 const getCookieName = ({ who }: MemberVisit): string => `sent-${who.me?.person?.id}`;
 
 interface Sheet {
@@ -25,7 +25,7 @@ export const identifySheet = ({ id, codes }: Sheet): string =>
 export const readSentSheets = ({ headers }: Request, visit: MemberVisit): string[] =>
   readCookie(headers, getCookieName(visit))?.split('.') ?? [];
 
-/** The answer to the button "Mark codes as sent". */
+/** Handles the button "Mark codes as sent". It stores the marks in the cookie, and redirects to the codes. */
 export function markSheetsAsSent(visit: MemberVisit, form: FormData): Response {
   const ids = form.getAll('sentSheet').filter((id) => typeof id === 'string' && /^[\w-]{1,80}$/.test(id)) as string[];
   const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax`;

@@ -1,6 +1,9 @@
 // Some forms save a record as a whole, and would overwrite what somebody else has changed since they were opened. To
 // prevent that, the page is rendered again before saving. The same form on it has the record's present values, and
 // these are merged into the form that was sent.
+//
+// A `FirstValue` is one field of a form with the value that it has before anybody types. The sent form carries the
+// first values from the time when it was opened. Those of the newly rendered form are called the present values.
 import { minBy, xor } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { unclear } from '../texts/typed';
@@ -28,27 +31,37 @@ const hasFields = (values: readonly FirstValue[]): boolean => listTypedNames(val
 const listFixedNames = (values: readonly FirstValue[]): string[] =>
   values.filter(({ kind }) => kind === 'fixed').map(({ name }) => name);
 
-/** One mutation can enter, correct and withdraw. These forms differ in their fixed values, or in having fields at all. */
-const hasSamePurpose = (first: readonly FirstValue[], values: readonly FirstValue[]): boolean =>
-  xor(listFixedNames(first), listFixedNames(values)).length === 0 && hasFields(first) === hasFields(values);
+/**
+ * Whether two forms do the same thing. One mutation can have separate forms to enter, correct and withdraw a record.
+ * Such forms differ in the names of their fixed values, or in whether they have fields to fill in.
+ */
+const hasSamePurpose = (firstValues: readonly FirstValue[], values: readonly FirstValue[]): boolean =>
+  xor(listFixedNames(firstValues), listFixedNames(values)).length === 0 && hasFields(firstValues) === hasFields(values);
 
-/** A page can have several forms for parts of one record. The one with the same fields is the same form. */
+/**
+ * Finds the sent form among the forms of the newly rendered page, and returns its present values. A page can have
+ * several forms for parts of one record. The form whose field names differ least from the sent form's is chosen.
+ */
 function findSameForm(
   form: FormData,
   shownForms: readonly (readonly FirstValue[])[],
 ): readonly FirstValue[] | undefined {
-  const first = readFirstValues(form);
-  const names = listTypedNames(first);
-  const candidates = shownForms.filter((values) => isForSameRecord(form, values) && hasSamePurpose(first, values));
+  const firstValues = readFirstValues(form);
+  const names = listTypedNames(firstValues);
+  const candidates = shownForms.filter(
+    (values) => isForSameRecord(form, values) && hasSamePurpose(firstValues, values),
+  );
   return minBy(candidates, (values) => xor(names, listTypedNames(values)).length);
 }
 
+/** Renders the page again. Each form on it that replaces a record reports its values by calling `onForm`. */
 async function loadPresentValues(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
   const shownForms: (readonly FirstValue[])[] = [];
   await render({ ...visit, form, onForm: (values) => void shownForms.push(values) }, address);
   return findSameForm(form, shownForms);
 }
 
+/** Builds the refusal for a field that both the person and somebody else have changed. */
 function describeClash({ t }: Visit, { field, typed }: Clash): Refusal {
   const write = (value = '') => field.options?.[value] ?? (value || t('frame.emptyField'));
   const values = { label: field.label ?? t('frame.oneField'), present: write(field.value), typed: write(typed) };
@@ -64,16 +77,17 @@ export interface Compared {
 }
 
 /**
- * Gives the form with what others have changed since it was opened, and the reasons not to save it yet. The form then
- * knows the present values, so the person can save it as it is.
+ * Merges other people's changes into the sent form. Returns the merged form, and any reasons not to save it yet. The
+ * merged form has the present values as its first values, so the same clash does not stop it a second time.
  */
-export async function keepOthersChanges(sent: FormData, visit: MemberVisit, render: RenderPage): Promise<Compared> {
-  if (!sent.has(firstValuesField)) return { form: sent, reasons: [] };
-  const onOwnPage = await loadPresentValues(sent, visit, render);
-  const movedTo = onOwnPage ? undefined : readText(sent, 'correctionPage');
-  const present = movedTo ? await loadPresentValues(sent, visit, render, movedTo) : onOwnPage;
-  if (!present) return { form: sent, reasons: [unclear('FORM_GONE', {})] };
-  const { form, clashes, hasLostRow } = mergeChanges(sent, present);
+export async function keepOthersChanges(sentForm: FormData, visit: MemberVisit, render: RenderPage): Promise<Compared> {
+  if (!sentForm.has(firstValuesField)) return { form: sentForm, reasons: [] };
+  const valuesOnOwnPage = await loadPresentValues(sentForm, visit, render);
+  // Some forms leave their page once the record is saved. `correctionPage` names the page that has the form afterwards.
+  const movedTo = valuesOnOwnPage ? undefined : readText(sentForm, 'correctionPage');
+  const presentValues = movedTo ? await loadPresentValues(sentForm, visit, render, movedTo) : valuesOnOwnPage;
+  if (!presentValues) return { form: sentForm, reasons: [unclear('FORM_GONE', {})] };
+  const { form, clashes, hasLostRow } = mergeChanges(sentForm, presentValues);
   const reasons = clashes.filter(({ field }) => field.kind !== 'hidden').map((clash) => describeClash(visit, clash));
   return { form, movedTo, reasons: hasLostRow ? [...reasons, unclear('ROW_GONE', {})] : reasons };
 }

@@ -8,11 +8,11 @@ export async function runChecks(
   form: FormData,
   visit: MemberVisit,
 ): Promise<FormData | Refusal> {
-  let checked = form;
+  let checkedForm = form;
   for (const check of checks) {
-    const result = await check(checked, visit);
+    const result = await check(checkedForm, visit);
     if (!(result instanceof FormData)) return result;
-    checked = result;
+    checkedForm = result;
   }
-  return checked;
+  return checkedForm;
 }

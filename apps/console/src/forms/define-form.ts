@@ -8,17 +8,23 @@ export type { Ask };
 
 type MutationName = keyof introspection_types['Mutation']['fields'];
 
-/** Gives the form to send, or a refusal. */
+/** Checks a form before it is sent to the API. Returns the form, which it may have changed, or a refusal. */
 export type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal | Promise<FormData | Refusal>;
 
 /**
- * Checks and questions run in their order on every form for the mutation, so they must pass a form that lacks their
- * fields. The server chooses them, and not a field of the form, so they also run on a page from before an update.
+ * What the server does with a form before it calls the mutation. A check can change or refuse the form. A question
+ * asks the person to confirm something, such as an unusual figure.
+ *
+ * Checks and questions run in their order on every form for the mutation, so they must accept a form that lacks their
+ * fields. They are declared on the server and not in the form, so they also run for a page from before an update.
  */
 interface FormRules {
   readonly checks: readonly Check[];
   readonly questions: readonly Ask[];
-  /** The form begins with a record's present values, and saves them as a whole. What others changed since is kept. */
+  /**
+   * True if the form begins with a record's values and saves them as a whole. The server then merges in what other
+   * people have changed since the form was opened.
+   */
   readonly replacesRecord: boolean;
 }
 
@@ -26,7 +32,7 @@ export interface FormDeclaration extends FormRules {
   readonly mutation: MutationName;
 }
 
-/** After declaring a form, run `npm run generated`, which writes its fields. */
+/** Allows browsers to send a mutation. After adding a form, run `npm run generated`, which writes its fields. */
 export const defineForm = (mutation: MutationName, rules: Partial<FormRules> = {}): FormDeclaration => ({
   mutation,
   checks: [],
@@ -37,7 +43,10 @@ export const defineForm = (mutation: MutationName, rules: Partial<FormRules> = {
 
 export type DeclaredForms = ReadonlyMap<string, FormDeclaration>;
 
-/** @throws if a mutation is declared twice, since one declaration would lose its checks */
+/**
+ * Indexes the declarations by their mutation.
+ * @throws if a mutation is declared twice, since one declaration would lose its checks
+ */
 export function collectForms(declarations: readonly FormDeclaration[]): DeclaredForms {
   const forms = new Map<string, FormDeclaration>();
   for (const declaration of declarations) {

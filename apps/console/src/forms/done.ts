@@ -1,4 +1,6 @@
-// Carries the sentence about what a form did to the next page. It travels in a cookie, so that no link can contain it.
+// After a form is saved, the next page shows a sentence such as "Saved." The cookie `done` carries that sentence. It is
+// not in the address, because anybody could then write a link that shows a false sentence.
+// A form's field `do` names its mutation.
 import type { Sent } from '@jointly/console-contract';
 import { readText } from './form-text';
 import type { MemberVisit, Visit } from '../visit';
@@ -7,13 +9,14 @@ import { readCookie, withCookie } from '../cookies/cookies';
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
 
-/** The cookie is valid only for the pages of this association. */
+/** Writes the value of the header `set-cookie`. The cookie is valid only for the pages of this association. */
 function writeCookie({ address }: Visit, text: string, seconds = 60): string {
   const value = Buffer.from(text).toString('base64url');
   const association = address.pathname.split('/')[1];
   return `done=${value}; Path=/${association}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
 }
 
+/** Whether a second person has to approve. It is `unknown` if that is not known yet, and `nobody` if nobody could. */
 type AwaitsApproval = Sent['awaitsApproval'];
 
 /** Says what happened. The most specific text that exists is used, and "Saved." is the last resort. */
@@ -54,6 +57,9 @@ export function readDone({ headers }: Request): string | undefined {
 export const clearDoneCookie = (visit: Visit, page: Response): Response =>
   visit.done ? withCookie(page, writeCookie(visit, '', 0)) : page;
 
-/** Sets the cookie again on the waiting page, so that the sentence is still there when the real page can be shown. */
+/**
+ * Sets the cookie again. It is for the page that asks the person to wait while the real page is not available. The
+ * sentence is then still there when the real page can be shown.
+ */
 export const renewDoneCookie = (visit: Visit, page: Response): Response =>
   visit.done ? withCookie(page, writeCookie(visit, visit.done)) : page;

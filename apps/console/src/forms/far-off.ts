@@ -10,26 +10,30 @@ export interface Expectation {
   readonly label: string;
   /** The unit or the currency. */
   readonly unit?: string | undefined;
-  /** The field whose choice says which of the `figures` is expected. Without it, there is one figure, under `''`. */
+  /** The name of another field, if the expected figure depends on what is chosen there. */
   readonly by?: string | undefined;
+  /** The expected figure for each choice in the field `by`. Without `by`, the only figure has the key `''`. */
   readonly figures: Readonly<Record<string, string | undefined>>;
-  /** No question is asked if neither figure is above this. */
+  /** No question is asked if neither the typed nor the expected figure is above this. */
   readonly usualUpTo?: number | undefined;
 }
 
-/** A misplaced decimal mark changes a figure tenfold, and the true figure may differ from the expected one as well. */
+/**
+ * A figure is far off if it is over five times, or under a fifth of, the expected one. A misplaced decimal mark changes
+ * a figure tenfold. The factor is lower than ten, because the true figure may differ from the expected one as well.
+ */
 const farFactor = 5;
 
-const code = 'FIGURE_FAR_OFF';
+const questionCode = 'FIGURE_FAR_OFF';
 
-/** Zero is never far: people write it on purpose, and it gives no scale. */
-function isFar(figure: number, expected: number, usualUpTo = 0): boolean {
-  const low = Math.min(figure, expected);
-  const high = Math.max(figure, expected);
+/** Whether a typed figure is far from the expected one. It never is if either is zero, which people mean on purpose. */
+function isFar(figure: number, expectedFigure: number, usualUpTo = 0): boolean {
+  const low = Math.min(figure, expectedFigure);
+  const high = Math.max(figure, expectedFigure);
   return low > 0 && high > low * farFactor && high > usualUpTo;
 }
 
-/** Reads a typed figure. That of `price.amount` is in the currency of `price.currency`, or the unit of `price.unit`. */
+/** Reads a typed figure. The field `price.amount` has its currency in `price.currency`, or unit in `price.unit`. */
 function readTypedFigure(form: FormData, name: string, format: Formatter) {
   const readSibling = (field: string) => readText(form, name.replace(/\w+$/, field));
   const currency = readSibling('currency');
@@ -37,20 +41,24 @@ function readTypedFigure(form: FormData, name: string, format: Formatter) {
   return format.read(readText(form, name), currency ? { currency, isPrice: true } : ifSet({ unit }));
 }
 
-/** Returns the question about one field, if there is one, with the answer that confirms this very figure. */
+/**
+ * Returns the question about one field, or an empty list if its figure is plausible. The question's `answer` contains
+ * the typed figure, so a confirmation does not hold for another figure.
+ */
 function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, form: FormData, format: Formatter) {
   const choice = by ? readText(form, by) : '';
   const figure = readTypedFigure(form, name, format);
-  const expected = figures[choice];
-  if (expected === undefined) return [];
+  const expectedFigure = figures[choice];
+  if (expectedFigure === undefined) return [];
   // The API says what is wrong with an unclear figure.
-  if (typeof figure !== 'string' || !isFar(Number(figure), Number(expected), usualUpTo)) return [];
+  if (typeof figure !== 'string' || !isFar(Number(figure), Number(expectedFigure), usualUpTo)) return [];
   const write = (value: string) => {
-    // Whoever typed 1,372 for 1.372 would take "1,372 kg" for right. Two separators can't be a decimal mark.
+    // Somebody who typed 1,372 and meant 1.372 would not notice the mistake in "1,372 kg", so it is written "1372 kg".
+    // From a million on, a figure has two separators, which nobody mistakes for a decimal mark.
     const options = { useGrouping: Number(value) >= 1_000_000 };
     return unit ? format.quantity({ value, unit }, options) : format.number(value, options);
   };
-  const question = unclear(code, { label, figure: write(figure), expected: write(expected) });
+  const question = unclear(questionCode, { label, figure: write(figure), expected: write(expectedFigure) });
   return { ...question, path: name, answer: `${name}=${choice}:${figure}` };
 }
 

@@ -1,23 +1,27 @@
-// The values with which a form begins. A form that replaces a record carries them in its field `firstValues`.
+// The first values of a form are the values with which it begins. A form that replaces a record carries them in its
+// hidden field `firstValues`. The server uses them to tell the person's changes from those that others made meanwhile.
 import { parsedField } from './form-text';
 
 export const firstValuesField = 'firstValues';
 
-/** One control of a form, as it is before anybody types. Each tick box of a list is one, under the list's name. */
+/** One control of a form, as it is before anybody types. Tick boxes that share a name each have an entry. */
 export interface FirstValue {
   readonly name: string;
   /** Absent for a tick box that is not ticked, and for radio buttons without a choice. */
   readonly value: string | undefined;
-  /** `fixed` values say which record the form is for. `hidden` ones belong to the record. */
+  /**
+   * A `fixed` value says which record the form is for. A `hidden` value belongs to the record, but is not shown.
+   * `tick` is a tick box, and `typed` is any other field that people fill in.
+   */
   readonly kind: 'fixed' | 'hidden' | 'typed' | 'tick';
   readonly label?: string | undefined;
   /** The words for each value that can be chosen. */
   readonly options?: Readonly<Record<string, string>> | undefined;
-  /** Set for a list that begins with its first option, because the record has no value for it. */
+  /** Set for a drop-down list that begins with its first option, because the record has no value for the field. */
   readonly isPreset?: boolean;
 }
 
-/** Whether the field chooses an id: in a list that the record has no value for, or with a tick box in a row. */
+/** Whether the person chooses an id in this field, either in a preset drop-down list or with a tick box in a row. */
 function choosesSubject({ name, kind, isPreset }: FirstValue): boolean {
   if (!name.endsWith('Id')) return false;
   const isTickInRow = kind === 'tick' && /\.\d+\./.test(name);
@@ -25,8 +29,8 @@ function choosesSubject({ name, kind, isPreset }: FirstValue): boolean {
 }
 
 /**
- * Whether the person chooses in the form what it is about, such as a member or the deliveries of a lot. Its values are
- * then only suggestions for a new record, and nothing is merged into it.
+ * Whether the form enters a new record. It does if the person chooses the record's subject in the form, such as a
+ * member or the deliveries of a lot. The first values are then only suggestions, and nothing is merged into the form.
  */
 export const entersNewRecord = (values: readonly FirstValue[]): boolean => values.some(choosesSubject);
 

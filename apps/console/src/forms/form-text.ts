@@ -4,7 +4,7 @@ export function readText(form: FormData, name: string): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** A form that no page of the console can have sent. The server answers with the status 400. */
+/** Builds the error for a form that no page of the console can have sent. The server answers with the status 400. */
 export const brokenForm = (): Error => Object.assign(new Error('This is no form.'), { statusCode: 400 });
 
 /** Reads a hidden field that a page filled with JSON. @throws if it was cut off or changed */

@@ -1,11 +1,13 @@
-// What is too large for a page stays in the server's memory, and the page has only its key, in a field such as
-// `kept.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
+// Some values of a form have to last until the next request, but can't travel well in the page. They stay in the
+// server's memory for up to four hours, and the page has only their key. There are two kinds:
+// - Long texts, such as a list that is previewed before it is imported. The key is in the field `kept.<name>`.
+// - The attachments of a refused form. The key is in the field `keptFiles.<name>`.
 import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { sumBy } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import { fieldsAfter } from './requests';
 
-const longestInPage = 20_000;
+const longestTextInPage = 20_000;
 const cache = new LRUCache<string, string | readonly File[]>({
   maxSize: 100_000_000,
   sizeCalculation: (value) => (typeof value === 'string' ? value.length : sumBy(value, ({ size }) => size)),
@@ -13,17 +15,17 @@ const cache = new LRUCache<string, string | readonly File[]>({
   ttlAutopurge: true,
 });
 
-/** With it, nobody can work out the key of another person's list. */
+/** The key of a text is a hash of the text and this secret, so nobody can work out the key of another person's list. */
 const secret = randomBytes(32);
 
 /**
- * Moves long texts into the server's memory, and returns the fields with keys in their place. This happens only if the
- * server `isAlone`. Otherwise another server may get the next request, so the page has to carry everything.
+ * Moves long texts into the server's memory, and returns the fields with keys in their place. This happens only on a
+ * server that `isAlone`. Otherwise another server may get the next request, so the page has to carry everything.
  */
 export function keepLongValues<Value>(isAlone: boolean | undefined, values: Readonly<Record<string, Value>> = {}) {
   const fields: Record<string, Value | string> = {};
   for (const [name, value] of Object.entries(values)) {
-    if (isAlone && typeof value === 'string' && value.length > longestInPage) {
+    if (isAlone && typeof value === 'string' && value.length > longestTextInPage) {
       const key = createHmac('sha256', secret).update(value).digest('hex');
       cache.set(key, value);
       fields[`kept.${name}`] = key;
@@ -34,7 +36,7 @@ export function keepLongValues<Value>(isAlone: boolean | undefined, values: Read
   return fields;
 }
 
-/** A browser sends an empty file for a field in which none was chosen. */
+/** Lists the files in a field. Empty files are left out, because a browser sends one if no file was chosen. */
 export const listAttached = (form: FormData, name: string): File[] =>
   form.getAll(name).filter((value): value is File => typeof value !== 'string' && value.size > 0);
 
@@ -46,8 +48,8 @@ export function keepAttached(form: FormData, name: string): string {
 }
 
 /**
- * Puts the values back. If one is gone, as after a restart, the form gets the field `isExpired`. If files are gone, it
- * gets `lostFiles` with the name of their field.
+ * Puts the kept texts and files back into the form. If a text is gone, as after a restart, the form gets the field
+ * `isExpired`. If files are gone, the form gets the field `lostFiles`, whose value is the name of their field.
  */
 export function withKeptValues(form: FormData): FormData {
   for (const [name, key] of fieldsAfter('kept.', form)) {
@@ -59,7 +61,7 @@ export function withKeptValues(form: FormData): FormData {
   return form;
 }
 
-/** A file that was chosen anew replaces the kept ones. */
+/** Puts the kept files back into their field, unless the person has chosen new files. */
 function restoreFiles(form: FormData, name: string, key: string): void {
   if (listAttached(form, name).length > 0) return;
   const files = cache.get(key);

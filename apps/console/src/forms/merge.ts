@@ -1,5 +1,9 @@
-// Makes a form that replaces a record change only what the person changed. Everything else gets its present value.
-// This is a three-way merge of each field's first value, its typed value and its present value.
+// Some forms save a record as a whole. This file keeps such a form from undoing what others changed while it was open.
+// It is a three-way merge of three values of each field:
+// - the first value, which the field had when the person opened the form
+// - the typed value, which the person sent
+// - the present value, which the field would have if the form were opened again
+// A field that the person did not change gets its present value.
 import { difference, isEqual, union } from 'es-toolkit';
 import { groupBy, orThrow } from '@jointly/kernel';
 import { firstValuesField, readFirstValues, writeFirstValues, type FirstValue } from './first-values';
@@ -26,7 +30,7 @@ interface Versions {
   readonly present: readonly string[];
 }
 
-/** Browsers send line breaks as CR LF. An empty field says as much as one that is not there. */
+/** Makes values comparable. It trims texts, turns the browser's CR LF into LF, and drops files and empty texts. */
 const tidy = (values: readonly (FormDataEntryValue | undefined)[]): string[] =>
   values
     .filter((value) => typeof value === 'string')
@@ -38,26 +42,30 @@ const listValues = (fields: readonly FirstValue[] = []): string[] => tidy(fields
 
 const isOwnChange = ({ first, typed }: Versions): boolean => !isEqual(typed, first);
 const isOthersChange = ({ first, present }: Versions): boolean => !isEqual(present, first);
-const differs = ({ typed, present }: Versions): boolean => !isEqual(typed, present);
+const typedDiffersFromPresent = ({ typed, present }: Versions): boolean => !isEqual(typed, present);
 
-/** @param present the values with which the same form begins now */
-export function mergeChanges(sent: FormData, present: readonly FirstValue[]): Merged {
-  const first = readFirstValues(sent);
+/**
+ * Returns a copy of the sent form with other people's changes merged in, and the fields that could not be merged.
+ * @param present the values with which the same form begins now
+ */
+export function mergeChanges(sentForm: FormData, present: readonly FirstValue[]): Merged {
+  const first = readFirstValues(sentForm);
+  // Others may have added or removed rows, so the field `lines.3.price` may have become `lines.2.price`.
   const findPresentName = followRows(first, present);
-  const form = renameFields(sent, findPresentName);
-  const renamedFirst = first.map((field) => ({ ...field, name: findPresentName(field.name) ?? '' }));
-  const versions = listVersions(renamedFirst, form, present);
+  const form = renameFields(sentForm, findPresentName);
+  const renamedFirstValues = first.map((field) => ({ ...field, name: findPresentName(field.name) ?? '' }));
+  const versions = listVersions(renamedFirstValues, form, present);
   const clashes: Clash[] = [];
   for (const group of groupForMerging(versions, present)) clashes.push(...mergeGroup(form, group));
   form.set(firstValuesField, writeFirstValues(present));
-  const inLostRows = first.filter(({ name }) => !findPresentName(name));
-  return { form, clashes, hasLostRow: hasChangedAny(sent, inLostRows) };
+  const fieldsOfLostRows = first.filter(({ name }) => !findPresentName(name));
+  return { form, clashes, hasLostRow: hasChangedAny(sentForm, fieldsOfLostRows) };
 }
 
 /** Copies the form with the present numbers of its rows. The fields of removed rows are left out. */
-function renameFields(sent: FormData, findPresentName: (name: string) => string | undefined): FormData {
+function renameFields(sentForm: FormData, findPresentName: (name: string) => string | undefined): FormData {
   const form = new FormData();
-  for (const [name, value] of sent) {
+  for (const [name, value] of sentForm) {
     const presentName = findPresentName(name);
     if (presentName !== undefined) form.append(presentName, value);
   }
@@ -75,9 +83,12 @@ function listVersions(first: readonly FirstValue[], form: FormData, present: rea
   }));
 }
 
-/** The form is read once, since its sender decides how many fields there are. */
-function hasChangedAny(sent: FormData, first: readonly FirstValue[]): boolean {
-  const sentByName = groupBy([...sent], ([name]) => name);
+/**
+ * Whether the person changed any of these fields. The form is grouped by name once, because a search for each field
+ * would be slow in a form with very many fields.
+ */
+function hasChangedAny(sentForm: FormData, first: readonly FirstValue[]): boolean {
+  const sentByName = groupBy([...sentForm], ([name]) => name);
   const listSent = (name: string) => tidy((sentByName.get(name) ?? []).map(([, value]) => value));
   return [...groupByName(first)].some(([name, fields]) => !isEqual(listSent(name), listValues(fields)));
 }
@@ -97,9 +108,9 @@ function groupForMerging(versions: readonly Versions[], present: readonly FirstV
 
 /** Applies the ticks that the person set and removed to the present ones. Tick boxes therefore never clash. */
 function mergeTicks({ first, typed, present }: Versions): string[] {
-  const removed = difference(first, typed);
-  const added = difference(typed, first);
-  return union(difference(present, removed), added);
+  const removedTicks = difference(first, typed);
+  const addedTicks = difference(typed, first);
+  return union(difference(present, removedTicks), addedTicks);
 }
 
 /** Writes what others changed into the form. If the person changed the group too, it returns the clashes instead. */
@@ -111,12 +122,17 @@ function mergeGroup(form: FormData, group: readonly Versions[]): Clash[] {
     return [];
   }
   if (group.some(isOwnChange))
-    return group.filter(differs).map((versions) => ({ field: versions.field, typed: versions.typed.join(', ') }));
+    return group
+      .filter(typedDiffersFromPresent)
+      .map((versions) => ({ field: versions.field, typed: versions.typed.join(', ') }));
   for (const versions of group) setValues(form, versions.field.name, versions.present, versions.field.kind);
   return [];
 }
 
-/** An emptied field stays in the form. Otherwise a page that shows the form again would fill it in. */
+/**
+ * Replaces the values of a field. A typed field without a value stays in the form as an empty text. If it were missing,
+ * a page that shows the form again would fill it in.
+ */
 function setValues(form: FormData, name: string, values: readonly string[], kind = 'tick'): void {
   form.delete(name);
   for (const value of values) form.append(name, value);

@@ -5,13 +5,16 @@ import { groupBy } from '@jointly/kernel';
 import type { MemberVisit } from '../visit';
 import { questionsAboutFigures } from './far-off';
 
-/** Its text is `formError.<code>`, and that of its tick box `frame.confirm.<code>`. */
+/**
+ * A question is a refusal that the person can overrule with a tick. The question's text is `formError.<code>`. The
+ * label of its tick box is `frame.confirm.<code>`.
+ */
 export interface Question extends Refusal {
-  /** What a tick agrees to, such as this amount from this member. If it changes, the question comes again. */
+  /** Identifies what the tick confirms, such as an amount and a member. If it changes, the question comes again. */
   readonly answer: string;
 }
 
-/** Gives the questions about a form. The form needs no field for the answers. */
+/** Returns the questions about a form. The tick boxes for the answers are added to the form automatically. */
 export type Ask = (form: FormData, visit: MemberVisit) => Question[] | Promise<Question[]>;
 
 /**
@@ -59,12 +62,15 @@ export async function askQuestions(
   visit: MemberVisit,
   aboutRepeat: readonly Question[] = [],
 ): Promise<Question[]> {
-  const declared = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
+  const declaredQuestions = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
   // A form's own question about a repeat can name the earlier entry, so it replaces the general one.
-  const repeats = declared.some(({ code }) => code.startsWith('REPEATED_')) ? [] : aboutRepeat;
-  const aboutFigures = questionsAboutFigures(form, visit.format);
-  const questions = uniqBy([...declared, ...repeats, ...aboutFigures], ({ path, code }) => path ?? code);
-  // The page writes the expected figures anew, and the API has no use for them.
+  const repeatQuestions = declaredQuestions.some(({ code }) => code.startsWith('REPEATED_')) ? [] : aboutRepeat;
+  const figureQuestions = questionsAboutFigures(form, visit.format);
+  const questions = uniqBy(
+    [...declaredQuestions, ...repeatQuestions, ...figureQuestions],
+    ({ path, code }) => path ?? code,
+  );
+  // The field `expected` holds the figures with which typed ones were just compared. It is not needed any more.
   form.delete('expected');
   addTickBoxes(form, questions);
   return hasAgreedToAll(form, questions) ? [] : questions;

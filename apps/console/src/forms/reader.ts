@@ -9,8 +9,8 @@ interface Row {
 /** People write zero for what costs nothing. */
 const isFree = ({ amount }: Row): boolean => Number(amount?.amount) === 0;
 
-/** The rows that are left out although something was filled in, by their input types. */
-const blankRows: Readonly<Record<string, (row: Row) => boolean>> = {
+/** For some GraphQL input types, a test that says whether a row is left out although something was filled in. */
+const blankTestsByType: Readonly<Record<string, (row: Row) => boolean>> = {
   OfferChargeInput: isFree,
   InvoiceLineInput: isFree,
   // A member's row without any quantity is skipped. If it were sent without lines, it would empty the member's basket.
@@ -20,7 +20,7 @@ const blankRows: Readonly<Record<string, (row: Row) => boolean>> = {
 
 /** Turns what people typed into values for the API, or says why it is unclear. */
 export const readerFor = (format: Formatter): FieldReader => ({
-  decimal: (text, expected, within) => format.read(text, { ...expected, isPrice: within === 'UnitPriceInput' }),
+  decimal: (text, expected, inputType) => format.read(text, { ...expected, isPrice: inputType === 'UnitPriceInput' }),
   moment: (day, edge) => format.moment(day, edge),
-  isBlank: (row, type) => blankRows[type]?.(row as Row) ?? false,
+  isBlank: (row, type) => blankTestsByType[type]?.(row as Row) ?? false,
 });

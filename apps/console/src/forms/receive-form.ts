@@ -6,30 +6,39 @@ import { findDeclaration, sendForm, type Outcome, type Sender } from './send-for
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
 
 export interface Received extends Outcome, Compared {
+  /** The cookie that remembers this form, so that a repeat is noticed. It is set if the form created something. */
   readonly cookie?: string | undefined;
 }
 
 /**
- * Sends the mutation in the field `do`. Undefined if there is none, or if the form was sent with the button `ask`, which
- * only asks for a price.
+ * Carries out the mutation that the form names in its field `do`. Before that, it merges in what other people changed
+ * while the form was open, and checks whether the same form was sent before.
+ *
+ * Returns undefined if the form names no declared mutation, or if it was sent with the button `ask`, which only asks
+ * for a price.
  */
 export async function receiveForm(
   sender: Sender,
   request: Request,
-  sent: FormData,
+  sentForm: FormData,
   render: RenderPage,
 ): Promise<Received | undefined> {
   const { member } = sender;
-  const declaration = sent.has('ask') ? undefined : findDeclaration(sender, sent);
+  const declaration = sentForm.has('ask') ? undefined : findDeclaration(sender, sentForm);
   if (!declaration) return undefined;
-  if (sent.has('lostFiles'))
-    return { form: sent, reasons: [{ ...unclear('ATTACHMENT_LOST', {}), path: readText(sent, 'lostFiles') }] };
-  const compared = await keepOthersChanges(sent, member, render);
-  if (compared.reasons.length > 0) return compared;
-  const { form } = compared;
+  // The server keeps the attachments of a refused form for a while. `lostFiles` names a field whose files are gone.
+  if (sentForm.has('lostFiles'))
+    return { form: sentForm, reasons: [{ ...unclear('ATTACHMENT_LOST', {}), path: readText(sentForm, 'lostFiles') }] };
+  const comparison = await keepOthersChanges(sentForm, member, render);
+  if (comparison.reasons.length > 0) return comparison;
+  const { form } = comparison;
   const sending = identifySending(form, member);
-  const sentBefore = readSentBefore(request);
-  const outcome = await sendForm({ ...sender, aboutRepeat: askAboutRepeat(sending, sentBefore) }, form, declaration);
-  const cookie = outcome.hasCreated ? writeSentCookie(member, [...sentBefore, sending]) : undefined;
-  return { ...compared, ...outcome, cookie };
+  const earlierSendings = readSentBefore(request);
+  const outcome = await sendForm(
+    { ...sender, aboutRepeat: askAboutRepeat(sending, earlierSendings) },
+    form,
+    declaration,
+  );
+  const cookie = outcome.hasCreated ? writeSentCookie(member, [...earlierSendings, sending]) : undefined;
+  return { ...comparison, ...outcome, cookie };
 }

@@ -40,8 +40,8 @@ export const pathInRequest = (name: string): string => name.replace(/^each\.+/, 
  * The requests that a form stands for. If it has rows and none is chosen, the rest is sent, and the API says what is
  * missing.
  */
-export function splitIntoRequests(sent: FormData): FormData[] {
-  const form = unpack(sent);
+export function splitIntoRequests(sentForm: FormData): FormData[] {
+  const form = unpack(sentForm);
   for (const [name, source] of fieldsAfter('same.', form)) form.set(name, form.get(source as string) ?? '');
   for (const [name, value] of fieldsAfter('else.', form)) if (!readText(form, name).trim()) form.set(name, value);
   const { rows, shared } = findRows(form);
@@ -50,7 +50,8 @@ export function splitIntoRequests(sent: FormData): FormData[] {
   const key = readText(form, 'idempotencyKey');
   return requests.map((fields, index) => {
     const request = toForm(fields);
-    // Without a key the API refuses the request. A made-up one would be the same for every such form.
+    // Each request gets its own idempotency key. If the form has no key, the request gets none, and the API refuses it.
+    // A key such as "-0" would be the same for all forms without a key.
     request.set('idempotencyKey', key && `${key}-${index}`);
     return request;
   });
@@ -90,14 +91,14 @@ export const fieldsAfter = (prefix: string, form: FormData): Field[] =>
 function unpack(form: FormData): FormData {
   const lists = new Set(fieldsAfter('packed.', form).map(([list]) => list));
   if (lists.size === 0) return form;
-  const whole = toForm([...form].filter(([name]) => !name.startsWith('packed.')));
+  const unpackedForm = toForm([...form].filter(([name]) => !name.startsWith('packed.')));
   for (const list of lists) {
     const rows = form.getAll(`packed.${list}`).flatMap((part) => parsedField(part) as Packed[]);
     for (const [index, row] of rows.entries())
       for (const [field, values] of Object.entries(row))
-        for (const value of [values].flat()) whole.append(`${list}.${index}.${field}`, value);
+        for (const value of [values].flat()) unpackedForm.append(`${list}.${index}.${field}`, value);
   }
-  return whole;
+  return unpackedForm;
 }
 
 /** Matches a name such as `each.payments.3.amount`, and captures the list, the row's number and the field. */
@@ -116,6 +117,7 @@ function findRows(form: FormData): { readonly rows: readonly Row[]; readonly sha
       continue;
     }
     const row = rows.get(number) ?? { list, fields: [] };
+    // `with` replaces the row's fields, any other name adds a field, and a value without a field name chooses the row.
     if (field === 'with') rows.set(number, { ...row, fields: [...new URLSearchParams(value as string)] });
     else if (field) rows.set(number, { ...row, fields: [...row.fields, [field, value]] });
     else if (value) rows.set(number, { ...row, choice: [...new URLSearchParams(value as string)] });
@@ -125,11 +127,12 @@ function findRows(form: FormData): { readonly rows: readonly Row[]; readonly sha
 
 const isQuantity = ([name, value]: Field): boolean => name.endsWith('.value') && value !== '';
 
-/** The fields of the chosen rows, numbered anew in each batch. There is always one batch. */
+/** Returns the fields of the chosen rows in batches, each numbered from 0. Without such rows, it is one empty batch. */
 function batchChosen(rows: readonly Row[], size: number): Field[][] {
-  const chosen = rows.filter(({ choice }) => choice);
-  return chosen.length === 0 ? [[]] : chunk(chosen, size).map((batch) => batch.flatMap(numberRowFields));
+  const chosenRows = rows.filter(({ choice }) => choice);
+  return chosenRows.length === 0 ? [[]] : chunk(chosenRows, size).map((batch) => batch.flatMap(numberRowFields));
 }
 
+/** Gives a row's fields their paths in the mutation's input, such as `payments.0.amount`. */
 const numberRowFields = ({ list, fields, choice = [] }: Row, index: number): Field[] =>
   [...fields, ...choice].map(([name, value]) => [name === '' ? `${list}.${index}` : `${list}.${index}.${name}`, value]);

@@ -1,4 +1,6 @@
-// Finds the rows of a form again after somebody else has added or removed some.
+// The fields in the rows of a form have numbered names, such as `lines.3.price`. The numbers shift if somebody else
+// adds or removes a row while the form is open. This file matches the rows of the form as it was opened (`first`) with
+// the rows of the form as it is now (`present`).
 import { groupBy } from '@jointly/kernel';
 import type { FirstValue } from './first-values';
 
@@ -9,13 +11,13 @@ export const findRow = (name: string): string | undefined => /^.*?\.\d+\./.exec(
 const tellsRowsApart = ({ kind, name }: FirstValue): boolean => kind === 'hidden' && !/\.(currency|unit)$/.test(name);
 
 export interface Row {
-  /** The same for one row on two pages. */
+  /** Identifies the row. It stays the same when the row's number changes. */
   readonly key: string;
-  /** Whether hidden fields, such as an article's code, say what the row is about. Otherwise only its place does. */
+  /** Whether hidden fields, such as an article's code, say what the row is about. Otherwise only its position does. */
   readonly isNamed: boolean;
 }
 
-/** The rows by the beginning of their names. */
+/** Returns the rows of a form by their prefixes, such as `lines.3.`. */
 export function listRows(values: readonly FirstValue[]): Map<string, Row> {
   const rows = new Map<string, Row>();
   const counts = new Map<string, number>();

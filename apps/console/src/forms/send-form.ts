@@ -17,7 +17,10 @@ export interface Sender {
   readonly aboutRepeat?: readonly Question[];
 }
 
-/** The declaration of the mutation in the field `do`, if it has one. People without a role can only sign out. */
+/**
+ * Returns the declaration of the mutation that the form names in its field `do`, or undefined if it is not allowed.
+ * A person without a role, a mandate or another task in the association can only sign out.
+ */
 export function findDeclaration(
   { member, forms }: Omit<Sender, 'server'>,
   form: FormData,
@@ -29,58 +32,68 @@ export function findDeclaration(
 export interface Outcome extends Pick<Sent, 'awaitsApproval'> {
   /** Empty if everything was done. */
   readonly reasons: readonly Refusal[];
+  /** The secret of a key that the form created. It is shown only once. */
   readonly secret?: string;
   readonly hasCreated?: boolean;
 }
 
-/** Runs the form's checks, and sends the form to the API, or the rows that were chosen in it. */
+/**
+ * Runs the form's checks and questions, and then sends the form to the API. A form with rows can become several
+ * requests. A refused request does not stop the others.
+ */
 export async function sendForm(sender: Sender, form: FormData, declaration: FormDeclaration): Promise<Outcome> {
   const { server, member } = sender;
-  const checked = await runChecks(declaration, form, member);
-  if (!(checked instanceof FormData)) return { reasons: [checked] };
+  const checkedForm = await runChecks(declaration, form, member);
+  if (!(checkedForm instanceof FormData)) return { reasons: [checkedForm] };
   const questions = await askQuestions(declaration, form, member, sender.aboutRepeat);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   let hasCreated = false;
-  for (const request of splitIntoRequests(checked)) {
-    // A row can have a mutation of its own, which stands before that of the form.
+  for (const request of splitIntoRequests(checkedForm)) {
+    // A row can name a mutation of its own, which is sent in place of the form's mutation.
     const { mutation } = findDeclaration(sender, request) ?? declaration;
-    const sent = await server.act(mutation, request, readerFor(member.format));
+    const result = await server.act(mutation, request, readerFor(member.format));
     // Of several requests, a certain `true` outweighs `'unknown'`.
-    if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
-    if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
-    hasCreated ||= Boolean(sent.createdId);
-    completeNextPage(form, sent);
+    if (result.awaitsApproval && awaitsApproval !== true) awaitsApproval = result.awaitsApproval;
+    if (result.secret) return { reasons, awaitsApproval, secret: result.secret };
+    hasCreated ||= Boolean(result.createdId);
+    completeNextPage(form, result);
     // A form that was not split is its own request, and its refusals need not name a row.
-    for (const reason of sent.refused)
-      reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
+    for (const reason of result.refused)
+      reasons.push({ ...reason, about: request === checkedForm ? undefined : nameRow(request, reason) });
   }
   if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval, hasCreated };
   return { ...(await sendFollowUp({ ...sender, aboutRepeat: [] }, form)), hasCreated };
 }
 
-/** Takes the step of a `FollowUpButton`. The form itself is saved, so nothing is refused any more. */
+/**
+ * Sends the second mutation of a button such as "Save and close". The button puts that mutation's fields into the field
+ * `followUp`, as JSON. The form itself is saved already. So a refusal of the follow-up is not returned, but becomes the
+ * notice on the next page (`notice.done`).
+ */
 async function sendFollowUp(sender: Sender, form: FormData): Promise<Outcome> {
   const { t, format } = sender.member;
   const fields = Object.entries(parsedField(form.get('followUp')));
-  const next = toForm(fields.map(([name, value]) => [name, String(value)]));
-  next.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
-  const declaration = findDeclaration(sender, next);
-  const sent: Outcome = declaration ? await sendForm(sender, next, declaration) : { reasons: [] };
-  const refusalText = sent.reasons.map((reason) => format.refusal(reason)).join(' ');
+  const followUpForm = toForm(fields.map(([name, value]) => [name, String(value)]));
+  followUpForm.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
+  const declaration = findDeclaration(sender, followUpForm);
+  const result: Outcome = declaration ? await sendForm(sender, followUpForm, declaration) : { reasons: [] };
+  const refusalText = result.reasons.map((reason) => format.refusal(reason)).join(' ');
   if (refusalText) {
     form.set('notice.done', t('frame.followUpRefused', { why: refusalText }));
   } else {
     // The follow-up decides which page comes next, and what it says.
-    for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));
+    for (const name of ['do', 'then', 'notice.done'])
+      if (followUpForm.has(name)) form.set(name, readText(followUpForm, name));
   }
-  return { ...sent, reasons: [] };
+  return { ...result, reasons: [] };
 }
 
 /**
- * Puts the id of what was created into the fields `then` and `followUp`. If the next page's address has parameters, it
- * also gets the numbers of members that an imported list added and changed.
+ * Fills the API's result into the form. The field `then` is the address of the next page. In `then` and `followUp`, the
+ * id of what was created replaces `{id}`. After the import of a list, an address with parameters also gets the numbers
+ * of added and changed members.
  */
 function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
   for (const name of ['then', 'followUp'])

@@ -9,12 +9,12 @@ import { question, type Question } from './questions';
 const mostRemembered = 8;
 const secondsRemembered = 3_600;
 
-/** These fields differ between two sendings of what is the same entry. */
-const besideTheEntry = /^(idempotencyKey|agreed|asked|expected|firstValues|then|followUp|notice\..*|keptFiles\..*)$/;
+/** Matches the fields that are ignored in the comparison, because they can differ although the same was entered. */
+const ignoredFields = /^(idempotencyKey|agreed|asked|expected|firstValues|then|followUp|notice\..*|keptFiles\..*)$/;
 
 const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value), 'hex').slice(0, 12);
 
-/** What a form enters, and which sending of it this is. */
+/** Identifies one submission of a form. */
 export interface Sending {
   /** A hash of the person and of what they entered. */
   readonly entry: string;
@@ -23,18 +23,21 @@ export interface Sending {
 }
 
 export function identifySending(form: FormData, { who }: MemberVisit): Sending {
-  const fields = [...form].filter(([name]) => !besideTheEntry.test(name));
+  const fields = [...form].filter(([name]) => !ignoredFields.test(name));
   const values = fields.map(([name, value]) => [name, typeof value === 'string' ? value : value.size]);
   return { entry: shortHash([who.me?.person?.id, values]), key: shortHash(readText(form, 'idempotencyKey')) };
 }
 
 export function readSentBefore({ headers }: Request): Sending[] {
   // The cookie has `<entry>-<key>` for each sending, and each hash has twelve characters.
-  const remembered = readCookie(headers, 'sent')?.match(/\w{12}-\w{12}/g) ?? [];
-  return remembered.map((text) => ({ entry: text.slice(0, 12), key: text.slice(13) }));
+  const rememberedTexts = readCookie(headers, 'sent')?.match(/\w{12}-\w{12}/g) ?? [];
+  return rememberedTexts.map((text) => ({ entry: text.slice(0, 12), key: text.slice(13) }));
 }
 
-/** A form with the same key is a retry, which the API records only once. */
+/**
+ * Returns a question if the person has entered the same before. There is no question if the idempotency key is the
+ * same too. That is a retry, which the API records only once.
+ */
 export function askAboutRepeat({ entry, key }: Sending, sentBefore: readonly Sending[]): Question[] {
   const withSameEntry = sentBefore.filter((earlier) => earlier.entry === entry);
   const isRepeated = withSameEntry.length > 0 && withSameEntry.every((earlier) => earlier.key !== key);

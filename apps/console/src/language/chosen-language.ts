@@ -1,4 +1,4 @@
-// The language in which a person reads the pages. It is also that of their messages.
+// The language in which a person reads the pages. Their messages are written in the same language.
 import { randomUUID } from 'node:crypto';
 import type { Server } from '@jointly/console-contract';
 import { languageTags, translatorFor } from '@jointly/languages';
@@ -11,11 +11,14 @@ import { readCookie, withCookie } from '../cookies/cookies';
 
 const secondsPerYear = 31_536_000;
 
-/** The names of the languages in themselves, by their tags. */
+/** Returns each language's own name by its tag, such as "Français" for `fr`. */
 export const languageNames = (): Record<string, string> =>
   Object.fromEntries(languageTags().map((tag) => [tag, translatorFor(tag).languageName]));
 
-/** The field `language` of `chooseMessages`. It takes only a code of two letters, so other tags give no field. */
+/**
+ * Returns the field `language` for the mutation `chooseMessages`: "es-MX" gives `{ language: 'es' }`. The mutation
+ * takes only codes of two letters, so a tag with a longer code gives `{}`.
+ */
 export const languageOfMessages = (tag: string) => (/^..\b/.test(tag) ? { language: tag.slice(0, 2) } : {});
 
 type StoppedChannels = { readonly myMessages: { readonly stopped: readonly string[] } | null } | null;
@@ -27,8 +30,8 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   for (const [name, value] of Object.entries(fields)) form.set(name, value);
   const { data, errors } = await server.ask('{ myMessages { stopped } }');
   // `chooseMessages` replaces the list of stopped channels. So the present list has to be known, and is sent again.
-  const unavailable = unavailableBy(errors);
-  if (unavailable) throw unavailable;
+  const temporaryFault = unavailableBy(errors);
+  if (temporaryFault) throw temporaryFault;
   for (const channel of (data as StoppedChannels)?.myMessages?.stopped ?? []) form.append('stopped', channel);
   const format = new Formatter(translatorFor(language), 'UTC', server.now);
   await server.act('chooseMessages', form, readerFor(format));
@@ -44,11 +47,11 @@ export async function switchLanguage(request: Request, server: Server, language:
   return withCookie(page, `language=${language}; Path=/; Max-Age=${secondsPerYear}; SameSite=Lax`);
 }
 
-/** Messages follow the language in which the person reads the pages. */
+/** Records the language of this page as the language of the person's messages, if the two differ. */
 export async function adoptLanguage({ headers }: Request, server: Server, { t, who }: MemberVisit): Promise<void> {
-  // Pages are in English also for browsers that ask for a language without a file. So English has to be chosen.
+  // English is also the fallback for languages without a translation. So it counts only if the person chose it.
   const isWanted = t.language !== 'en' || readCookie(headers, 'language');
-  const isKnown = who.myMessages?.language === languageOfMessages(t.language).language;
-  // The page is shown also while nothing can be recorded.
-  if (isWanted && !isKnown) await recordLanguage(server, t.language).catch(() => undefined);
+  const isRecorded = who.myMessages?.language === languageOfMessages(t.language).language;
+  // A failure is ignored, because the page has to be shown even while nothing can be recorded.
+  if (isWanted && !isRecorded) await recordLanguage(server, t.language).catch(() => undefined);
 }
