@@ -57,7 +57,7 @@ import { roundSummary } from './order-round/summary';
 import { markSummary } from './quality-mark/summary';
 import { assetSummary } from './shared-asset/summary';
 
-/** The audit pages replay a joint action with the summary of its kind. The keys are the prefixes of their ids. */
+/** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
 const audit = auditPages({
   purchase: purchaseSummary,
   round: roundSummary,
@@ -75,10 +75,10 @@ const consortia: Page = (visit, ...path) => {
   return withEdit(consortium)(visit, ...path);
 };
 
-/** All pages within an association, by the first part of their path. */
+/** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
 export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
-  actions, // saved links lead from here to the joint actions
+  actions, // redirects old links to the pages of joint actions
   tasks,
   edit: needsId(edit), // corrects the title and the other texts of anything
   rounds: withEdit(rounds),

@@ -1,4 +1,5 @@
-// Officers invite an auditor, end a permit, and see what auditors looked at.
+// On these pages, officers invite an auditor, end a permit, and see what auditors looked at. A permit lets an auditor
+// read the log. The log records each reading under a permit, in entries with the topic `LOOKS`.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
 import { joinWithDots } from '../../texts/join';

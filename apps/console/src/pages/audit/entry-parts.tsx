@@ -84,7 +84,8 @@ export function describeEntry(visit: Visit, { type, values, sequence, decisions 
   const rejection = isRejection && decisions.find((decision) => decision.sequence === sequence);
   if (rejection && isWithdrawal(rejection, decisions))
     return visit.t('audit.entry.withdrawal', { name: describeActor(visit, rejection.person) });
-  // Codes and numbers are passed on as they are, because the sentence puts them into words itself.
+  // Each type of event has a sentence with placeholders, which are named after the event's fields. A value with a
+  // `text`, such as a code or a number, is passed on as it is, because the sentence puts it into words itself.
   const fillPlaceholder = (name: string) =>
     values
       .filter(({ field }) => field === name)
@@ -98,6 +99,7 @@ export const describeWithLink = (visit: MemberVisit, entry: Entry) => (
   <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>
 );
 
+/** Returns the person's name. An entry without a person is described as automatic. */
 export const describeActor = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
   person ? format.name(person) : t('audit.entry.automatic');
 

@@ -72,7 +72,10 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   );
 };
 
-/** The review and approvals can link to entries that were recorded outside the period of the viewer's permit. */
+/**
+ * The page that says that an entry is outside the viewer's permit. Auditors can get here, because the review and
+ * approvals can link to entries that were recorded outside the permit's period.
+ */
 function outsidePermitPage(visit: AuditVisit, number: string) {
   const notice = <Notice>{visit.t('audit.entry.outside', { number })}</Notice>;
   return { ...inAuditFrame(visit, { tab: 'history' }, notice), status: 404 };
@@ -91,7 +94,7 @@ const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
 /** Links to the replay at this entry, and to the history of similar entries. */
 function renderLinks(visit: AuditVisit, { within, sequence, type, topic }: Entry) {
   const { t } = visit;
-  // Entries of these topics belong to no joint action.
+  // `within` is usually the entry's joint action. But entries of these topics belong to no joint action.
   const actionId = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
   const replaySubject = topic === 'MONEY' && visit.access.isFull ? 'books' : actionId;
   return (

@@ -43,7 +43,10 @@ const SaveLink = ({ children, ...attributes }: JSX.IntrinsicElements['a']) => (
   </a>
 );
 
-/** The text is in the link, so that a checkpoint saved after the export is not newer than the export. */
+/**
+ * Builds a link that contains the text itself. The checkpoint is thus the one from when the page was loaded. Even if it
+ * is saved after the log was downloaded, it is not newer than that log.
+ */
 const toDataUrl = (text: string): string => `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
 
 export const logExport: AuditPage = async (visit) => {

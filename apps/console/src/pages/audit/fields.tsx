@@ -32,9 +32,10 @@ export const recordedFields = graphql(
   [valueFields],
 );
 
+/** `after` has the field's values. In a list of changes, `before` has the values that it had before the event. */
 type Field = ResultOf<typeof recordedFields>;
 
-/** Most fields have the label that approvals use. The fields of states and books have texts of their own. */
+/** Returns a field's heading. It is the text `audit.field.<name>` if that exists, or else the label in approvals. */
 const getHeading = (visit: Visit, labelled: Pick<Field, 'field' | 'label'>): string =>
   visit.t.optional(`audit.field.${labelled.field.replaceAll('.', '_')}`) ?? getLabel(visit, labelled);
 
@@ -51,7 +52,10 @@ function withAccountNames({ t }: Visit, field: Field): Field {
   return { ...field, before: field.before.map(nameAccount), after: field.after.map(nameAccount) };
 }
 
-/** A list with only one row is recognised by its cells, whose names differ from the name of the list. */
+/**
+ * Whether the fields of one name are the rows of a list. A list with only one row is recognised by its cells, whose
+ * names differ from the name of the list.
+ */
 function isList(group: FieldGroup<Field>): boolean {
   const [firstRow] = group;
   return group.length > 1 || firstRow.after.some((cell) => cell.field !== firstRow.field);
@@ -101,7 +105,7 @@ function Values({ title, of: fields }: FieldsProps) {
   );
 }
 
-/** With more columns, a table would not fit on a laptop. The other values share the last one. */
+/** With more columns, a table would not fit on a laptop. The remaining cells of a row share the last column. */
 const mostColumns = 6;
 
 /** A column for the cells of one name. An amount is returned as money, so that the table formats it. */

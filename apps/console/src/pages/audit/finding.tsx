@@ -35,7 +35,7 @@ export async function singleFindingPage(visit: AuditVisit, id: string) {
   const { t, linkTo } = visit;
   const { finding } = await visit.query(document, { id });
   if (!finding) return undefined;
-  const { rule, events, linked } = finding;
+  const { rule, events, linked: linkedParts } = finding;
   return withHeader(
     {
       back: [linkTo('audit', 'findings'), t('audit.tabs.findings')],
@@ -55,7 +55,7 @@ export async function singleFindingPage(visit: AuditVisit, id: string) {
         <Card title={t('findings.events')} isFlush>
           <EntryList of={events} />
         </Card>
-        {linked.map(
+        {linkedParts.map(
           ({ title, action }) =>
             action && (
               <a href={linkTo(action.__typename === 'OrderRound' ? 'rounds' : 'purchases', action.id)}>{title}</a>

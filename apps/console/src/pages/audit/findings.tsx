@@ -39,17 +39,19 @@ export async function listFindings(visit: AuditVisit, isShown = (_finding: Findi
       <Notice>
         {t('findings.help')} {!access.isFull && t('findings.limited')}
       </Notice>
-      {groups.map(({ rule, count, findings: latest }) => (
+      {groups.map(({ rule, count, findings: latestFindings }) => (
         <Card
           id={rule.toLowerCase()}
           title={t(`findings.title.${rule}`)}
-          count={latest.filter(isShown).length}
+          count={latestFindings.filter(isShown).length}
           note={`${t(`findings.rule.${rule}`)} ${t(`findings.innocent.${rule}`)}`}
         >
-          {latest.filter(isShown).map((finding) => (
+          {latestFindings.filter(isShown).map((finding) => (
             <Summary of={finding} />
           ))}
-          {count > latest.length && <small>{t('findings.onlyLatest', { shown: latest.length, count })}</small>}
+          {count > latestFindings.length && (
+            <small>{t('findings.onlyLatest', { shown: latestFindings.length, count })}</small>
+          )}
         </Card>
       ))}
       {groups.length === 0 && (

@@ -48,7 +48,10 @@ const tabs: readonly Tab[] = [
   'auditors',
 ];
 
-/** A permit that is limited to some joint actions doesn't cover the tabs that show the association's books. */
+/**
+ * Whether the viewer's permit covers a tab. `actionCount` is set if the permit is limited to some joint actions. Such a
+ * permit doesn't cover the tabs that show the association's books.
+ */
 export const isOpenTo = ({ actionCount }: Access, tab: Tab): boolean =>
   !actionCount || (tab !== 'review' && tab !== 'recompute');
 

@@ -73,7 +73,7 @@ export const entriesDocument = graphql(
 
 type Filter = Omit<VariablesOf<typeof entriesDocument>, 'first' | 'after'>;
 
-/** The topics that are shown by default. Sign-ins, messages and auditors' looks would bury them, and are left out. */
+/** The topics that are shown by default. The many entries on sign-ins, messages and auditors' readings are left out. */
 const usualTopics = [
   'BUYING',
   'EQUIPMENT',
@@ -102,6 +102,7 @@ function readFilter(visit: AuditVisit, subjects: Subjects) {
   const defaultTopics = type ? null : [...usualTopics];
   // A permit that is limited to some joint actions does not cover the history of the whole association.
   const defaultAboutId = access.actionCount ? subjects.actions[0]?.id : null;
+  // "Bookkeeping" means the events that follow automatically from what people did, or from time.
   const filter: Filter = {
     aboutId: readId(visit, 'about') ?? defaultAboutId ?? null,
     personId: readId(visit, 'person') ?? null,
@@ -124,6 +125,7 @@ export const history: AuditPage = async (visit) => {
   const isTooLong = isDownload(visit) && total > mostEntriesInFile;
   const sendsFile = findFormat(address) && rows && !isTooLong;
   const sheet = sendsFile && (await beginHistoryFile(visit, filter));
+  // Rendering `Download` makes the server send the file in place of the page.
   if (sheet) return inAuditFrame(visit, { tab: 'history' }, <Download sheet={() => sheet} />);
   const body = (
     <>

@@ -28,7 +28,10 @@ const pagesByPath: Readonly<Record<string, AuditPage>> = {
   auditors,
 };
 
-/** The pages for auditors, which coordinators and treasurers can read too. */
+/**
+ * The pages for auditors, which coordinators and treasurers can read too.
+ * @param summaries for each kind of joint action, the function that loads the summary that the replay shows
+ */
 export function auditPages(summaries: SummaryLoaders): Page {
   return async (visit, part = '', ...path) => {
     const { auditAccess: access } = await visit.query(accessDocument);

@@ -42,17 +42,18 @@ const document = graphql(`
  */
 export async function invite(visit: AuditVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
-  const isKnown = address.searchParams.has('known') || address.searchParams.has('q');
-  const people = isKnown ? await loadKnownPeople(visit) : undefined;
+  // `q` is the search among known people.
+  const choosesKnownPerson = address.searchParams.has('known') || address.searchParams.has('q');
+  const people = choosesKnownPerson ? await loadKnownPeople(visit) : undefined;
   const { actions } = await loadSubjects(visit);
   const title = t('audit.invite.title');
   const back = linkTo('audit', 'auditors');
   const tabs = [
-    { href: linkTo('audit', 'auditors', 'new'), label: t('audit.invite.newPerson'), isCurrent: !isKnown },
+    { href: linkTo('audit', 'auditors', 'new'), label: t('audit.invite.newPerson'), isCurrent: !choosesKnownPerson },
     {
       href: linkWith(visit, ['auditors', 'new'], { known: '1' }),
       label: t('audit.invite.knownPerson'),
-      isCurrent: isKnown,
+      isCurrent: choosesKnownPerson,
     },
   ];
   return withHeader(
@@ -95,7 +96,7 @@ async function loadKnownPeople(visit: AuditVisit): Promise<Record<string, string
 }
 
 function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
-  const { t, refused } = useVisit();
+  const { t, refused: refusedSubmission } = useVisit();
   return (
     <>
       <Input
@@ -111,7 +112,7 @@ function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
         <Input name="scope.end" day="end" label={t('audit.permit.to')} />
       </FieldGroup>
       {actions.length > 0 && (
-        <details open={refused?.form.has('scope.actions')}>
+        <details open={refusedSubmission?.form.has('scope.actions')}>
           <summary>{t('audit.invite.actions')}</summary>
           <Stack isTight>
             {actions.map(({ id, name }) => (

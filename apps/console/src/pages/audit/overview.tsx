@@ -5,6 +5,8 @@ import { useMemberVisit } from '../../visit';
 import { inAuditFrame, isOpenTo, type Access, type AuditPage } from './frame';
 import { getUsualDays } from './review';
 
+// A permit has an `actionCount` if it is limited to some joint actions. It then does not cover the books.
+
 const steps = ['review', 'findings', 'savings', 'history', 'recompute', 'replay', 'export', 'report'] as const;
 
 export const overview: AuditPage = (visit) => {

@@ -28,6 +28,10 @@ interface Moment {
   readonly state: readonly unknown[];
 }
 
+/**
+ * Loads the summary of a joint action at a past moment, and what the last event before that moment changed in it.
+ * Returns undefined if the id is not that of a joint action, or if the joint action did not exist yet.
+ */
 export async function loadPastAction(
   visit: AuditVisit,
   actionId: string,
@@ -38,13 +42,14 @@ export async function loadPastAction(
   const loadSummary = visit.summaries[kind];
   if (!loadSummary || state.length === 0) return undefined;
   const loadSummaryAfter = (sequence: number, moment: string) => {
+    // This `query` answers as if the log ended with the given event, so the usual loader returns the past summary.
     const query = visit.queryAt({ actionId, upTo: sequence, asOf: moment });
     return loadSummary({ ...visit, query }, actionId, moment);
   };
   const summary = await loadSummaryAfter(upTo, asOf);
   if (!summary) return undefined;
   if (!lastEntry) return { summary, changes: [] };
-  // Time and later payments change figures too, so the event is compared at its own moment.
+  // Time and later payments change figures too. So both summaries are loaded for the moment of the event.
   const { sequence, recordedAt } = lastEntry;
   const isSameMoment = sequence === upTo && recordedAt === asOf;
   const after = isSameMoment ? summary : await loadSummaryAfter(sequence, recordedAt);
@@ -66,7 +71,7 @@ const listColumns = ({ columns }: SummaryList) =>
     column ? [{ name, label: column.label, read: getReader(column) }] : [],
   );
 
-/** The first column names a row. A row is identified by its id, or else by its position. */
+/** Lists a list's cells. The first column only names the rows. A row is identified by its id, or else its position. */
 function listCells({ format }: Visit, list: SummaryList): ShownValue[] {
   const [nameColumn, ...valueColumns] = listColumns(list);
   return list.rows.flatMap((row, index) => {
@@ -122,7 +127,7 @@ export function ActionChanges({ of: changes }: { readonly of: readonly Change[] 
   );
 }
 
-/** Columns that are still empty are left out. */
+/** Shows one list of a summary as a table. Columns that are still empty are left out. */
 function List({ list, id }: { readonly list: SummaryList; readonly id: string }) {
   const { format } = useVisit();
   const { title, rows } = list;

@@ -1,4 +1,5 @@
-// The books and results of a period, recomputed from the log, beside the figures of the server.
+// This page recomputes the books and results of a period from the log, and compares them with the figures that the
+// server has for the period (`shown`). It also compares those with the results report, which counts later entries too.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Facts, Card, LinkButton, Notice, Row } from '../../components';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
@@ -28,7 +29,7 @@ const reportDocument = graphql(`
   }
 `);
 
-type Reported = ResultField<typeof reportDocument, 'results'>['total'];
+type ReportTotals = ResultField<typeof reportDocument, 'results'>['total'];
 
 export const recompute: AuditPage = async (visit) => {
   if (!isOpenTo(visit.access, 'recompute')) return undefined;
@@ -52,7 +53,7 @@ async function loadComparison(visit: AuditVisit, start: string, end: string) {
   try {
     const { replayPeriod: period } = await visit.query(periodDocument, { start, end });
     if (!period) return t('audit.replay.nothingYet', { day: format.lastDay(end) });
-    return <Comparison period={period} reported={await loadReported(visit, start, end)} />;
+    return <Comparison period={period} reported={await loadReportTotals(visit, start, end)} />;
   } catch (error) {
     if (isArgumentRefused(error, 'end')) return t('recompute.tooLong');
     throw error;
@@ -60,7 +61,7 @@ async function loadComparison(visit: AuditVisit, start: string, end: string) {
 }
 
 /** Loads the totals that the results report shows. Returns undefined if the period is too long for a report. */
-async function loadReported(visit: AuditVisit, start: string, end: string): Promise<Reported | undefined> {
+async function loadReportTotals(visit: AuditVisit, start: string, end: string): Promise<ReportTotals | undefined> {
   try {
     return (await visit.query(reportDocument, { start, end })).results?.total;
   } catch (error) {
@@ -71,13 +72,13 @@ async function loadReported(visit: AuditVisit, start: string, end: string): Prom
 
 interface ComparisonProps {
   readonly period: ReplayedPeriod;
-  readonly reported: Reported | undefined;
+  readonly reported: ReportTotals | undefined;
 }
 
 function Comparison({ period, reported }: ComparisonProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  // What is "given" was taken over from the server, and was not recomputed.
+  // The three `given…` fields count the things that were taken over from the server, and were not recomputed.
   const { agrees, asOf, givenBalances: balances, givenActions: actions, givenCommitments: commitments } = period;
   return (
     <>
@@ -103,7 +104,7 @@ function Comparison({ period, reported }: ComparisonProps) {
 }
 
 /** Whether the association's totals for the period are those of the report. A share is `k` out of `n`. */
-function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }: Reported): boolean {
+function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }: ReportTotals): boolean {
   const totalAmounts = period.amounts.filter(({ party }) => !party);
   const totalCounts = period.counts.filter(({ party }) => !party);
   const hasCount = (countName: string, count: number) =>
@@ -117,8 +118,11 @@ function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }:
   );
 }
 
-/** The report also counts what was recorded after the period. Nothing is shown if that changes no figure. */
-function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; readonly reported: Reported }) {
+/**
+ * Shows the totals of the results report, if they differ from those above. They can differ because the report also
+ * counts what was recorded after the period. `kept` is the share of commitments that were kept.
+ */
+function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; readonly reported: ReportTotals }) {
   const { t } = useMemberVisit();
   if (agreesWithReport(period, reported)) return null;
   const { saved, participants, kept } = reported;
@@ -136,7 +140,7 @@ function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; r
   );
 }
 
-/** Says on a replay of the books or the indicators that it begins with the period of the permit. */
+/** Tells an auditor with a limited permit that a replay of the books or indicators begins with the permit's period. */
 export function OpeningNotice({ access, of: subject }: { readonly access: Access; readonly of: string | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
   const isBooksOrIndicators = subject === 'books' || subject === 'indicators' || subject?.startsWith('enterprise_');

@@ -73,6 +73,11 @@ const indicatorsDocument = graphql(
   [replayFields],
 );
 
+/**
+ * `state` has the subject's fields at the moment `asOf`, and `cut` names the lists in it that were shortened.
+ * `lastEntry` is the last event up to that moment, and `changes` has the fields that this event changed. `previous` and
+ * `next` are the sequence numbers of the neighbouring events. `action` is set if the subject is a joint action.
+ */
 type Replay = ResultOf<typeof replayFields> & { readonly action?: PastAction | undefined };
 
 /** Returns the names of the subjects that the viewer may replay, by subject. */
@@ -137,9 +142,9 @@ async function loadReplay(visit: AuditVisit, subject: string, end: string | null
   const moment = { asOf: end && lastMomentBefore(end), sequence: readSequence(visit) };
   try {
     const data = await queryReplay(visit, subject, moment);
-    const replayed = unlessWithheld(() => data.replay);
-    if (!replayed) return visit.t('audit.outsidePeriod');
-    return { ...replayed, action: await loadPastAction(visit, subject, replayed) };
+    const loadedReplay = unlessWithheld(() => data.replay);
+    if (!loadedReplay) return visit.t('audit.outsidePeriod');
+    return { ...loadedReplay, action: await loadPastAction(visit, subject, loadedReplay) };
   } catch (error) {
     if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence')
       return visit.t('audit.replay.tooLong');
@@ -204,7 +209,7 @@ function PastState({ subject, name, replay }: PastProps) {
       </Card>
     );
   const hasChanges = (action?.changes ?? changes).length > 0;
-  const lastEvent = (
+  const lastEntryCard = (
     <Card
       title={t('audit.replay.lastEntry')}
       note={formatMoment(visit, lastEntry.recordedAt)}
@@ -222,11 +227,11 @@ function PastState({ subject, name, replay }: PastProps) {
   );
   return action ? (
     <ActionSummary title={title} of={action.summary}>
-      {lastEvent}
+      {lastEntryCard}
     </ActionSummary>
   ) : (
     <Fields title={title} of={state} cut={cut}>
-      {lastEvent}
+      {lastEntryCard}
     </Fields>
   );
 }

@@ -1,4 +1,6 @@
 // The report to print, for a period: what was verified, totals, the marks of the review, findings, and the checkpoint.
+// The review lists the money that left the books, and marks the lines that deserve a look. A checkpoint is a signed
+// note with the size and the hash of the log.
 import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import type { JSX } from 'preact';
@@ -97,7 +99,10 @@ const actionsDocument = graphql(
   [savingFields],
 );
 
-/** Lists the savings with their labels. If they are those of one joint action, each label begins with its `title`. */
+/**
+ * Lists the lines of a saving: what members saved, the costs that the association bore, the resulting saving, and the
+ * savings that are only estimated. For one joint action, pass its `title`, with which each label then begins.
+ */
 function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
   const lines = [
     [t('saving.membersSaved'), isZero(row.borneByAssociation) ? undefined : row.membersSaved],
@@ -108,7 +113,7 @@ function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, 
   return lines.map(([label, amount]) => [joinWithDots(title, label), amount] as const);
 }
 
-/** A permit that is limited to some joint actions does not cover the books, so its report has only their savings. */
+/** Shows the savings of each joint action. It is for a permit that covers some joint actions, but not the books. */
 async function loadSavingsOfActions(visit: AuditVisit) {
   const { jointActions } = await visit.query(actionsDocument);
   const lines = orThrow(jointActions, 'the joint actions').nodes.flatMap(({ title, results }) =>
@@ -120,6 +125,7 @@ async function loadSavingsOfActions(visit: AuditVisit) {
 /** Shows the savings and the money of the period, the sums of the review, and the review's marked lines. */
 async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const { t, format, access } = visit;
+  // The API gives only today's balances, so they are shown only if the period reaches until today.
   const isUntilToday = access.isFull && end > format.now;
   const { results, cashBookTotals, bookSummary } = await visit.query(totalsDocument, { start, end, isUntilToday });
   const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, 100, after));
@@ -168,7 +174,7 @@ export const report: AuditPage = async (visit) => {
   if (!start || !end || end <= start) return inFrame();
   const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoneySection(visit, start, end));
   const findings = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);
-  // The checkpoint comes last, so that it covers all that the report shows.
+  // The checkpoint is loaded last, so that it covers all that the report shows.
   const { checkpoint, logCheck } = await visit.query(document);
   return inFrame(
     <PrintSheet

@@ -58,7 +58,7 @@ export async function loadTotals(visit: MemberVisit, period: Record<'start' | 'e
   return auditAccess.reviewTotals;
 }
 
-/** The name of a part in the address. */
+/** Returns the key by which the address selects a part, in its parameter `show`. */
 export const keyOfPart = ({ group, routine }: Part): string => (routine ?? group ?? '').toLowerCase();
 
 export const nameOfPart = ({ t }: MemberVisit, { group, routine }: Part): string =>

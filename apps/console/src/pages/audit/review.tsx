@@ -162,7 +162,10 @@ function buildFileCells(visit: AuditVisit): FileCells<Line> {
   };
 }
 
-/** An automatic posting names the people whose decision led to it. */
+/**
+ * Writes the note below a line: its joint action, its event, and the people who decided. An automatic posting has a
+ * `cause`, which is the entry that led to it. The note then names the people who decided that entry.
+ */
 function describeLine(visit: AuditVisit, { group, entry, cause }: Line): string {
   const { t } = visit;
   return joinWithDots(

@@ -101,6 +101,10 @@ const document = graphql(
   [entryFields],
 );
 
+/**
+ * One level of the trace. `total` is its saving, and `parts` are the joint actions or members that make it up. `totals`
+ * splits the savings by their basis, which is the kind of evidence for the price alone. `within` is the joint action.
+ */
 type Trace = ResultField<typeof document, 'savingTrace'>;
 
 /** The three levels are at `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
@@ -133,7 +137,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   return inAuditFrame(visit, { tab: 'savings' }, body);
 };
 
-/** A limited permit does not cover the association's total, so the auditor first chooses a joint action. */
+/** Lists the joint actions to choose from. A limited permit does not cover the association's total. */
 async function listPermittedActions(visit: AuditVisit) {
   const { t, linkTo } = visit;
   const { actions } = await loadSubjects(visit);
@@ -183,17 +187,17 @@ function partColumn(
   };
 }
 
-/** The figure that other pages show, with the joint actions or the members that it consists of. */
+/** Shows the saving as other pages state it, with the joint actions or the members that it consists of. */
 function Total({ trace: { total, parts }, path }: TraceProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const borne = unlessZero(total.borneByAssociation);
+  const costBorneByAssociation = unlessZero(total.borneByAssociation);
   const associationBoreCosts = parts.some(({ borneByAssociation }) => !isZero(borneByAssociation));
   return (
     <Table<Trace['parts'][number]>
       id="total"
       title={t('results.saved')}
-      note={borne && `${t('results.borne')} ${format.money(borne)}`}
+      note={costBorneByAssociation && `${t('results.borne')} ${format.money(costBorneByAssociation)}`}
       action={<Figure value={total.saved} />}
       rows={parts}
       hasSearch={parts.length > 10}

@@ -42,7 +42,7 @@ export async function loadSubjects(visit: AuditVisit, chosenId?: string): Promis
   return orThrow(auditSubjects, 'the subjects of the audit');
 }
 
-/** Narrows the lists of a form where they are too long to show whole. */
+/** A field to search the subjects by name. It is shown if they are too many to list, or if a search is active. */
 export function NameSearch({ of: subjects }: { readonly of: Subjects }) {
   const { t, address } = useVisit();
   const value = address.searchParams.get('name') ?? '';

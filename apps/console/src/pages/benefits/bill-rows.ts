@@ -36,7 +36,7 @@ function sumUnpaid(items: readonly Item[]) {
   return sum(openDebts.map(({ open }) => open));
 }
 
-/** Links to the item's row in the statement. The statement begins on the item's day, so that row is on sheet one. */
+/** Links to the item's row in the statement. The statement starts on the item's day, so the row is on page one. */
 function linkToStatement({ linkTo, format }: MemberVisit, partyId: string, { id, book, datedAt }: Item): string {
   const statement = linkTo('print', 'statement', partyId);
   const query = new URLSearchParams({ from: format.field(datedAt), ...(book && { book: book.id }) });
@@ -44,8 +44,8 @@ function linkToStatement({ linkTo, format }: MemberVisit, partyId: string, { id,
 }
 
 function buildWriteOffRows({ t }: MemberVisit, { items, name }: Group): BillRow[] {
-  const writtenOff = sum(items.map((item) => withSign(item, item.writtenOff)));
-  return writtenOff ? [{ name: t('benefits.writtenOff'), note: name, amount: negate(writtenOff) }] : [];
+  const writtenOffAmount = sum(items.map((item) => withSign(item, item.writtenOff)));
+  return writtenOffAmount ? [{ name: t('benefits.writtenOff'), note: name, amount: negate(writtenOffAmount) }] : [];
 }
 
 function nameItem({ t }: MemberVisit, item: Item): string {
@@ -72,23 +72,29 @@ function buildItemGroups(visit: MemberVisit, partyId: string, items: readonly It
 }
 
 /**
- * Lists the invoices that deduct the member's prepayments, until those are used up. A replaced invoice deducts nothing.
- * An invoice that is issued again may state a prepayment that is billed with that invoice, and doesn't deduct it.
+ * Lists the invoices from which a prepayment is deducted. It goes through the invoices in order, until the prepayments
+ * on the member's account are used up. A replaced invoice deducts nothing.
+ *
+ * An invoice that was issued again may state a prepayment that is billed with that same invoice. Such a prepayment is
+ * not deducted.
  */
 function listDeductingInvoices(invoices: readonly Invoice[], items: readonly Item[]): Invoice[] {
   const prepayments = items.filter(({ isPrepayment }) => isPrepayment);
-  let undeducted = sum(prepayments.map((item) => withSign(item, item.originalAmount)));
-  const deducting: Invoice[] = [];
+  let undeductedAmount = sum(prepayments.map((item) => withSign(item, item.originalAmount)));
+  const deductingInvoices: Invoice[] = [];
   for (const invoice of invoices) {
-    if (!undeducted || !isAboveZero(undeducted)) break;
+    if (!undeductedAmount || !isAboveZero(undeductedAmount)) break;
     if (!invoice.prepaid || invoice.replacedByNumber) continue;
-    undeducted = subtract(undeducted, invoice.prepaid);
-    deducting.push(invoice);
+    undeductedAmount = subtract(undeductedAmount, invoice.prepaid);
+    deductingInvoices.push(invoice);
   }
-  return deducting;
+  return deductingInvoices;
 }
 
-/** An invoice states its whole total. The prepayment has a row of its own already, so a second row deducts it. */
+/**
+ * Builds the rows of an invoice. The first row has the invoice's whole total. A prepayment already has a row of its
+ * own, so a second row deducts it. For example: prepayment 30, invoice 100, less prepaid −30.
+ */
 function buildInvoiceGroup(
   visit: MemberVisit,
   invoice: Invoice,
@@ -106,8 +112,8 @@ function buildInvoiceGroup(
 
 /** The account decides what is owed. If the papers add up to another amount, a row shows the difference. */
 function buildDifferenceRows({ t }: MemberVisit, items: readonly Item[], rows: readonly BillRow[]): BillRow[] {
-  const posted = items.map((item) => withSign(item, item.originalAmount));
-  const amount = sum([...posted, ...rows.map((row) => negate(row.amount))]);
+  const postedAmounts = items.map((item) => withSign(item, item.originalAmount));
+  const amount = sum([...postedAmounts, ...rows.map((row) => negate(row.amount))]);
   return amount ? [{ name: t('money.entryKinds.CORRECTION'), amount }] : [];
 }
 
@@ -116,13 +122,13 @@ export function listBillRows(visit: MemberVisit, bills: Bills, heading: Heading)
   const items = bills.items.filter(({ resultHeading }) => resultHeading === heading);
   const invoices = heading === 'BILLED' ? bills.invoices : [];
   const listInvoiceItems = ({ id }: Invoice) => items.filter(({ memberInvoice }) => memberInvoice?.id === id);
-  const invoiced = new Set(invoices.flatMap(listInvoiceItems));
-  const deducting = listDeductingInvoices(invoices, items);
-  const uninvoiced = items.filter((item) => !invoiced.has(item));
+  const invoicedItems = new Set(invoices.flatMap(listInvoiceItems));
+  const deductingInvoices = listDeductingInvoices(invoices, items);
+  const uninvoicedItems = items.filter((item) => !invoicedItems.has(item));
   const groups = [
-    ...buildItemGroups(visit, bills.partyId, uninvoiced),
+    ...buildItemGroups(visit, bills.partyId, uninvoicedItems),
     ...invoices.map((invoice) =>
-      buildInvoiceGroup(visit, invoice, listInvoiceItems(invoice), deducting.includes(invoice)),
+      buildInvoiceGroup(visit, invoice, listInvoiceItems(invoice), deductingInvoices.includes(invoice)),
     ),
   ];
   const sortedGroups = sortBy(groups, ['recordedAt']);

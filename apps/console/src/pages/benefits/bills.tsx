@@ -19,14 +19,15 @@ interface Props {
 function explainTotal({ t, format }: Visit, { heading, results }: Props, total: Money | undefined) {
   const isCompared = heading === 'BILLED' || heading === 'EARNED';
   if (!isCompared || !total || !results?.kind || results.kind === 'CONSORTIUM') return undefined;
-  const compared = heading === 'BILLED' ? results.costTogether : results.incomeTogether;
-  const uncompared = subtract(total, compared);
-  if (isZero(uncompared)) return undefined;
-  const amountText = t('benefits.uncomparedPart', { amount: format.money(uncompared) });
+  const comparedAmount = heading === 'BILLED' ? results.costTogether : results.incomeTogether;
+  const uncomparedAmount = subtract(total, comparedAmount);
+  if (isZero(uncomparedAmount)) return undefined;
+  const amountText = t('benefits.uncomparedPart', { amount: format.money(uncomparedAmount) });
   const reason = t(`benefits.leftOut.${results.kind}`);
   return `${amountText} ${reason}`;
 }
 
+/** Shows the member's bills under one heading, such as `BILLED` or `DUES`. Only the dues are shown when empty. */
 export function BillTable(props: Props) {
   const visit = useMemberVisit();
   const { t } = visit;

@@ -1,4 +1,5 @@
 // "Was it worth it?": what a member saved and gained, what membership cost it, and what it owns.
+// A stake is the member's share in something that is owned jointly, such as a machine.
 import { Card, Facts, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
 import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } from '../../parts/money/amounts';
@@ -49,8 +50,9 @@ function Balance({ enterprise, total, stakes }: Benefits) {
   const { t, format, linkTo } = useMemberVisit();
   const { saved, gained, account } = total;
   if (!account) return null;
-  const withoutStakes = add(saved, account.dividends, negate(account.dues));
-  const balance = add(withoutStakes, ...stakes.map(({ value, paidIn }) => subtract(value, paidIn)));
+  // `saved` includes `gained`, which is the extra income from selling together. The card shows the two apart.
+  const balanceWithoutStakes = add(saved, account.dividends, negate(account.dues));
+  const balance = add(balanceWithoutStakes, ...stakes.map(({ value, paidIn }) => subtract(value, paidIn)));
   const verdict = chooseVerdict(balance);
   return (
     <Card title={t(`benefits.verdicts.${verdict}`, { amount: format.money(withoutSign(balance)) })}>
@@ -60,7 +62,7 @@ function Balance({ enterprise, total, stakes }: Benefits) {
           [t('results.sale.saved'), unlessZero(gained)],
           [t('benefits.dividends'), unlessZero(account.dividends)],
           [<a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>, negate(account.dues)],
-          stakes.length > 0 && [t('benefits.changeInValue'), subtract(balance, withoutStakes)],
+          stakes.length > 0 && [t('benefits.changeInValue'), subtract(balance, balanceWithoutStakes)],
         ]}
       />
       <Unproven of={total} />
@@ -79,7 +81,7 @@ function useActionColumn({ id }: Benefits['enterprise']) {
   };
 }
 
-/** Whether the member has a comparison, an estimated saving, a bill or earnings in the joint action. */
+/** Whether the member used the joint action. It did if it has a proven or an estimated saving, a bill or earnings. */
 const wasUsed = (row: ActionRow): boolean =>
   isCompared(row) || [row.softSaved, row.account?.billed, row.account?.earned].some(unlessZero);
 
@@ -156,6 +158,7 @@ function Stakes({ enterprise, stakes, byAction }: Benefits) {
   const { t } = useMemberVisit();
   const unusedAssets = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !wasUsed(row));
   const unusedAssetIds = new Set(unusedAssets.map(({ action }) => action?.id));
+  // A row of totals is shown only for several stakes.
   const total = stakes.length > 1 || undefined;
   return (
     <Table

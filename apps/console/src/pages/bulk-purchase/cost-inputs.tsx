@@ -29,7 +29,10 @@ function buildLabel({ t }: Visit, kind: CostKind, currency: string): string {
   return `${t(`saving.costKinds.${kind}`)} (${currency})`;
 }
 
-/** The charges of an offer or the lines of an invoice. A line keeps its description and its rate of tax. */
+/**
+ * The fields for the charges of an offer, or for the lines of an invoice. A recorded line keeps its description and its
+ * rate of tax. `RecordedFigure` hides a charge's recorded amount in the form, so that a change has to be confirmed.
+ */
 export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProps) {
   const visit = useVisit();
   const standardRows = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });

@@ -7,6 +7,10 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
 
+/**
+ * The mutations that browsers may send for bulk purchases. `checks` can change or refuse a form. `questions` ask the
+ * person to confirm something before it is saved. With `replacesRecord`, other people's changes are merged in first.
+ */
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost'),
   defineForm('answerBidder'),

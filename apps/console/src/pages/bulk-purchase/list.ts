@@ -33,6 +33,11 @@ const document = graphql(`
   }
 `);
 
+/**
+ * The page that lists all bulk purchases. A purchase is called off if it was cancelled before the goods were ordered.
+ * The supplier is named once the award has all its approvals. `unlessWithheld` gives undefined for what the viewer may
+ * not see.
+ */
 export const purchaseList = jointActionList('purchases', 'truck', document, (purchase, visit) => ({
   ...toListRow(visit, purchase, purchaseProgress(purchase, visit)),
   isCalledOff: purchase.phase === 'CANCELLED' && !unlessWithheld(() => purchase.confirmation),

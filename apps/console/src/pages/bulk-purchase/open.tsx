@@ -8,6 +8,7 @@ import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage } from '../../parts/page-content';
 
+/** The page that opens a new bulk purchase. In `then`, the server replaces `{id}` with the new purchase's id. */
 export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   return formPage(
@@ -39,7 +40,7 @@ const previousDocument = graphql(`
   }
 `);
 
-/** Opens a purchase with the goods, the terms and the members of this one. */
+/** The page that opens a new purchase with the goods, the terms and the members of the purchase `id`. */
 export async function openAgain(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
   const { bulkPurchase: previous } = await visit.query(previousDocument, { id });

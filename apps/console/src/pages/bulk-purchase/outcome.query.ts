@@ -50,7 +50,7 @@ export async function loadInvoices(visit: MemberVisit, { id, phase }: Purchase, 
   return loadAll(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices);
 }
 
-/** Whether a member's shares of the costs add up to more than zero. Those of a withdrawn invoice cancel out. */
+/** Whether a member's shares of the costs add up to more than zero. A withdrawn invoice's shares add up to zero. */
 export const hasBill = (allocations: readonly { readonly amount: Money }[]): boolean =>
   isAboveZero(sum(allocations.map(({ amount }) => amount)));
 

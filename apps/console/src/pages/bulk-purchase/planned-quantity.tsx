@@ -28,19 +28,21 @@ const usualMultiple = 2;
 export function PlannedQuantity({ row = '', label, purchase: { phase, threshold }, member }: PlannedQuantityProps) {
   const { format } = useVisit();
   const usualMaximum = usualMultiple * Number(threshold.quantity.value);
-  const requested = Number(member?.demand?.quantity.value ?? 0);
-  const ordered = Number(member?.commitment?.quantity.value ?? 0);
-  const plan = {
+  const requestedQuantity = Number(member?.demand?.quantity.value ?? 0);
+  const orderedQuantity = Number(member?.commitment?.quantity.value ?? 0);
+  const hiddenFields = {
     // A larger quantity that the member has answered before was confirmed then, so it is not asked about again.
-    [`${row}plan.most`]: Math.max(usualMaximum, requested, ordered),
+    [`${row}plan.most`]: Math.max(usualMaximum, requestedQuantity, orderedQuantity),
     [`${row}plan.minimum`]: format.quantity(threshold.quantity),
     [`${row}plan.label`]: label,
   };
-  const expected = phase === 'COMMITTING' && requested <= usualMaximum ? member?.demand?.quantity : null;
+  // `Expected` makes the server also ask about an order that is far above or below the member's request.
+  const expectedQuantity =
+    phase === 'COMMITTING' && requestedQuantity <= usualMaximum ? member?.demand?.quantity : null;
   return (
     <>
-      <Hidden values={plan} />
-      <Expected name={`${row}quantity.value`} label={label} unit={threshold.quantity.unit} figure={expected} />
+      <Hidden values={hiddenFields} />
+      <Expected name={`${row}quantity.value`} label={label} unit={threshold.quantity.unit} figure={expectedQuantity} />
     </>
   );
 }

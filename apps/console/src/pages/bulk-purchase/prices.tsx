@@ -4,17 +4,19 @@ import { useVisit } from '../../visit';
 
 interface PricesProps {
   readonly name: string;
+  /** The least number of rows. */
   readonly rows: number;
   readonly currency: string;
   readonly unit: string;
+  /** The person is asked to confirm a price that is far from this one. */
   readonly expected?: GivenFigure;
   /** The prices to begin with. */
   readonly tiers?: readonly { readonly from: string; readonly unitPrice: GivenFigure }[] | null | undefined;
 }
 
 /**
- * The rows of a price list: each price applies from a quantity on. Empty rows are ignored, and each appears once the one
- * before it is filled in.
+ * The rows of a price list: each price applies from a quantity on. Empty rows are ignored. The style sheet hides a
+ * row while the row before it shows the placeholder `showsNextRow`, so rows appear as they are needed.
  */
 export function Prices({ name, rows, currency, unit, expected = null, tiers }: PricesProps) {
   const { t } = useVisit();

@@ -2,8 +2,11 @@ import { Steps, Notice } from '../../components';
 import type { StageProgress } from '../../parts/joint-actions/progress';
 import { useVisit, type Visit } from '../../visit';
 
-/** The position of each phase among the five stages that people see; 5 is after all of them, and -1 is none. */
-const stages = {
+/**
+ * People see the phases of a purchase as five stages: requests (0), offers (1), orders (2), delivery (3) and
+ * payment (4). The number 5 means that all stages are done, and -1 that the purchase ended early.
+ */
+const stageByPhase = {
   DRAFT: 0,
   OPEN: 0,
   POOLED: 1,
@@ -18,7 +21,7 @@ const stages = {
   CANCELLED: -1,
 } as const;
 
-export type Phase = keyof typeof stages;
+export type Phase = keyof typeof stageByPhase;
 
 interface Staged {
   readonly phase: Phase;
@@ -28,15 +31,15 @@ interface Staged {
 
 /** The deadline of the current stage. Only the stages of requests and of orders end at a fixed time. */
 function getDeadline({ phase, demandClosesAt, commitmentsCloseAt }: Staged): string | undefined {
-  if (stages[phase] === stages.OPEN) return demandClosesAt;
-  if (stages[phase] === stages.COMMITTING) return commitmentsCloseAt;
+  if (stageByPhase[phase] === stageByPhase.OPEN) return demandClosesAt;
+  if (stageByPhase[phase] === stageByPhase.COMMITTING) return commitmentsCloseAt;
   return undefined;
 }
 
 /** The stages of a purchase, and its current one. */
 export const purchaseProgress = (purchase: Staged, { t }: Visit): StageProgress => ({
   stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
-  current: stages[purchase.phase],
+  current: stageByPhase[purchase.phase],
   dueAt: getDeadline(purchase),
 });
 
@@ -52,15 +55,15 @@ export function PurchaseStages({ of }: { readonly of: Staged }) {
 export function ExpectedDelivery({ purchase }: { readonly purchase: Staged & { readonly deliveryAt: string | null } }) {
   const { t, format } = useVisit();
   const { phase, deliveryAt } = purchase;
-  return deliveryAt && stages[phase] === stages.ORDERED ? (
+  return deliveryAt && stageByPhase[phase] === stageByPhase.ORDERED ? (
     <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice>
   ) : null;
 }
 
 export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);
 
-/** Requests are closed, and officers collect offers and choose one. */
-export const comparesOffers = (phase: Phase): boolean => stages[phase] === stages.TENDERING;
+/** Whether the purchase is at the stage in which requests are closed, and officers collect offers and choose one. */
+export const comparesOffers = (phase: Phase): boolean => stageByPhase[phase] === stageByPhase.TENDERING;
 
 /** Whether members can answer now: at first how much they need, and after the award whether they order. */
 export const membersCanAnswer = ({ phase }: Staged): boolean => phase === 'OPEN' || phase === 'COMMITTING';

@@ -29,11 +29,11 @@ function listFigures({ t }: Visit, purchase: Purchase): Some<SummaryFigure> {
 async function listMembers(visit: MemberVisit, id: string) {
   const { t } = visit;
   const loadPage = async (after: string | null) => (await visit.query(membersDocument, { id, after })).bulkPurchase;
-  const invited = await loadAll(async (after) => (await loadPage(after))?.participants);
+  const participants = await loadAll(async (after) => (await loadPage(after))?.participants);
   const totalledColumn = { total: true, place: 'brief' } as const;
   return defineSummaryList(
     t('common.members'),
-    invited.filter(({ demand, commitment }) => demand ?? commitment),
+    participants.filter(({ demand, commitment }) => demand ?? commitment),
     {
       member: nameColumn(visit),
       requested: { label: t('purchase.figures.requested'), value: ({ demand }) => demand?.quantity, ...totalledColumn },

@@ -30,6 +30,7 @@ interface TermsProps {
   };
 }
 
+/** The least quantity and the least number of members. In a new purchase, the unit comes from the field `item.unit`. */
 export function MinimumFields({ terms }: TermsProps) {
   const { t } = useVisit();
   return (

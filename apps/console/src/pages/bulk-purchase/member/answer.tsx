@@ -1,6 +1,7 @@
 // The form of a member's answer to a purchase, with its button. Its fields are in `quantity.tsx`.
 // A member answers twice. First it requests a quantity, which is its "demand". After a supplier is chosen, it places a
 // binding order, which is its "commitment".
+// `Parts` holds the data of the member's page. `purchase.part` is this member's share in the purchase.
 import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
@@ -34,8 +35,9 @@ const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
   findAnswerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
 
 /**
- * The member's binding order. Undefined if the page offers a new one in its place: the quantity was changed, the order
- * does not count at the present price, or the member is asked again.
+ * Returns the member's binding order, or undefined if the page offers a new order in its place. The page does so if the
+ * member typed another quantity, if the price has risen above the order's maximum (the order no longer `counts`), or if
+ * the member is asked again.
  */
 function findStandingOrder(visit: MemberVisit, parts: Parts) {
   const { purchase, quantity } = parts;
@@ -63,24 +65,30 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   return quantity !== undefined && !isOutdated(purchase) && getAnsweredQuantity(purchase)?.value === quantity.value;
 }
 
-/** A request no longer counts once the terms have become worse for members. */
+/**
+ * Whether the member's request was made under terms that have since become worse for members. Such a request does not
+ * count. `answersCountFrom` is the oldest version of the terms under which requests count.
+ */
 function isOutdated({ part, answersCountFrom }: MyPurchase): boolean {
   const answeredVersion = part?.demand?.termsVersion;
   return (answeredVersion ?? answersCountFrom) < answersCountFrom;
 }
 
-/** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
+/**
+ * Refuses an order if the typed quantity differs from the quantity that the button named. The hidden field
+ * `said.quantity.value` holds the button's quantity.
+ */
 export const requireShownQuantity: Check = (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
   const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
-  const typed = read('quantity.value');
+  const typedQuantity = read('quantity.value');
   // An object is the reason why the typed text is no quantity.
-  if (typeof typed === 'object') return typed;
+  if (typeof typedQuantity === 'object') return typedQuantity;
   // The page has its own text for this code.
-  return typed === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
+  return typedQuantity === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
 };
 
-function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
+function buildHiddenValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
   const commonValues = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
   if (findAnswerMutation(purchase) === 'registerDemand')
@@ -95,7 +103,7 @@ function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote 
   };
 }
 
-/** The saved answer, or the one button of the page. Both say until when the answer can be changed. */
+/** Shows the saved answer, or else the button that sends an answer. Both say until when the answer can be changed. */
 export function AnswerForm(parts: Parts) {
   const visit = useMemberVisit();
   const { purchase, quantity } = parts;
@@ -103,8 +111,9 @@ export function AnswerForm(parts: Parts) {
   const mutation = findAnswerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
-  const form = { mutation, id: formId, values: buildValues(visit, parts) };
+  const form = { mutation, id: formId, values: buildHiddenValues(visit, parts) };
   const deadlineNote = describeDeadline(visit, parts);
+  // These hidden fields make the server ask for a confirmation if the quantity is implausibly large.
   const plannedQuantity = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
   if (isAnswered(visit, parts))
     return (
@@ -151,8 +160,8 @@ function describeDeadline(visit: MemberVisit, parts: Parts): ComponentChildren {
 }
 
 /**
- * The button that sends the answer. It names the firm and, for an order, the quantity. Without a price, it asks for
- * one.
+ * The button that sends the answer. It names the firm and, for an order, the quantity. If an order has no price yet,
+ * the button shows the price instead.
  */
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();

@@ -194,7 +194,7 @@ type Data = ResultOf<typeof memberDocument>;
 export type MyPurchase = NonNullable<Data['bulkPurchase']>;
 type Quote = Data['whatWillIPay'];
 
-/** What each part of a member's page gets. */
+/** The data that each component of a member's page gets as its props. */
 export interface Parts {
   /** The member that the page is for. The visitor acts for it. */
   readonly firm: Firm;

@@ -19,15 +19,18 @@ import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
 
-/** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
+/**
+ * The page of a purchase as a member sees it. It shows the price, the time left to change the answer, and whether the
+ * purchase goes ahead. The member's answer is at first a request for a quantity, and later a binding order.
+ */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
-  const loaded = await loadPurchase(visit, firm, id);
-  if (!loaded) return undefined;
-  const { parts, proposals } = loaded;
+  const pageData = await loadPurchase(visit, firm, id);
+  if (!pageData) return undefined;
+  const { parts, proposals } = pageData;
   const { purchase } = parts;
   const invoices = await loadInvoices(visit, purchase, firm.id);
-  const changes = await loadBillChanges(visit, id, firm.id);
-  const isWrittenOff = isAboveZero(changes?.writtenOff);
+  const billChanges = await loadBillChanges(visit, id, firm.id);
+  const isWrittenOff = isAboveZero(billChanges?.writtenOff);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
   const showsOtherQuantity =
     parts.quantity && Number(parts.quantity.value) !== Number(getSavedQuantity(purchase)?.value);
@@ -45,7 +48,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...parts} />
       <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />
-      <ChangedBills of={changes} />
+      <ChangedBills of={billChanges} />
       {findAnswerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
       {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
@@ -93,14 +96,19 @@ async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
  * API refuses it, as it does with half a package. The purchase is then loaded without the quantity, and `problem` has
  * the reason.
  */
-async function queryWithPrice(visit: MemberVisit, firm: Firm, id: string, typed: ReturnType<typeof readQuantity>) {
+async function queryWithPrice(
+  visit: MemberVisit,
+  firm: Firm,
+  id: string,
+  typedQuantity: ReturnType<typeof readQuantity>,
+) {
   const query = (quantity: string | null) => visit.query(memberDocument, { id, firm: firm.id, quantity });
-  const isUnclear = typeof typed === 'object';
-  if (isUnclear) return { data: await query(null), problem: visit.t.refusal(typed) };
+  const isUnclear = typeof typedQuantity === 'object';
+  if (isUnclear) return { data: await query(null), problem: visit.t.refusal(typedQuantity) };
   try {
-    return { data: await query(typed ?? null), problem: undefined };
+    return { data: await query(typedQuantity ?? null), problem: undefined };
   } catch (error) {
-    if (!(error instanceof QueryFailed && typed)) throw error;
+    if (!(error instanceof QueryFailed && typedQuantity)) throw error;
     return { data: await query(null), problem: orThrow(error.errors[0], 'the error of the refused quantity').message };
   }
 }
@@ -141,13 +149,13 @@ function Terms(parts: Parts) {
   );
 }
 
-/** Takes the member's answer back or, if it is not bound by one, declines. */
+/** The form with which a member withdraws its answer. A member with nothing to withdraw gets the form to decline. */
 function Decline({ firm, purchase }: Parts) {
   const { t } = useVisit();
   const values = { purchaseId: purchase.id, enterpriseId: firm.id };
   if (maySend(purchase, 'withdrawFromPurchase'))
     return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;
-  // While the member can change its mind, the form for its answer says this.
+  // While the member can still answer, `AnswerForm` says that it has declined. Afterwards, this notice does.
   if (isDeclined(purchase) && !findAnswerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
   if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
   const title = t('purchase.answer.decline');

@@ -7,7 +7,7 @@ import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
 interface Props extends Parts {
-  /** Something was written off, so what is settled may not have been paid. */
+  /** Whether any of the member's debt was written off. A bill that is settled may then not have been paid. */
   readonly isWrittenOff: boolean;
 }
 
@@ -16,10 +16,10 @@ export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
   const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
   const { settled, amount, dueAt } = part.prepayment;
-  const due = t('purchase.due', { day: format.lastDay(dueAt ?? terms.prepayment.dueAt) });
+  const dueText = t('purchase.due', { day: format.lastDay(dueAt ?? terms.prepayment.dueAt) });
   // "Paid" would be misleading if the amount may have been written off.
   const showsBadge = !(settled && isWrittenOff);
-  const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>;
+  const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : dueText}</Badge>;
   return (
     <Card title={t('purchase.prepayment.title')} action={showsBadge && badge}>
       <Figure value={amount} />
@@ -44,9 +44,10 @@ export function listPrepaymentTerms(
   return isAboveZero(amount) ? [allowanceTerm, paymentTerm] : [allowanceTerm];
 }
 
+/** An allocation is the member's share of the purchase's costs. Its `charge` is the debt on the member's account. */
 type Allocation = NonNullable<Parts['purchase']['part']>['allocations'][number];
 
-/** What is open of a bill, and when it is due. A bill that was issued again can have parts with different due dates. */
+/** Lists a bill's unpaid amounts with their due dates. A bill that was issued again can have several due dates. */
 function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
   if (!charge) return [{ open: amount, dueAt }];
   const openParts = [charge, ...charge.furtherParts].filter(({ open }) => !isZero(open));

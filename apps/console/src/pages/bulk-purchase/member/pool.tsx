@@ -4,7 +4,7 @@ import type { Parts } from './member.query';
 import { useVisit } from '../../../visit';
 
 /**
- * Shows how near members' combined quantity, the "pool", is to the purchase's minimum. Below that, it lists four
+ * Shows how near members' combined quantity, the "pool", is to the purchase's minimum. It also lists up to four
  * prices: buying alone, at the minimum, at present, and from the next quantity with a lower price.
  */
 export function Pool({ purchase, quote }: Parts) {
@@ -13,7 +13,7 @@ export function Pool({ purchase, quote }: Parts) {
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   const minimum = format.quantity(threshold.quantity);
   const formatPrice = (unitPrice: Money) => format.perUnit(unitPrice, item.unit);
-  // The price is highest at the minimum, where `progress` is 100. Above it, the present price can be lower.
+  // `progress` is the pool in percent of the minimum. The price is highest at 100, and can be lower for a larger pool.
   const isLowerNow =
     quote && progress > 100 && formatPrice(quote.present.unitPrice) !== formatPrice(quote.highest.unitPrice);
   const nextTier = quote?.atNextTier;

@@ -6,8 +6,9 @@ import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
 
 /**
- * The most that the member can be charged, in whole units of the currency: its highest price times the quantity, plus
- * sales tax. The saving is the cost of buying alone minus this, so that the three figures add up.
+ * Shows the most that the member can be charged, and what it saves. The maximum is the member's highest unit price
+ * times the quantity, plus sales tax, rounded up to whole units of the currency. The saving is the cost of buying
+ * alone, rounded down, minus that maximum. So the three figures on the card add up.
  */
 export function Price(parts: Parts) {
   const visit = useMemberVisit();
@@ -18,14 +19,14 @@ export function Price(parts: Parts) {
   if (!quote || !quantity || !maximumUnitPrice || purchase.part?.allocations.length) return null;
   const taxFactor = new Decimal(1).plus(rules?.salesTax ?? 0);
   const maximumTotal = new Decimal(maximumUnitPrice.amount).times(quantity.value).times(taxFactor).ceil();
-  // After a short delivery, the quote is for more than the member gets. Its cost alone is then not compared.
+  // After a short delivery, the quote is for more than the member gets. No saving is shown then.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
   // A baseline is the price of buying alone. A saving is promised only against a verified and proven one.
   const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
   const costAlone = isSameQuantity && isProven ? quote.alone?.total : undefined;
   // Without a cost to compare with, the saving is zero.
-  const alone = costAlone ? new Decimal(costAlone.amount).floor() : maximumTotal;
-  const saving = alone.minus(maximumTotal);
+  const comparedCost = costAlone ? new Decimal(costAlone.amount).floor() : maximumTotal;
+  const saving = comparedCost.minus(maximumTotal);
   const formatSum = (sum: Decimal) => format.number(sum.toFixed());
   return (
     <Card
@@ -40,7 +41,8 @@ export function Price(parts: Parts) {
       )}
       <small>
         {t('purchase.price.allIncluded')}{' '}
-        {saving.gt(0) && t('purchase.price.alone', { alone: `${formatSum(alone)} ${maximumUnitPrice.currency}` })}
+        {saving.gt(0) &&
+          t('purchase.price.alone', { alone: `${formatSum(comparedCost)} ${maximumUnitPrice.currency}` })}
       </small>
     </Card>
   );

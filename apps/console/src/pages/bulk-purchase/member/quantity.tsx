@@ -1,4 +1,4 @@
-// The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
+// The fields of a member's answer. They stand outside the form in `answer.tsx`, and join it with `form={formId}`.
 import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
@@ -9,13 +9,13 @@ import type { MyPurchase, Parts } from './member.query';
 import { listSpecialTerms } from '../terms-to-note';
 
 /** What was typed last. It is in the form that was sent or, after a click on + or −, in the address. */
-const typedQuantity = ({ form, address }: MemberVisit): string =>
+const getQuantityText = ({ form, address }: MemberVisit): string =>
   (form?.get('quantity.value') as string | null) ?? address.searchParams.get('quantity') ?? '';
 
 /** The quantity that was typed, as the API takes it, or why it is unclear; undefined if nothing was typed. */
 export function readQuantity(visit: MemberVisit): string | Unclear | undefined {
   const unit = visit.form?.get('quantity.unit') as string | null | undefined;
-  const text = typedQuantity(visit);
+  const text = getQuantityText(visit);
   return text === '' ? undefined : visit.format.read(text, unit ? { unit } : {});
 }
 
@@ -26,8 +26,9 @@ function roundDownToStep(limit: number): number {
 }
 
 /**
- * How much − and + change: one package or, without packages, about a tenth. From an empty field, + goes to about what
- * each member has to take if the purchase just reaches its threshold.
+ * Returns the step by which the buttons − and + change the quantity. It is one package, if the goods come in packages.
+ * Otherwise it is about a tenth of the quantity or, for an empty field, about the purchase's minimum quantity divided
+ * by its minimum number of members.
  */
 function chooseStep(value: number, { item, threshold, packSize }: MyPurchase): number {
   if (packSize !== null) return Number(packSize);
@@ -58,7 +59,10 @@ interface StepButtonProps {
   readonly isWhole: boolean;
 }
 
-/** A link to this page with another quantity, so that it also works without a script. */
+/**
+ * The button − or +. It is a link to this page with another quantity, so that it works without a script. The `data-`
+ * attributes let the page's script change the field directly.
+ */
 function StepButton({ id, value, step, unit, isWhole }: StepButtonProps) {
   const { t, format, firm } = useMemberVisit();
   const firmId = orThrow(firm, 'the firm of a member’s page').id;
@@ -88,7 +92,7 @@ export function Quantity(parts: Parts) {
   const value = Number(quantity?.value ?? 0);
   const step = chooseStep(value, purchase);
   const { lower, higher } = calculateNeighbours(value, step, purchase);
-  const steps = { step, unit, isWhole: purchase.packSize !== null };
+  const stepProps = { step, unit, isWhole: purchase.packSize !== null };
   return (
     <>
       <Card
@@ -96,20 +100,20 @@ export function Quantity(parts: Parts) {
         note={listSpecialTerms(visit, purchase).join(' ')}
         action={
           <div class="stepper wide">
-            {value > step && <StepButton id="less" value={lower} {...steps} />}
+            {value > step && <StepButton id="less" value={lower} {...stepProps} />}
             <input
               id="quantity"
               name="quantity.value"
               form={formId}
-              // The script presses the button `ask` once the quantity was changed.
+              // When the quantity changes, the script presses the hidden button `ask`, which loads the new price.
               data-now="ask"
               data-figure={quantity?.value}
               inputMode="decimal"
               autocomplete="off"
-              value={quantity ? format.typed(quantity.value) : typedQuantity(visit)}
+              value={quantity ? format.typed(quantity.value) : getQuantityText(visit)}
               required
             />
-            <StepButton id="more" value={higher} {...steps} />
+            <StepButton id="more" value={higher} {...stepProps} />
           </div>
         }
       />
@@ -121,20 +125,27 @@ export function Quantity(parts: Parts) {
   );
 }
 
-/** What a member can add to its request. A new request replaces the whole of the earlier one, so they are filled in. */
+/**
+ * The optional fields of a request: how much the member would take for a better price, and its highest price. They
+ * begin with the saved values, because a new request replaces the whole of the earlier one.
+ */
 export function Wishes({ purchase }: Parts) {
   const { t, format, form } = useMemberVisit();
   if (findAnswerMutation(purchase) !== 'registerDemand') return null;
   const { currency, item, part } = purchase;
-  const readValue = (name: string, saved: string | undefined) => {
-    const typed = form?.get(name) as string | null | undefined;
-    return typed ?? (saved && format.typed(saved));
+  const readValue = (name: string, savedValue: string | undefined) => {
+    const typedText = form?.get(name) as string | null | undefined;
+    return typedText ?? (savedValue && format.typed(savedValue));
   };
   const wishes = [
     { name: 'flexibleMaximum.value', textKey: 'flexibleMaximum', saved: part?.demand?.flexibleMaximum?.value },
     { name: 'maximumUnitPrice.amount', textKey: 'maximumPrice', saved: part?.demand?.maximumUnitPrice?.amount },
   ] as const;
-  const fields = wishes.map(({ name, textKey, saved }) => ({ name, textKey, value: readValue(name, saved) }));
+  const fields = wishes.map(({ name, textKey, saved: savedValue }) => ({
+    name,
+    textKey,
+    value: readValue(name, savedValue),
+  }));
   return (
     <details open={fields.some(({ value }) => value)}>
       <summary>{t('purchase.wishes.title')}</summary>

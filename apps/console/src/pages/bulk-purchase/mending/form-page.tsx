@@ -7,12 +7,12 @@ import type { MemberVisit } from '../../../visit';
 
 interface Mending extends Pick<MutationFormProps, 'mutation' | 'values' | 'done'> {
   readonly title: string;
-  /** What will change. */
+  /** The text below the title, which says what the form will change. */
   readonly note: string;
   readonly submit?: string;
 }
 
-/** A page with one form that corrects or withdraws something in a purchase. Saving and cancelling lead back there. */
+/** A page with one form that corrects or withdraws something in a purchase. It leads back to the purchase. */
 export function mendingPage(
   { t, linkTo }: MemberVisit,
   purchase: { readonly id: string; readonly title: string },

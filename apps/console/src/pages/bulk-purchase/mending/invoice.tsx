@@ -50,6 +50,7 @@ const document = graphql(`
 type InvoicedPurchase = ResultField<typeof document, 'bulkPurchase'>;
 type Invoice = NonNullable<InvoicedPurchase['invoices']>[number];
 
+/** Builds the page for the invoice whose id is `corrects`. Returns undefined if the viewer may not correct it. */
 export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {
   const { t } = visit;
   const listedInvoice = validInvoices(purchase).find(({ id }) => id === corrects);
@@ -58,7 +59,7 @@ export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase
   const invoice = details?.invoices?.find(({ id }) => id === corrects);
   if (!details || !invoice) return undefined;
   // Only an invoice of the chosen supplier is compared with the agreed costs. A credit note is not.
-  const isAgreed = !invoice.creditsId && invoice.supplier?.id === purchase.award?.supplier?.id;
+  const hasAgreedCosts = !invoice.creditsId && invoice.supplier?.id === purchase.award?.supplier?.id;
   const texts = {
     title: t('purchase.correct.invoice.title', { name: invoice.number }),
     note: t(listedInvoice.allocationId ? 'purchase.correct.invoice.billed' : 'purchase.correct.invoice.unbilled'),
@@ -68,7 +69,7 @@ export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase
     purchase,
     { ...texts, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
     <KeepingTyped>
-      <InvoiceFields invoice={invoice} agreed={isAgreed ? details.uninvoiced : []} currency={purchase.currency} />
+      <InvoiceFields invoice={invoice} agreed={hasAgreedCosts ? details.uninvoiced : []} currency={purchase.currency} />
     </KeepingTyped>,
   );
 }
@@ -88,9 +89,10 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const agreedTotal = sum(agreed.map(({ amount }) => amount));
-  const before = sum(invoice.lines.map(({ amount }) => withoutSign(amount)));
-  const after = visit.form && readTotal(visit.form, visit, currency);
-  const difference = before && after && subtract(after, before);
+  const totalBefore = sum(invoice.lines.map(({ amount }) => withoutSign(amount)));
+  // `visit.form` is set once the person has sent the form, as with the button that shows the difference.
+  const totalAfter = visit.form && readTotal(visit.form, visit, currency);
+  const difference = totalBefore && totalAfter && subtract(totalAfter, totalBefore);
   return (
     <>
       <Hidden values={{ supplierId: invoice.supplier?.id ?? 'association', credits: invoice.creditsId ?? undefined }} />
@@ -104,8 +106,8 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
       <Facts
         of={[
           [t('purchase.correct.agreed'), agreedTotal],
-          [t('purchase.correct.before'), before],
-          [t('purchase.correct.after'), after],
+          [t('purchase.correct.before'), totalBefore],
+          [t('purchase.correct.after'), totalAfter],
         ]}
         total={difference && !isZero(difference) ? [t('purchase.correct.difference'), difference] : undefined}
       />

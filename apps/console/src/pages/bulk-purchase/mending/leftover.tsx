@@ -15,12 +15,12 @@ import { mayPassOnGoods } from './move';
 function findLeftover({ acceptedQuantity, committed, participants }: StaffPurchase) {
   const shares = participants.filter(isBound).flatMap((participant) => participant.acceptedQuantity?.value ?? []);
   if (!acceptedQuantity || !committed || shares.length !== committed.members) return undefined;
-  const accepted = new Decimal(acceptedQuantity.value);
-  const total = accepted.minus(Decimal.sum(0, ...shares));
+  const acceptedTotal = new Decimal(acceptedQuantity.value);
+  const total = acceptedTotal.minus(Decimal.sum(0, ...shares));
   if (!total.gt(0)) return undefined;
-  const unordered = Decimal.min(total, accepted.minus(committed.quantity.value));
+  const unorderedQuantity = Decimal.min(total, acceptedTotal.minus(committed.quantity.value));
   const toQuantity = (value: Decimal) => ({ ...acceptedQuantity, value: value.toFixed() });
-  return { total: toQuantity(total), unordered: unordered.gt(0) ? toQuantity(unordered) : undefined };
+  return { total: toQuantity(total), unordered: unorderedQuantity.gt(0) ? toQuantity(unorderedQuantity) : undefined };
 }
 
 export function LeftOver({ purchase }: OfPurchase) {
@@ -41,11 +41,14 @@ export function LeftOver({ purchase }: OfPurchase) {
 /** The members that can get the goods: those without an order, except the viewer's own firms. */
 function listReceivers({ who }: MemberVisit, { purchase, members }: StaffData) {
   const buyers = purchase.participants.filter(isBound).map(({ enterprise }) => enterprise);
-  const excluded = new Set([...buyers, ...(who.me?.enterprises ?? [])].map((firm) => firm?.id));
-  return members.filter(({ id }) => !excluded.has(id));
+  const excludedIds = new Set([...buyers, ...(who.me?.enterprises ?? [])].map((firm) => firm?.id));
+  return members.filter(({ id }) => !excludedIds.has(id));
 }
 
-/** Links to the page that moves an order, for each member that took less than it ordered. Such goods move that way. */
+/**
+ * Shows a link for each member that took less than it ordered. Goods that were ordered can't be given away on this
+ * page. They go to another member by moving the order, and the link leads to that form.
+ */
 function OrderedGoods({ purchase }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
   const membersWhoTookLess = purchase.participants.filter(
@@ -64,6 +67,7 @@ function OrderedGoods({ purchase }: OfPurchase) {
   );
 }
 
+/** The page that gives unordered goods to a member. Without such goods or a member to get them, it says so. */
 export async function giveLeftover(visit: MemberVisit, id: string) {
   const { t, linkTo } = visit;
   const data = await loadStaffData(visit, id);
@@ -72,8 +76,8 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
   const { currency, item, termsVersion } = purchase;
   const title = t('purchase.leftover.title');
   const receivers = listReceivers(visit, data);
-  const unordered = findLeftover(purchase)?.unordered;
-  if (!unordered || receivers.length === 0)
+  const unorderedQuantity = findLeftover(purchase)?.unordered;
+  if (!unorderedQuantity || receivers.length === 0)
     return formPage(
       { back: [linkTo('purchases', id), purchase.title], title },
       <>
@@ -88,7 +92,7 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
     { ...texts, mutation: 'giveLeftoverGoods', values: { termsVersion } },
     <>
       <Input name="enterpriseId" label={t('common.member')} options={receivers} blank="–" required />
-      <Input name="quantity" label={t('common.quantity')} unit={item.unit} value={unordered} expected={null} />
+      <Input name="quantity" label={t('common.quantity')} unit={item.unit} value={unorderedQuantity} expected={null} />
       <Input
         name="maximumLandedUnitPrice"
         label={t('purchase.fields.maximumPrice', { currency, unit: item.unit })}

@@ -15,7 +15,11 @@ function maySendCorrection({ viewerActions }: StaffPurchase, mutation: string, i
   );
 }
 
-/** A verified baseline, or one that is itself a correction, can be corrected even when no new one is taken. */
+/**
+ * Whether the viewer may correct a baseline, which is the price of buying alone. Only a baseline with a price list
+ * (`schedule`) can be corrected here. If it is verified, or is itself a correction, it can be corrected even when the
+ * purchase accepts no new baselines.
+ */
 export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, corrects }: Baseline): boolean {
   if (schedule === null) return false;
   const ignoredRefusals: string[] = [];
@@ -27,8 +31,9 @@ export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, 
 }
 
 /**
- * Once suppliers send sealed bids, no officer may change a bid or undercut it with another offer. Only an offer that
- * was entered from paper can then be corrected, since it may have been mistyped.
+ * Whether the viewer may correct an offer. The offer must be valid, must not have lost to another one, and the goods
+ * must not be ordered yet. Once suppliers send sealed bids, no officer may change a bid or undercut it with another
+ * offer. Only an offer that was entered from paper can then be corrected, since it may have been mistyped.
  */
 export function mayCorrectOffer(purchase: StaffPurchase, { id, isOnPaper }: Offer): boolean {
   const { offers, offerComparison, award, phase, confirmation, tender } = purchase;
@@ -67,7 +72,7 @@ interface MendLinksProps extends OfPurchase {
   readonly recordId: string;
   /** The record's name for screen readers, which read the links without their row. */
   readonly name: string;
-  /** The page of each form that the viewer may use. */
+  /** The subpages that the two links lead to. Without a subpage, the link is left out. */
   readonly correct?: 'correct' | 'inspection' | false;
   readonly withdraw?: 'withdraw' | 'withdraw-inspection' | false;
 }

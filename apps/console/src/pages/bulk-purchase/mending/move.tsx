@@ -16,8 +16,9 @@ import { mendingPage } from './form-page';
 type OfMember = OfPurchase & { readonly member: Participant };
 
 /**
- * Whether the viewer may move orders or give leftover goods to a member. `viewerActions` lists no command that is about
- * one member. So `absorbExcessCost` stands in for them, since it is listed for coordinators and treasurers.
+ * Whether the viewer may move orders or give leftover goods to a member. Only coordinators and treasurers may.
+ * `viewerActions` lists the commands for the viewer's role, but none that is about one member. So the role is
+ * recognised by `absorbExcessCost`, which is listed for coordinators and treasurers.
  */
 export function mayPassOnGoods(purchase: StaffPurchase): boolean {
   const { phase, viewerActions } = purchase;
@@ -35,6 +36,7 @@ export function mayMoveOrder(purchase: StaffPurchase, member: Participant): bool
   return (isBound(member) || hasMovableRequest) && mayPassOnGoods(purchase);
 }
 
+/** The link to the page that moves this member's request or order. */
 export function MoveOrder({ purchase, member }: OfMember) {
   const { t, format, linkTo } = useMemberVisit();
   if (!member.enterprise || !mayMoveOrder(purchase, member)) return null;
@@ -46,12 +48,15 @@ export function MoveOrder({ purchase, member }: OfMember) {
   );
 }
 
-/** An order can go to a member that has only asked for goods, but a request can't. */
+/**
+ * Lists the members to which the answer can be moved. An order can go to any member without a binding order. A request
+ * can go only to a member that has neither an order nor a request.
+ */
 function listReceivers({ purchase, members }: StaffData, wrongMember: Participant) {
   const movesRequest = !isBound(wrongMember);
   const hasOwnAnswer = (member: Participant) => isBound(member) || (movesRequest && member.demand !== null);
-  const excluded = new Set(purchase.participants.filter(hasOwnAnswer).map(({ enterprise }) => enterprise?.id));
-  return members.filter(({ id }) => !excluded.has(id));
+  const excludedIds = new Set(purchase.participants.filter(hasOwnAnswer).map(({ enterprise }) => enterprise?.id));
+  return members.filter(({ id }) => !excludedIds.has(id));
 }
 
 function OrderFields({ purchase: { confirmation, currency, item }, member }: OfMember) {
@@ -82,6 +87,7 @@ function OrderFields({ purchase: { confirmation, currency, item }, member }: OfM
   );
 }
 
+/** The page on which an officer chooses the right member. */
 export async function moveOrder(visit: MemberVisit, id: string, fromEnterpriseId = '') {
   const { t, format, linkTo } = visit;
   const data = await loadStaffData(visit, id);

@@ -16,14 +16,15 @@ import { mendingPage } from './form-page';
 import { mayOpenRequestsAgain } from './request';
 
 /**
- * An order is corrected here once it is decided whether the purchase has reached its minimum, and until goods are
- * handed out. Nobody corrects the order of their own firm.
+ * Whether the viewer may correct the member's order. That is possible once it is decided whether the purchase has
+ * reached its minimum, and until goods are handed out. Nobody corrects the order of their own firm.
  */
 function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: Participant): boolean {
   const { thresholdMet, phase, viewerActions, participants } = purchase;
+  // A member `isTakenOut` if its quantity was corrected to zero. That correction can be corrected too.
   const hasOrder = isBound(member) || member.isTakenOut;
   if (!hasOrder || thresholdMet === null || phase === 'FAILED' || phase === 'CANCELLED') return false;
-  // `viewerActions` lists no command that is about one member, so this command shows the viewer's role.
+  // `viewerActions` lists no command that is about one member, so the viewer's role is recognised by another one.
   const isCoordinatorOrTreasurer = viewerActions.some(({ command }) => command === 'absorbExcessCost');
   const isOwnFirm = who.me?.enterprises.some(({ id }) => id === member.enterprise?.id);
   if (!isCoordinatorOrTreasurer || isOwnFirm) return false;
@@ -63,15 +64,15 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
   const { t, format } = visit;
   const purchase = (await loadStaffData(visit, id))?.purchase;
   const member = purchase?.participants.find(({ enterprise }) => enterprise?.id === enterpriseId);
-  const ordered = member?.commitment?.quantity;
-  if (!purchase || !member || !ordered || !mayCorrectOrder(visit, purchase, member)) return undefined;
+  const orderedQuantity = member?.commitment?.quantity;
+  if (!purchase || !member || !orderedQuantity || !mayCorrectOrder(visit, purchase, member)) return undefined;
   const stage = chooseEffect(purchase);
   const texts = {
     title: t('purchase.correct.orderTitle', { name: format.name(member.enterprise) }),
     note: t(`purchase.correct.order.${stage}`),
   };
-  const { unit } = ordered;
-  const currentQuantity = member.isTakenOut ? { value: '0', unit } : ordered;
+  const { unit } = orderedQuantity;
+  const currentQuantity = member.isTakenOut ? { value: '0', unit } : orderedQuantity;
   return mendingPage(
     visit,
     purchase,

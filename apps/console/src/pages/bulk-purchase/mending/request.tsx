@@ -13,6 +13,7 @@ import { isDemandFixed } from './terms';
 export const mayOpenRequestsAgain = (purchase: StaffPurchase): boolean =>
   comparesOffers(purchase.phase) && maySend(purchase, 'movePurchaseDates') && !isDemandFixed(purchase);
 
+/** The form of the first step, which moves the deadline for requests. */
 function OpenAgain({ purchase: { id, demandClosesAt, commitmentsCloseAt } }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
   const lastDay = demandClosesAt > format.now ? demandClosesAt : format.now;
@@ -35,7 +36,11 @@ interface RequestFormProps extends OfPurchase {
   readonly demand: NonNullable<Participant['demand']>;
 }
 
-/** A new request replaces the whole of the earlier one, so the member's other wishes are sent again. */
+/**
+ * The form of the second step. A new request replaces the whole of the earlier one, so the form also has the member's
+ * largest quantity and highest price. `RecordedFigure` and `PlannedQuantity` are hidden fields, with which the server
+ * asks the officer to confirm a changed or an implausible quantity.
+ */
 function RequestForm({ purchase, member, demand: { quantity, flexibleMaximum, maximumUnitPrice } }: RequestFormProps) {
   const { t, linkTo } = useMemberVisit();
   const { id: purchaseId, termsVersion, currency } = purchase;

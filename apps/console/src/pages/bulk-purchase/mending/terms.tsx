@@ -8,11 +8,11 @@ import { loadStaffData, type OfPurchase, type StaffPurchase } from '../staff/dat
 import { MinimumFields, TermsFields } from '../terms-fields';
 import { mendingPage } from './form-page';
 
-/** Whether bids, an award or orders build on the requests. */
+/** Whether members' requests can't be opened again, because sealed bids, an award or orders depend on them. */
 export const isDemandFixed = ({ award, tender, committed }: StaffPurchase): boolean =>
   award !== null || tender?.isSealed === true || Boolean(committed?.members);
 
-/** The dates that can move now: the deadlines until the order, and then the day of delivery. */
+/** The form that moves dates. It has the deadlines until the goods are ordered, and afterwards the day of delivery. */
 export function MoveDates({ purchase }: OfPurchase) {
   const { t } = useVisit();
   const { id, confirmation, deliveryAt } = purchase;

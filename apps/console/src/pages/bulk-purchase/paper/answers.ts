@@ -1,4 +1,5 @@
-// Reads the answers that a coordinator typed in from signed papers.
+// Reads the answers that a coordinator typed in from signed papers. A member's answer to a bulk purchase is a request
+// for a quantity, a binding order, or a "no", which is typed as the quantity zero.
 import type { Refusal, Unclear } from '@jointly/console-contract';
 import type { Mutation } from '../../../api/mutations';
 import type { Money, Quantity } from '../../../texts/formatter';
@@ -17,7 +18,7 @@ export interface TypedRow {
 /** An answer that can be sent. */
 export interface PaperAnswer {
   readonly member: Participant;
-  /** What is sent for it. */
+  /** The mutation that saves the answer. */
   readonly mutation: Mutation;
   /** Undefined if the member does not buy. */
   readonly quantity?: Quantity;
@@ -58,6 +59,7 @@ export function keepRefusedRows(
   members: readonly Participant[],
   reasons: readonly Refusal[],
 ) {
+  // A refusal's `about` is the name of the member whose row was refused.
   const refusedNames = new Set(reasons.map((reason) => reason.about));
   const names = new Map(members.map(({ enterprise }) => [enterprise?.id, enterprise?.name]));
   // A refusal that names no member is about the whole form, so all rows stay.
@@ -66,21 +68,21 @@ export function keepRefusedRows(
 }
 
 /**
- * The answers in the typed rows. A typed quantity counts more than the tick for the quantity that the member had asked
- * for. An empty row is no answer.
+ * Turns the typed rows into answers. If a row has both a typed quantity and the tick "as asked", the typed quantity is
+ * used. An empty row is no answer.
  */
 export function readAnswers(visit: Visit, purchase: StaffPurchase, rows: ReadonlyMap<string, TypedRow>): PaperAnswers {
-  const unclear = new Map<string, string>();
+  const problemsByMember = new Map<string, string>();
   const answers: PaperAnswer[] = [];
   for (const member of purchase.participants) {
     const id = member.enterprise?.id ?? '';
     const row = rows.get(id);
     const answer = row && readAnswer(visit, purchase, member, row);
     if (!answer) continue;
-    if ('code' in answer) unclear.set(id, visit.t.refusal(answer));
+    if ('code' in answer) problemsByMember.set(id, visit.t.refusal(answer));
     else answers.push(answer);
   }
-  return { answers, unclear };
+  return { answers, unclear: problemsByMember };
 }
 
 /** Returns the answer in one row, or why a figure in it is `Unclear`, or undefined if the row is empty. */
@@ -90,8 +92,8 @@ function readAnswer(
   member: Participant,
   { quantity, isAsAsked, price }: TypedRow,
 ): PaperAnswer | Unclear | undefined {
-  const requested = isAsAsked ? member.demand?.quantity.value : undefined;
-  const value = quantity ? format.read(quantity, { unit: item.unit }) : requested;
+  const requestedValue = isAsAsked ? member.demand?.quantity.value : undefined;
+  const value = quantity ? format.read(quantity, { unit: item.unit }) : requestedValue;
   if (value === undefined || typeof value === 'object') return value;
   if (Number(value) === 0) return { member, mutation: mutationForNo(member, phase) };
   const amount = price ? format.read(price, { currency, isPrice: true }) : undefined;

@@ -23,22 +23,25 @@ import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../downloads/columns';
 
 /**
- * Enters the answers that members without a phone gave at a meeting. They are typed into one table, shown again in
- * words, and saved with the photos of the signed list.
+ * The page on which an officer enters the answers that members without a phone gave at a meeting. It has two steps.
+ * First, the officer types the answers into a table, whose form comes back to this page and saves nothing. Then the
+ * page shows a preview of the answers in words, which the officer saves with the photos of the signed list.
  */
 export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo, address, form, refused } = visit;
+  const { t, linkTo, address, form, refused: refusedSubmission } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase || !membersCanAnswer(purchase)) return undefined;
   const typedRows = readTypedRows(form);
-  const rows = refused ? keepRefusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
+  const rows = refusedSubmission
+    ? keepRefusedRows(typedRows, purchase.participants, refusedSubmission.reasons)
+    : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);
   // A form with the field `asked` was not saved because the officer has to confirm something first.
-  const hasFailed = refused && !refused.form.has('asked');
+  const hasFailed = refusedSubmission && !refusedSubmission.form.has('asked');
   const isPreview = !hasFailed && answers.length > 0 && unclear.size === 0;
-  const isEmptyForm = form && !refused && answers.length === 0 && unclear.size === 0;
+  const isEmptyForm = form && !refusedSubmission && answers.length === 0 && unclear.size === 0;
   const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
-  const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
+  const nextPage = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
   return withHeader(
     {
       back: [linkTo('purchases', id), purchase.title],
@@ -52,7 +55,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
     },
     <>
       {isEmptyForm && <Alert>{t('purchase.onPaper.noAnswers')}</Alert>}
-      {isPreview && <PaperPreview purchase={purchase} answers={answers} then={then} />}
+      {isPreview && <PaperPreview purchase={purchase} answers={answers} then={nextPage} />}
       {isPreview ? (
         <details>
           <summary>{t('purchase.onPaper.edit')}</summary>
@@ -66,7 +69,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   );
 }
 
-/** A long list is typed in and saved page by page. */
+/** Whether the members don't fit on one page. The officer then saves page by page, and returns here each time. */
 const isLong = ({ participants }: StaffPurchase): boolean => participants.length > rowsPerForm;
 
 /** The list of members as a spreadsheet to download. */
@@ -92,6 +95,7 @@ function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) 
     return {
       id,
       name: visit.format.name(member.enterprise?.name),
+      // This is the prefix of the names of the row's fields, by which `readTypedRows` finds the row.
       field: `each..${index}`,
       savedAnswer,
       // A member that has yet to order can do so with a tick for the quantity that it requested.
@@ -109,8 +113,8 @@ function AnswerTable(props: TableProps) {
   const { purchase } = props;
   const { t, format } = visit;
   const { currency, item, phase } = purchase;
-  const quantity = t('purchase.fields.quantity', { unit: item.unit });
-  const maximum = t('purchase.fields.maximumPrice', { currency, unit: item.unit });
+  const quantityLabel = t('purchase.fields.quantity', { unit: item.unit });
+  const maximumPriceLabel = t('purchase.fields.maximumPrice', { currency, unit: item.unit });
   return (
     // After a refusal, inputs would fill themselves from the refused form. That is turned off here, since the rows
     // that were saved have to be empty again.
@@ -125,18 +129,18 @@ function AnswerTable(props: TableProps) {
           columns={{
             name: { label: t('common.member'), value: 'name', note: ({ savedAnswer }) => savedAnswer },
             quantity: {
-              label: quantity,
-              cell: (row) => <Quantity {...props} row={row} label={quantity} />,
+              label: quantityLabel,
+              cell: (row) => <Quantity {...props} row={row} label={quantityLabel} />,
               place: 'full',
             },
             price: phase === 'COMMITTING' && {
-              label: maximum,
+              label: maximumPriceLabel,
               place: 'full',
               cell: ({ field, price, typed }) =>
                 price && (
                   <Input
                     name={`${field}.maximumLandedUnitPrice`}
-                    label={maximum}
+                    label={maximumPriceLabel}
                     isLabelHidden
                     currency={currency}
                     expected={price}
@@ -184,12 +188,14 @@ function describeSavedAnswer(
   { enterprise, demand, commitment, response }: Participant,
 ) {
   const { t, format } = visit;
-  const unconfirmed = waitingAnswers(purchase).find((answer) => answer.enterprise?.id === enterprise?.id);
-  if (unconfirmed) return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmed.terms) });
-  const counts = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
+  const unconfirmedAnswer = waitingAnswers(purchase).find((answer) => answer.enterprise?.id === enterprise?.id);
+  if (unconfirmedAnswer)
+    return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmedAnswer.terms) });
+  // An order `holdsBack` the purchase if its maximum price is too low for the purchase to go ahead.
+  const hasCountingOrder = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
   if (purchase.phase === 'OPEN') {
     if (demand) return format.quantity(demand.quantity);
-  } else if (counts) {
+  } else if (hasCountingOrder) {
     return format.quantity(commitment.quantity);
   }
   return response === 'DECLINED' ? t('purchase.onPaper.declined') : undefined;

@@ -25,7 +25,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
     >
       <Form
         mutation={mutationForYes(phase)}
-        // Members can't open the photos of a signed list, since it shows what the others buy.
+        // `isSignedList` keeps members from opening the photos, since the list shows what the others buy.
         values={{ purchaseId: id, termsVersion, isSignedList: 'true' }}
         submit={t('purchase.onPaper.submit', { count })}
         done={t('purchase.onPaper.done', { count })}
@@ -77,19 +77,23 @@ function buildHiddenFields(visit: Visit, answer: PaperAnswer, unit: string): Rec
     do: mutation,
     about: getMemberName(visit, answer),
     enterpriseId: member.enterprise?.id,
-    // Zero stands for a no if the row is refused and shown again.
+    // A "no" is sent with the quantity zero, so that the table shows it as a "no" again if the row is refused.
     'quantity.value': quantity ? format.typed(quantity.value) : '0',
     'quantity.unit': unit,
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
     'maximumLandedUnitPrice.currency': price?.currency,
-    // Members choose a reason from a list if they decline, and write one if they take an answer back.
+    // `declineInvitation` takes its reason as a code. `withdrawFromPurchase` takes a text, and the code in `declines`.
     reason: mutation === 'declineInvitation' ? 'OTHER' : t('purchase.onPaper.declineReason'),
     declines: mutation === 'withdrawFromPurchase' ? 'OTHER' : undefined,
     ...(mutation === 'registerDemand' && repeatEarlierWishes(visit, answer)),
   };
 }
 
-/** A new request replaces the whole of the earlier one. What the list does not ask for is sent again, if it still fits. */
+/**
+ * Returns the fields that repeat the member's earlier highest price and largest quantity (`flexibleMaximum`). The paper
+ * does not ask for them, but a new request replaces the whole of the earlier one. The largest quantity is dropped if it
+ * is below the new quantity.
+ */
 function repeatEarlierWishes({ format }: Visit, { member: { demand }, quantity }: PaperAnswer) {
   const fields: Record<string, string> = {};
   const flexibleMaximum = demand?.flexibleMaximum;
