@@ -9,7 +9,11 @@ const participants = ['name', 'status', 'quantity', 'due'];
 const articles = ['article', 'price', 'wanted', 'ordered'];
 const cashBook = (...balances: string[]) => ['name', 'purpose', 'date', 'amount', ...balances, 'recorded', 'moved'];
 
-/** `name.variant` is the same file for another reader, filter or stage. Its headings can choose words by `variant`. */
+/**
+ * The names of the columns of each download, in their order. A key such as `baskets.missing` is a variant of the
+ * download `baskets`, for another reader, filter or stage. A variant uses the same texts for its headings. Those texts
+ * get the value `variant`, so that they can differ in wording.
+ */
 export const downloadColumns = {
   actions: ['title', 'opened', 'stage'],
   'actions.consortia': ['title', 'stage'],
@@ -121,6 +125,6 @@ export function writeHeading(t: Translate, download: DownloadName, column: strin
   return t.optional(`downloads.${name}.${column}`, { variant, ...values }) ?? '';
 }
 
-/** The head of a `Sheet`. */
+/** Lists the headings of all columns of a download. */
 export const listHeadings = (t: Translate, download: DownloadName, values?: Values): string[] =>
   downloadColumns[download].map((column) => writeHeading(t, download, column, values));

@@ -20,21 +20,21 @@ const contentTypes = {
 };
 
 /** In a CSV file, a spreadsheet runs text that begins like this as a formula. An apostrophe before it prevents this. */
-const formula = /^[=+\-@\t\r]/;
+const formulaStart = /^[=+\-@\t\r]/;
 
 function writeCsvCell(cell: SheetCell, decimalMark: string): string {
   if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
   // Spreadsheets of all countries read a day in the order of ISO 8601.
   if (typeof cell === 'object' && cell)
     return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
-  const text = (cell ?? '').replace(formula, "'$&");
+  const text = (cell ?? '').replace(formulaStart, "'$&");
   const needsQuotes = /[",;\r\n]/.test(text);
   return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 /**
- * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
- * puts each row into one cell, and reads 12.5 as a day.
+ * Writes a CSV file with the decimal mark and the separator of the reader's country. Where decimals have a comma, Excel
+ * expects semicolons between cells. With the wrong marks, it puts each row into one cell, and reads 12.5 as a date.
  */
 async function* writeCsv(head: readonly string[], batches: Batches<SheetRow>, locale: string): AsyncGenerator<string> {
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5).charAt(1);
@@ -53,27 +53,27 @@ async function* encode(content: FileContent): AsyncGenerator<Uint8Array> {
   for await (const piece of content) yield typeof piece === 'string' ? Buffer.from(piece) : piece;
 }
 
-/** A file that the browser saves. */
+/** Builds a response that streams the content as a file, which the browser saves. */
 export function fileResponse(name: string, extension: string, type: string, content: FileContent): Response {
   // `encodeURIComponent` leaves ' ( ) and * as they are, but this header does not allow them.
-  const encoded = encodeURIComponent(`${name}.${extension}`).replace(
+  const encodedFileName = encodeURIComponent(`${name}.${extension}`).replace(
     /['()*]/g,
     (mark) => `%${mark.charCodeAt(0).toString(16)}`,
   );
   return new Response(ReadableStream.from(encode(content)) as BodyInit, {
     headers: {
       'content-type': type,
-      'content-disposition': `attachment; filename="list.${extension}"; filename*=UTF-8''${encoded}`,
+      'content-disposition': `attachment; filename="list.${extension}"; filename*=UTF-8''${encodedFileName}`,
       'cache-control': 'private, no-store',
       'x-content-type-options': 'nosniff',
     },
   });
 }
 
-/** More rows than these would keep other people waiting. */
+/** Writing more rows than these at once would keep other people's requests waiting. */
 const rowsPerBatch = 500;
 
-/** Other requests are answered between two batches. */
+/** Yields the sheet's rows in batches. The server can answer other requests between two batches. */
 async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
   for (const batch of chunk(rows, rowsPerBatch)) yield await nextTurn(batch);
   for await (const batch of later ?? []) yield await nextTurn(batch);

@@ -1,5 +1,6 @@
-// Writes an Excel workbook with one sheet, piece by piece. The libraries that can do so lack formats, or keep in memory
-// what the reader has not taken yet. A workbook is a ZIP archive of XML files, which are called parts.
+// Writes an Excel workbook with one sheet, piece by piece. It is written by hand, because the libraries for this
+// either lack formats, or buffer all that the browser has not downloaded yet.
+// A workbook is a ZIP archive of XML files, which are called parts.
 import { constants, deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { days, getOrAdd } from '@jointly/kernel';
@@ -39,7 +40,10 @@ const fixedParts = {
   ].join(''),
 };
 
-/** The styles that cells name by their numbers: 0 is plain, 1 is bold, and each number format gets the next one. */
+/**
+ * Collects the styles of the cells. A cell refers to its style by a number. 0 is plain and 1 is bold. Each number
+ * format gets the next free number when it is first used.
+ */
 class Styles {
   static readonly bold = 1;
   private readonly ofFormat = new Map<string, number>();
@@ -73,7 +77,7 @@ class Styles {
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
-/** XML does not allow most control characters, so they are left out. */
+/** Escapes text for XML. It leaves out the control characters, except tabs and line breaks, as XML forbids most. */
 const escapeText = (text: string): string =>
   text.replace(/[&<>\uFFFE\uFFFF]|[^\P{Cc}\t\n\r]/gu, (character) => entities[character] ?? '');
 
@@ -83,7 +87,7 @@ const textCell = (reference: string, text: string, style = 0): string =>
 const numberCell = (reference: string, value: number, style = 0): string =>
   `<c r="${reference}" s="${style}"><v>${value}</v></c>`;
 
-/** Excel's number for 1 January 1970. */
+/** Excel stores a date as a count of days. This is its count for 1 January 1970. */
 const dayOfEpoch = 25_569;
 
 function writeCell(reference: string, cell: SheetCell, styles: Styles): string {
@@ -101,12 +105,13 @@ function writeCell(reference: string, cell: SheetCell, styles: Styles): string {
   return numberCell(reference, Number(cell.amount), styles.numberFor(decimals ? `#,##0.${decimals}` : '#,##0'));
 }
 
-/** "A" for 0, and "AA" for 26. */
+/** Returns the letters of a column: "A" for 0, and "AA" for 26. */
 function nameColumn(index: number): string {
   const lastLetter = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.charAt(index % 26);
   return index < 26 ? lastLetter : nameColumn(Math.floor(index / 26) - 1) + lastLetter;
 }
 
+/** Yields the sheet's XML without its closing tags, which `writeWorkbook` adds. */
 async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, styles: Styles) {
   yield [
     `${declaration}<worksheet ${mainSchema}><sheetViews><sheetView tabSelected="1" workbookViewId="0">`,
@@ -114,11 +119,11 @@ async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, 
     `<cols><col min="1" max="${head.length}" width="20" customWidth="1"/></cols><sheetData>`,
     `<row r="1">${head.map((title, column) => textCell(`${nameColumn(column)}1`, title, Styles.bold)).join('')}</row>`,
   ].join('');
-  let line = 1;
+  let rowNumber = 1;
   const writeRow = (row: SheetRow): string => {
-    line++;
-    const cells = row.map((cell, column) => writeCell(`${nameColumn(column)}${line}`, cell, styles));
-    return `<row r="${line}">${cells.join('')}</row>`;
+    rowNumber++;
+    const cells = row.map((cell, column) => writeCell(`${nameColumn(column)}${rowNumber}`, cell, styles));
+    return `<row r="${rowNumber}">${cells.join('')}</row>`;
   };
   for await (const rows of batches) yield rows.map(writeRow).join('');
 }
@@ -136,10 +141,10 @@ class DeflatedPart extends ZipPassThrough {
 
 /** Yields the bytes of the workbook as its rows arrive. The row of headings is bold, and stays in view. */
 export async function* writeWorkbook(head: readonly string[], batches: Batches<SheetRow>): AsyncGenerator<Uint8Array> {
-  const written: Uint8Array[] = [];
+  const pendingBytes: Uint8Array[] = [];
   const archive = new Zip((error, bytes) => {
     if (error) throw error;
-    written.push(bytes);
+    pendingBytes.push(bytes);
   });
   const beginPart = (path: string) => {
     const part = new DeflatedPart(path);
@@ -152,11 +157,11 @@ export async function* writeWorkbook(head: readonly string[], batches: Batches<S
   const sheet = beginPart('xl/worksheets/sheet1.xml');
   for await (const xml of writeSheet(head, batches, styles)) {
     sheet.push(Buffer.from(xml));
-    yield Buffer.concat(written.splice(0));
+    yield Buffer.concat(pendingBytes.splice(0));
   }
   sheet.push(Buffer.from('</sheetData></worksheet>'), true);
-  // The number formats are known only now.
+  // The styles come last, because the number formats are known only after all cells are written.
   addPart('xl/styles.xml', styles.write());
   archive.end();
-  yield Buffer.concat(written);
+  yield Buffer.concat(pendingBytes);
 }

@@ -10,14 +10,14 @@ const builtScript = (name: string): string => readFileSync(join(__dirname, '../.
 const styleType = 'text/css; charset=utf-8';
 const scriptType = 'text/javascript; charset=utf-8';
 
-const byPath = new Map<string, Response>();
+const responsesByPath = new Map<string, Response>();
 
-/** Serves a file, and returns its address. That has a hash of the content, so browsers can keep the file forever. */
+/** Serves a file, and returns its address. The address has a hash of the content, so browsers can cache it forever. */
 function publish(name: string, extension: string, type: string, content: string): string {
   const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
   const path = `/look/${name}-${hash}.${extension}`;
   const headers = { 'content-type': type, 'cache-control': 'public, max-age=31536000, immutable' };
-  byPath.set(path, new Response(content, { headers }));
+  responsesByPath.set(path, new Response(content, { headers }));
   return path;
 }
 
@@ -29,14 +29,17 @@ export const assets = {
   download: publish('download', 'js', scriptType, builtScript('download')),
 } as const;
 
-/** A browser with this cookie was told to fetch the present style sheet. */
+/**
+ * A browser's first page contains the style sheet, and sets this cookie. The cookie tells the server that the browser
+ * has been told to fetch this version of the style sheet, so later pages only link to it.
+ */
 export const styleCookie = `style=${assets.style}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
 
 /**
  * The service worker keeps its name, since browsers check this address for a new version. Without the header
  * `service-worker-allowed`, it would only work for pages below `/look/`.
  */
-byPath.set(
+responsesByPath.set(
   '/look/worker.js',
   new Response(builtScript('worker'), {
     headers: {
@@ -47,7 +50,7 @@ byPath.set(
   }),
 );
 
-/** The page that verifies an export. It is a file to keep, and never runs as a page of this server. */
+/** The path of the HTML file that verifies an export offline. Browsers download it, and don't open it as a page. */
 export const verifierPath = '/look/jointly-verifier.html';
 
 const verifier = (): Response =>
@@ -59,10 +62,10 @@ const verifier = (): Response =>
     },
   });
 
-/** While servers are updated, a page can ask for the style sheet of another version. It gets this one, uncached. */
+/** During an update, a page can ask for another version's style sheet. It gets this version's sheet, uncached. */
 const otherStyle = (path: string): Response | undefined =>
   path.startsWith('/look/style-') ? new Response(style, { headers: { 'content-type': styleType } }) : undefined;
 
 /** Returns the file at a path below `/look/`, or undefined if there is none. */
 export const asset = (path: string): Response | undefined =>
-  path === verifierPath ? verifier() : (byPath.get(path)?.clone() ?? otherStyle(path));
+  path === verifierPath ? verifier() : (responsesByPath.get(path)?.clone() ?? otherStyle(path));

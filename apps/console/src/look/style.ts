@@ -7,7 +7,7 @@ import { print } from './print';
 import { shell } from './shell';
 import { table } from './table';
 
-/** The only style sheet. It is part of a browser's first page, so that this is readable after one round trip. */
+/** The only style sheet. It is embedded in a browser's first page, so that the page is readable after one request. */
 const sheet = [base, forms, shell, parts, charts, table, print].join('');
 
 /** The style sheet without comments and unneeded spaces. */

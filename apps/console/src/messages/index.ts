@@ -1,4 +1,5 @@
-// Writes the messages that people get.
+// Writes the messages that people get: news and tasks, codes to sign in, and reminders for bidders. Each message is a
+// `Letter`, which has the same content as a mail (`subject` and `text`) and as a text message (`short`).
 import { mapValues } from 'es-toolkit';
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type Translate, type Values } from '@jointly/languages';
@@ -33,6 +34,7 @@ const document = graphql(
   [lostPhoneFields, printedLinkFields, toDoFields],
 );
 
+/** `loadMember` needs a function that reads imported lists. A message never calls it. */
 const refuseList = () => Promise.reject(new TypeError('A message reads no lists.'));
 
 /** The texts that replace those with an amount, for a message that must state no amounts. */
@@ -41,12 +43,16 @@ const withoutAmounts: Partial<Record<Key, Key>> = {
   'task.payCost': 'message.payCostTask',
 };
 
+/** Returns a translator that uses the texts without amounts, and has all other methods of `t`. */
 function avoidAmounts(t: Translate): Translate {
   const translate = (key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values);
   return Object.assign(translate, t);
 }
 
-/** The message for the person on whose behalf `server` asks; undefined if there is nothing to tell them any more. */
+/**
+ * Writes the message with one person's warnings, news and tasks. `server` queries the API with that person's rights.
+ * Returns undefined if there is nothing to tell the person any more.
+ */
 export async function messageOf(server: Asker, input: MessageInput): Promise<Letter | undefined> {
   const t = translatorFor(input.language);
   const visit = {
@@ -56,13 +62,14 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
   };
   const member = await loadMember({ ...server, readList: refuseList }, visit, input.association);
   const { lostPhones, printedSignInLinks, me } = await member.query(document);
-  const reports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
-  const warnings = lostPhoneToDos(member, reports).map(({ title, href }) => ({
+  const lostPhoneReports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
+  const lostPhoneWarnings = lostPhoneToDos(member, lostPhoneReports).map(({ title, href }) => ({
     headline: t('message.lostPhone'),
     sentences: [title],
     href,
   }));
-  const printedLinks = (printedSignInLinks ?? [])
+  // A printed link is a link to sign in that was made on the server's command line.
+  const printedLinkWarnings = (printedSignInLinks ?? [])
     .filter(({ id }) => input.printedLinkIds.includes(id))
     .map((link) => ({
       headline: t('printedLink.headline'),
@@ -71,15 +78,15 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
       href: member.linkTo('people', 'lost-phone'),
     }));
   const tasks = tasksInWords(member, me?.toDo ?? [], input);
-  const paragraphs = [...warnings, ...printedLinks, ...newsAndTasks(member, input, tasks)];
+  const paragraphs = [...lostPhoneWarnings, ...printedLinkWarnings, ...newsAndTasks(member, input, tasks)];
   return paragraphs.length > 0 ? writeLetter(member, paragraphs, input) : undefined;
 }
 
-/** A name with a line break could pass for a line that the association wrote. */
+/** Puts each part on one line. Otherwise a name with a line break could pass for a line that the association wrote. */
 const withoutLineBreaks = <Parts extends Readonly<Record<string, string>>>(parts: Parts): Parts =>
   mapValues(parts, oneLine) as Parts;
 
-/** The message with a code to sign in. */
+/** Writes the message with a code to sign in. `textMessage` takes the first of the wordings that is short enough. */
 export function codeMessage(requestedLanguage: string, rawParts: CodeParts): Letter {
   const parts = withoutLineBreaks(rawParts);
   const { person, association, code, link } = parts;
@@ -113,8 +120,8 @@ function findReminderCause({ restoredAt, movedAt }: BidReminderParts): keyof typ
 }
 
 /**
- * Tells a supplier the deadline for bids, or asks it to bid again after a restore. The message has no link: two
- * people each sent the supplier one half of it, and no message may have both.
+ * Tells a supplier the deadline for bids, or asks it to bid again after a backup was restored. The message has no link
+ * to the page for bids. Two people each sent the supplier one half of that link, and no message may have both halves.
  */
 export function bidReminder(requestedLanguage: string, rawParts: BidReminderParts): Letter {
   const parts = withoutLineBreaks(rawParts);

@@ -1,4 +1,5 @@
-// Joins what a person is told into a mail and into a text message.
+// Joins the paragraphs for one person into a mail and into a text message. A text message has little room. So it is
+// written in several wordings of falling length, and `textMessage` takes the first one that fits.
 import type { MessageInput } from '@jointly/console-contract';
 import { oneLine, orThrow } from '@jointly/kernel';
 import { textMessage, type Letter } from '@jointly/messages';
@@ -17,7 +18,10 @@ export interface Paragraph {
   readonly href: string;
   /** The member that it concerns. */
   readonly enterpriseId?: string | undefined;
-  /** For a bill that is not due yet: the title of what it is for, and what to say of it after its invoice. */
+  /**
+   * Set if the paragraph is about a bill that is not due yet. If the message also announces the invoice with this
+   * `title`, the two paragraphs are joined, and `afterInvoice` follows the sentences about the invoice.
+   */
   readonly bill?: { readonly title: string; readonly afterInvoice: Sentences } | undefined;
 }
 
@@ -31,7 +35,7 @@ export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => (
   sentences: [prefix, ...paragraph.sentences],
 });
 
-/** The most things that a mail spells out. */
+/** The most paragraphs in a mail. Further ones are only counted. */
 const mostInMail = 20;
 
 /** Writes the same paragraphs as a mail (`subject` and `text`) and as a text message (`short`). */
@@ -40,14 +44,16 @@ export function writeLetter(visit: MemberVisit, topics: readonly Paragraph[], in
   const { origin, to, stop, shortLink } = input;
   const person = oneLine(who.me?.person?.name ?? '');
   const association = oneLine(who.association?.name ?? '');
+  // `to` is the end of the person's id. With it, a code can be sent to a person who has to sign in first.
+  // `stop` is the address of the page that stops messages.
   const linkTo = (href: string): string => `${origin}${href}${href.includes('?') ? '&' : '?'}to=${to}`;
   const paragraphs = topics.map((paragraph) => withMember(visit, paragraph));
-  const shown = paragraphs.slice(0, mostInMail);
-  const omittedCount = paragraphs.length - shown.length;
-  const texts = shown.map(({ sentences, details = [] }) => joinSentences([...sentences, ...details]));
-  const textsWithLinks = shown.map((paragraph, index) => {
+  const includedParagraphs = paragraphs.slice(0, mostInMail);
+  const omittedCount = paragraphs.length - includedParagraphs.length;
+  const texts = includedParagraphs.map(({ sentences, details = [] }) => joinSentences([...sentences, ...details]));
+  const textsWithLinks = includedParagraphs.map((paragraph, index) => {
     // Neighbouring paragraphs about the same page share its link, which follows the last of them.
-    const sharesNextLink = paragraph.href === shown[index + 1]?.href;
+    const sharesNextLink = paragraph.href === includedParagraphs[index + 1]?.href;
     return sharesNextLink ? texts[index] : `${texts[index]}\n${linkTo(paragraph.href)}`;
   });
   const { headline, href } = orThrow(topics[0], 'the first paragraph of a message');
@@ -70,7 +76,7 @@ export function writeLetter(visit: MemberVisit, topics: readonly Paragraph[], in
   };
 }
 
-/** A person who acts for several members is told which one is meant. */
+/** Puts the member's name before the paragraph, if the person acts for several members. */
 function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
   const firms = who.me?.enterprises ?? [];
   const name = firms.length > 1 && firms.find(({ id }) => id === paragraph.enterpriseId)?.name;
@@ -85,17 +91,17 @@ function listWordings(
   person: string,
 ): string[] {
   const hello = t('message.hello', { person });
-  const brief = ({ headline }: Paragraph): string => withFullStop(headline);
+  const writeHeadline = ({ headline }: Paragraph): string => withFullStop(headline);
   // To shorten the text, paragraphs shrink to their headlines, the last ones first. Then the last headlines are
   // replaced by their number.
   const counts = [5, 4, 3, 2, 1].filter((count) => count <= paragraphs.length);
-  const countRest = (count: number) =>
+  const mentionRest = (count: number) =>
     count < paragraphs.length && t('message.more', { count: paragraphs.length - count });
   const inFull = (count: number) => [
     ...paragraphs.slice(0, count).flatMap(({ sentences }) => sentences),
-    ...paragraphs.slice(count).map(brief),
+    ...paragraphs.slice(count).map(writeHeadline),
   ];
-  const asHeadlines = (count: number) => [...paragraphs.slice(0, count).map(brief), countRest(count)];
+  const asHeadlines = (count: number) => [...paragraphs.slice(0, count).map(writeHeadline), mentionRest(count)];
   const bodies = [
     paragraphs.flatMap(({ sentences, details = [] }) => [...sentences, ...details]),
     ...counts.map(inFull),

@@ -1,11 +1,12 @@
-// Says what has happened to a member.
+// Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
+// what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 import type { MessageInput, News } from '@jointly/console-contract';
 import { priced } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 
-/** The first part of a page's address, by the beginning of the id that it shows. */
-const pages: Readonly<Record<string, string>> = {
+/** Maps the prefix of an id to the page that shows it. For example, "round_7f3a" is shown at `/rounds/round_7f3a`. */
+const pagesByIdPrefix: Readonly<Record<string, string>> = {
   purchase: 'purchases',
   round: 'rounds',
   sale: 'sales',
@@ -16,20 +17,24 @@ const pages: Readonly<Record<string, string>> = {
   mark: 'marks',
 };
 
-/** An id begins with its kind: that of "round_7f3a" is "round". */
+/** Returns the kind with which an id begins, such as "round" for "round_7f3a". */
 const getIdPrefix = (id: string): string => id.replace(/_.*/s, '');
 
 /**
- * The page of a piece of news: the invoice if it has a number, its joint action, or else the member's account.
+ * Returns the path of the page that a piece of news links to. News with an invoice number links to the invoice. Other
+ * news links to its joint action or meeting, or else to the member's account.
  */
 function getPagePath({ subjectId: id, number, became }: News): string[] {
   if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
   if (number) return ['invoices', id];
-  const page = pages[getIdPrefix(id)];
+  const page = pagesByIdPrefix[getIdPrefix(id)];
   return page ? [page, id] : ['money'];
 }
 
-/** The news, and then the tasks. An invoice and its bill make one paragraph. */
+/**
+ * Returns the paragraphs of the news, followed by those of the tasks. The news of an invoice and the task to pay that
+ * invoice are joined into one paragraph.
+ */
 export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: readonly Paragraph[]): Paragraph[] {
   const otherTasks = new Set(tasks);
   const newsParagraphs = input.news.map((news): Paragraph => {

@@ -1,4 +1,5 @@
-// Says what a person has to do.
+// Writes the paragraphs of a message that tell a person what to do. The message's input names the tasks to mention.
+// Their details come from the API's list of tasks that still wait for the person (`Waiting`).
 import type { MessageInput } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
 import { nameSubject } from '../parts/tasks/describe-task';
@@ -18,24 +19,25 @@ const findWaiting = (waitingTasks: readonly Waiting[], task: NamedTask): Waiting
 
 /**
  * Writes a paragraph for each task that the message is about and that is still waiting. Bills, requests and steps that
- * have texts for messages come first. The others are worded as on the home page, and those in which the person stands
- * in for somebody come last.
+ * have their own texts for messages come first. The other tasks are worded as on the home page. Among those, the tasks
+ * in which the person stands in for an officer come last.
  */
 export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[], input: MessageInput): Paragraph[] {
   const paragraphs: Paragraph[] = [];
   const ownTasks: Waiting[] = [];
   const standInTasks: Waiting[] = [];
   for (const task of input.tasks) {
-    const waiting = findWaiting(waitingTasks, task);
-    if (!waiting) continue;
-    const paragraph = writeBill(visit, waiting, input) ?? writeRequest(visit, waiting) ?? writeStep(visit, waiting);
+    const waitingTask = findWaiting(waitingTasks, task);
+    if (!waitingTask) continue;
+    const paragraph =
+      writeBill(visit, waitingTask, input) ?? writeRequest(visit, waitingTask) ?? writeStep(visit, waitingTask);
     if (paragraph) {
-      const worded = task.isRepeated ? withPrefix(visit.t('message.reminder'), paragraph) : paragraph;
-      paragraphs.push({ ...worded, enterpriseId: task.enterpriseId });
+      const finalParagraph = task.isRepeated ? withPrefix(visit.t('message.reminder'), paragraph) : paragraph;
+      paragraphs.push({ ...finalParagraph, enterpriseId: task.enterpriseId });
     } else if (task.standsIn) {
-      standInTasks.push(waiting);
+      standInTasks.push(waitingTask);
     } else {
-      ownTasks.push(waiting);
+      ownTasks.push(waitingTask);
     }
   }
   return [
@@ -45,8 +47,8 @@ export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[
   ];
 }
 
-const requireToDo = (visit: MemberVisit, waiting: Waiting): ToDo =>
-  orThrow(toToDo(visit, waiting), 'the page of a task');
+const requireToDo = (visit: MemberVisit, waitingTask: Waiting): ToDo =>
+  orThrow(toToDo(visit, waitingTask), 'the page of a task');
 
 function classifyBill(dueAt: string | null, now: string): 'open' | 'overdue' | 'due' {
   if (dueAt === null) return 'open';
@@ -54,58 +56,61 @@ function classifyBill(dueAt: string | null, now: string): 'open' | 'overdue' | '
 }
 
 /** The paragraph about a bill to pay, with its amount and its due date. Undefined for any other task. */
-function writeBill(visit: MemberVisit, waiting: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
+function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
   const { t, format, linkAs } = visit;
-  const { command, subject, dueAt, enterprise } = waiting;
+  const { command, subject, dueAt, enterprise } = waitingTask;
   if (command !== null || subject?.__typename !== 'AccountItem') return undefined;
   const title = subject.action?.title ?? subject.purpose ?? t('message.bill.otherCharges');
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
-  const standing = classifyBill(dueAt, format.now);
+  const billStatus = classifyBill(dueAt, format.now);
   const { paymentReference: reference } = subject;
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
   return {
-    headline: t(`message.bill.${standing}.subject`, values),
-    sentences: [t(`message.bill.${standing}.text`, values), amount],
+    headline: t(`message.bill.${billStatus}.subject`, values),
+    sentences: [t(`message.bill.${billStatus}.text`, values), amount],
     details: [reference && t('message.bill.reference', { reference }), t('message.bill.howToPay')],
     href: linkAs(enterprise?.id, 'money'),
-    bill: standing === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
+    bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
   };
 }
 
-/** What a member is asked to do, if there are texts `request.<mutation>.subject` and `.text`. */
-function writeRequest(visit: MemberVisit, waiting: Waiting): Paragraph | undefined {
+/** Writes what a member is asked to do. Returns undefined unless the text `request.<mutation>.subject` exists. */
+function writeRequest(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefined {
   const { t, format } = visit;
-  const { command, dueAt, enterprise } = waiting;
-  const values = { title: nameSubject(waiting) ?? '', time: dueAt ? format.dayAndTime(dueAt) : '' };
+  const { command, dueAt, enterprise } = waitingTask;
+  const values = { title: nameSubject(waitingTask) ?? '', time: dueAt ? format.dayAndTime(dueAt) : '' };
   const headline = enterprise && t.optional(`request.${command}.subject`, values);
   if (!headline) return undefined;
-  // An invitation to a meeting names its time, and needs no answer.
+  // The task `giveProxy` is the invitation to a meeting. It names the meeting's time, and has no deadline to answer.
   const day = dueAt && command !== 'giveProxy' && format.deadline(dueAt);
   return {
     headline: day ? t('message.withDeadline', { headline, day }) : headline,
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
-    href: requireToDo(visit, waiting).href,
+    href: requireToDo(visit, waitingTask).href,
   };
 }
 
 const dueBy = ({ t }: MemberVisit, day: string): string => withFullStop(t('message.task.due', { day }));
 
-/** Writes the deadline of a step. The dates of other steps only say when goods or payments are expected. */
+/** Writes a step's deadline. Only three steps have one. For the others, `dueAt` says when something is expected. */
 function writeStepDeadline({ format }: MemberVisit, { command, dueAt }: Waiting): string | undefined {
   if (!dueAt) return undefined;
   if (command === 'placeRoundOrder' || command === 'confirmPurchase') return format.deadline(dueAt);
   return command === 'enterPayments' ? format.lastDay(dueAt) : undefined;
 }
 
-/** An officer's step in a purchase or a round, if `step.<mutation>.message` says what has led to it. */
-function writeStep(visit: MemberVisit, waiting: Waiting): Paragraph | undefined {
+/**
+ * Writes the paragraph about an officer's next step in a purchase, an order round or a supply agreement. Returns
+ * undefined unless the text `step.<mutation>.message` exists, which says what has led to the step.
+ */
+function writeStep(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefined {
   const { t } = visit;
-  const { command, subject } = waiting;
+  const { command, subject } = waitingTask;
   if (!['BulkPurchase', 'OrderRound', 'SupplyAgreement'].includes(subject?.__typename ?? '')) return undefined;
-  const text = t.optional(`step.${command}.message`, { title: nameSubject(waiting) ?? '' });
+  const text = t.optional(`step.${command}.message`, { title: nameSubject(waitingTask) ?? '' });
   if (!text) return undefined;
-  const day = writeStepDeadline(visit, waiting);
-  const paragraph = writeAsOnPage(visit, requireToDo(visit, waiting), { standsIn: false });
+  const day = writeStepDeadline(visit, waitingTask);
+  const paragraph = writeAsOnPage(visit, requireToDo(visit, waitingTask), { standsIn: false });
   return { ...paragraph, sentences: [text, day && dueBy(visit, day)] };
 }
 

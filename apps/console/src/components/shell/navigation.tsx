@@ -14,12 +14,12 @@ export function Navigation() {
   // The path of a page is `/<association>/<page>/…`.
   const currentPage = address.pathname.split('/')[2] || 'home';
   const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);
-  const used = sections.filter((section) => !section.isUnused || isCurrent(section));
-  const inGroup = (name: Section['group']) => used.filter(({ group }) => group === name);
-  const usedActions = inGroup('actions').filter(({ isUnused }) => !isUnused);
-  const inBar = [...inGroup('start'), ...usedActions].slice(0, mostInBar);
-  const furtherActions = inGroup('actions').filter((section) => !inBar.includes(section));
-  const unused = sections.filter((section) => !used.includes(section));
+  const shownSections = sections.filter((section) => !section.isUnused || isCurrent(section));
+  const listGroup = (name: Section['group']) => shownSections.filter(({ group }) => group === name);
+  const usedActions = listGroup('actions').filter(({ isUnused }) => !isUnused);
+  const barSections = [...listGroup('start'), ...usedActions].slice(0, mostInBar);
+  const furtherActions = listGroup('actions').filter((section) => !barSections.includes(section));
+  const unusedSections = sections.filter((section) => !shownSections.includes(section));
   const renderLink = (section: Section) => (
     <a
       href={section.page === 'home' ? linkTo() : linkTo(section.page)}
@@ -34,18 +34,18 @@ export function Navigation() {
     entries.length > 0 && <div class={className}>{entries.map(renderLink)}</div>;
   return (
     <nav aria-label={t('frame.mainNavigation')}>
-      {inBar.map(renderLink)}
-      {/* The sheet stands after the fold and not in it, so that a laptop can show it while the fold is closed. */}
+      {barSections.map(renderLink)}
+      {/* The menu's content (`sheet`) is outside `details`, so that a laptop can show it while "More" is closed. */}
       <details class="menu">
-        <summary class={sections.some(isCurrent) && !inBar.some(isCurrent) ? 'here' : undefined}>
+        <summary class={sections.some(isCurrent) && !barSections.some(isCurrent) ? 'here' : undefined}>
           <Icon name="menu" />
           {t('common.more')}
         </summary>
       </details>
       <div class="sheet">
         {renderGroup(furtherActions, 'further')}
-        {renderGroup(inGroup('association'))}
-        {renderGroup(unused, 'unused')}
+        {renderGroup(listGroup('association'))}
+        {renderGroup(unusedSections, 'unused')}
       </div>
     </nav>
   );

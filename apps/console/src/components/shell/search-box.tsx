@@ -2,7 +2,10 @@ import { useMemberVisit } from '../../visit';
 import { Hidden } from '../hidden';
 import { Icon } from '../icon';
 
-/** Leads to the page of results, and there shows what was searched for. */
+/**
+ * The search field in the header. It leads to the page of search results, where it shows the text that was searched
+ * for. The hidden field `for` keeps the firm that the person acts for.
+ */
 export function SearchBox() {
   const { t, address, linkAs } = useMemberVisit();
   const action = linkAs(undefined, 'search');

@@ -3,14 +3,17 @@ import type { IconName } from '../icon';
 
 /** An entry of the navigation. */
 export interface Section {
-  /** The first part of its path. */
+  /** The page that the entry leads to. It is the part of the path that follows the association. */
   readonly page: NameIn<'navigation.to'>;
   readonly icon: IconName;
   readonly group: 'start' | 'actions' | 'association';
-  /** Other pages that belong to it. */
+  /** Other pages on which this entry is marked as the current one. */
   readonly also?: readonly string[];
   /** Set while the association has nothing of this kind. The entry is then folded away. */
   readonly isUnused?: boolean | undefined;
-  /** Set if the viewer's audit permit covers only a period or some joint actions. */
+  /**
+   * The period of the viewer's audit permit. It is set only if the permit is limited to a period or to some joint
+   * actions. All entries have the same value.
+   */
   readonly limits?: false | Readonly<Record<'start' | 'end', string | null>>;
 }

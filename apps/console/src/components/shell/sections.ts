@@ -5,7 +5,10 @@ import { unavailableBy } from '../../api/unavailable';
 import { hasRole, isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
 
-/** Each list is named after an entry's page. The entry is folded away until the association has one of its kind. */
+/**
+ * Finds out which kinds of joint action the association uses, by loading the beginning of each list. Each list has the
+ * name of an entry's page. While the list is empty, that entry is folded away under "More".
+ */
 const document = graphql(`
   query Sections {
     rounds: orderRounds(first: 1) {
@@ -74,19 +77,23 @@ const permitDocument = graphql(`
 type Lists = Readonly<Record<string, { readonly nodes: readonly object[] } | null>>;
 
 interface Entry extends Section {
+  /** Whether this viewer gets the entry. The default is true. `auditsBooks` says that a permit covers the books. */
   readonly isFor?: (visit: MemberVisit, auditsBooks: boolean) => boolean;
 }
 
 const isMediator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('MEDIATOR'));
 
-/** Whether an auditor sees the books depends on the permit, so the API is asked. */
-const hasMoney: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || auditsBooks;
+/** Whether the viewer gets the entry "Money". An auditor gets it if the permit covers the books. */
+const getsMoneyEntry: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || auditsBooks;
 
 type Cluster = ResultRow<typeof document, 'clusters'>;
 
-/** Every association has a cluster. Planning begins with a second one, a study or a plan, or with a role for it. */
-function plansNothing({ who }: MemberVisit, [first, second]: readonly Cluster[]): boolean {
-  if (second || first?.study || first?.plans.length) return false;
+/**
+ * Whether the entry "Clusters" is unused. Every association has one cluster from the start, so one cluster is no sign
+ * of use. The signs are a second cluster, a study, a plan, or a viewer whose role is about planning.
+ */
+function plansNothing({ who }: MemberVisit, [firstCluster, secondCluster]: readonly Cluster[]): boolean {
+  if (secondCluster || firstCluster?.study || firstCluster?.plans.length) return false;
   return !who.me?.roles.some((role) => ['CDA', 'COMMISSION', 'PROGRAMME'].includes(role));
 }
 
@@ -100,7 +107,7 @@ const entries: readonly Entry[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
-  { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: hasMoney },
+  { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: getsMoneyEntry },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'disputes', icon: 'warning', group: 'association', isFor: isMediator },
   { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
@@ -109,7 +116,7 @@ const entries: readonly Entry[] = [
   { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
 ];
 
-/** Leaves out the lists whose read model is late. They are then unknown, and their entries are shown. */
+/** Returns the loaded lists, except those whose read model is late. An entry without a list counts as used. */
 function withoutLateLists({ data, errors = [] }: Answer): Lists {
   const latePages = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
   return Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !latePages.includes(page)));
@@ -120,7 +127,7 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
   const nodes = lists[page]?.nodes;
   if (!nodes) return undefined;
   if (page === 'clusters') return plansNothing(visit, nodes as Cluster[]);
-  // An association that has done nothing yet is offered order rounds, with which most begin.
+  // Most associations begin with an order round. So an association without any joint action still sees that entry.
   if (page === 'rounds' && !hasAnyAction(lists)) return false;
   return nodes.length === 0;
 }
@@ -135,7 +142,7 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   const answer: Answer = isOnlyAuditor(visit) ? { data: {} } : await server.ask(document as unknown as string);
   const access = isAuditor ? (await visit.query(permitDocument)).auditAccess : null;
   const lists = withoutLateLists(answer);
-  // A permit without a number of joint actions is not limited to some of them.
+  // `actionCount` is null if the permit covers all joint actions. Only such a permit covers the books.
   const auditsBooks = access?.actionCount === null;
   const limits = access?.isFull === false && access;
   const isOffered = ({ page, isFor }: Entry): boolean => {
@@ -145,8 +152,9 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   return entries.filter(isOffered).map((entry) => ({ ...entry, limits, isUnused: isUnused(visit, entry.page, lists) }));
 }
 
-/** Whether the association has begun to use what this entry leads to. Until then, other pages don't speak of it. */
+/** Whether the association has begun to use a feature, such as `sales`. Until then, other pages don't mention it. */
 export const uses = ({ sections }: MemberVisit, page: Section['page']): boolean =>
   !sections?.find((section) => section.page === page)?.isUnused;
 
+/** Whether the viewer's audit permit is limited. All entries have the same `limits`, so the first entry is read. */
 export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => Boolean(sections?.[0]?.limits);

@@ -15,6 +15,7 @@ import { Icon } from '../icon';
 import { Navigation } from './navigation';
 import { SearchBox } from './search-box';
 
+/** Only people who have a role, a mandate or another task in the association get the search and the navigation. */
 export function Shell() {
   const visit = useMemberVisit();
   return (
@@ -53,7 +54,10 @@ export function Languages() {
     ));
 }
 
-/** For people who are signed in. A button also sets the language of their messages. */
+/**
+ * Shows a button for each language, except the language `without`. The buttons are for people who are signed in.
+ * Unlike a link, a button also sets the language of the person's messages.
+ */
 export function LanguageButtons({ without }: { readonly without?: string }) {
   const visit = useMemberVisit();
   return languageTags()
@@ -65,6 +69,7 @@ export function LanguageButtons({ without }: { readonly without?: string }) {
     ));
 }
 
+/** The person's own menu, with their details, the languages and the buttons to sign out. */
 function Account() {
   const visit = useMemberVisit();
   const { t, who, firm, linkTo } = visit;
@@ -114,8 +119,8 @@ export function RoleSwitch() {
   const enterprises = (who.me?.enterprises ?? []).filter(({ id }) => id !== visit.book?.enterpriseId);
   const role = nameRole(visit);
   const path = address.pathname.split('/').slice(2);
-  // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
-  // share their pages.
+  // `for` in the address names the chosen firm. The choice without an id means "in my role". There is only one such
+  // choice, because all roles of a person use the same pages.
   const chosenId = address.searchParams.has('for') || !hasRoleOrOffice(visit) ? firm?.id : undefined;
   const firmChoices = enterprises.map(({ id, name }) => ({ id, name: format.name(name) }));
   const choices = role ? [{ id: undefined, name: role }, ...firmChoices] : firmChoices;

@@ -1,4 +1,5 @@
-// What the columns of a table say about their rows.
+// Defines the columns of a table. A column reads one value from each row. The functions here write such values as
+// text, add them up, sort them, and turn them into the cells of a spreadsheet.
 import { Decimal } from 'decimal.js';
 import type { ComponentChildren } from 'preact';
 import type { SheetCell } from '../../downloads/sheet';
@@ -7,7 +8,7 @@ import type { Formatter, Money, Quantity } from '../../texts/formatter';
 import { toDecimal } from '../expected';
 import type { Tone } from '../status';
 
-/** `{ at }` is a day. */
+/** The value of one cell. `{ at }` holds a moment, which is shown as its day. */
 export type Value = string | number | Money | Quantity | { readonly at: string } | null | undefined;
 
 export interface Column<Row> {
@@ -15,19 +16,23 @@ export interface Column<Row> {
   /** What is sorted, searched, added up and downloaded. It is also shown, unless there is a `cell`. */
   readonly value?: ((row: Row) => Value) | undefined;
   readonly cell?: (row: Row) => ComponentChildren;
-  /** With it, the value or the cell is shown as a `Badge`. */
+  /** If this is set, the content of the cell is shown as a `Badge` in the returned colour. */
   readonly tone?: (row: Row) => Tone | undefined;
   readonly href?: (row: Row) => string | null | false | undefined;
-  /** Some of its rows are counts, so each amount names its currency. */
+  /** Set if the column mixes counts and amounts. The currency then stands beside each amount, not in the heading. */
   readonly hasCounts?: boolean;
   /** A small second line. */
   readonly note?: (row: Row) => ComponentChildren;
   /** `true` adds up the values of all matching rows. With pages from the API, give the total itself. */
   readonly total?: true | Value;
   /**
-   * Its place on a phone, where rows stack. `key` is beside the first column, `full` has a line of its own, `brief` has
-   * its label on the same line, and `wide-only` is left out. `end` is for buttons, and has no heading. `sign` is
-   * an empty box on a `PrintSheet`.
+   * Where the cell stands on a phone, which shows each row as a block of several lines:
+   * - `key` stands beside the first column.
+   * - `full` has a line of its own.
+   * - `brief` has its label on the same line.
+   * - `wide-only` is left out.
+   * - `end` is for buttons, and has no heading.
+   * - `sign` is an empty box to write in, on a `PrintSheet`.
    */
   readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end' | 'sign';
   /** Its values say what they are, so a phone shows them without the label. That keeps a long table small. */
@@ -46,7 +51,10 @@ interface WrittenColumn<Row> extends Omit<Column<Row>, 'value'> {
   readonly day?: FieldOf<Row, string | null | undefined>;
 }
 
-/** By their names in the address. The first one names the row. */
+/**
+ * The columns of a table, by name. The names appear in the address, as in `?sort=amount`. The first column is the
+ * heading of each row. A column that is `false` or undefined is hidden.
+ */
 export type TableColumns<Row> = Readonly<Record<string, WrittenColumn<Row> | false | undefined>>;
 
 /** The function that gives a column's value for a row. */
@@ -100,14 +108,17 @@ export function sumValues(values: readonly Value[]): Value {
   return { amount: sum.toFixed(decimals), currency: getCurrency(first) };
 }
 
-/** What a value is ordered by; undefined for none. */
+/** Returns the text or number by which a value is sorted. Returns undefined for an empty value. */
 export function getSortKey(value: Value): string | number | undefined {
   if (value === null || value === undefined || value === '') return undefined;
   if (typeof value === 'string') return value;
   return isDay(value) ? Date.parse(value.at) : Number(getFigure(value));
 }
 
-/** A cell of a spreadsheet. Days are dates. Figures stay numbers, unless they need a unit that the heading does not have. */
+/**
+ * Turns a value into a cell of a spreadsheet. A day becomes a date. An amount in `currency`, which the heading names,
+ * becomes a number. Quantities and other amounts become text, so that they keep their unit or currency.
+ */
 export function toSheetCell(value: Value, format: Formatter, currency: string): SheetCell {
   if (isDay(value)) return { day: format.field(value.at) };
   if (typeof value === 'number') return value;

@@ -24,11 +24,15 @@ const Choice = ({ label, options, chosen, ...select }: ChoiceProps) => (
   </select>
 );
 
+/**
+ * The form above a table. It puts the search (`q`), the filter (`show`) and the order (`sort`) into the address.
+ * Hidden fields keep the other parameters of the address.
+ */
 export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', filters }: Listed<Row>) {
   const { t } = useVisit();
   const { name, state, columns, sort } = list;
-  // A phone has no headings to order by.
-  const orders = columns
+  // A phone shows no headings to click on, so it gets a list of sort orders. A leading "-" means descending.
+  const sortOptions = columns
     .filter(({ isSortable }) => isSortable)
     .flatMap(({ name: column, label }) => [[column, `${label} ↑`] as const, [`-${column}`, `${label} ↓`] as const]);
   if (!hasSearch && !filters) return null;
@@ -58,12 +62,12 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
           chosen={state.get('show')}
         />
       )}
-      {orders.length > 0 && (
+      {sortOptions.length > 0 && (
         <Choice
           name={state.nameOf('sort')}
           class="narrow-only"
           label={t('table.sort')}
-          options={[['', t('table.sort')], ...orders]}
+          options={[['', t('table.sort')], ...sortOptions]}
           chosen={sort}
         />
       )}
@@ -81,6 +85,7 @@ interface Paging {
   readonly total: number | null | undefined;
 }
 
+/** `connection` is set if the rows are one page from the API. Otherwise the table has all rows, and pages them. */
 function describePaging<Row>({ state, connection, page, pages, matching }: List<Row>): Paging {
   if (!connection) {
     return {

@@ -16,7 +16,7 @@ type Names =
 export type TableProps<Row> = Names & TableOptions<Row>;
 
 interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
-  /** Needed if the page has several tables with a search, an order, pages or a download. */
+  /** The prefix of this table's parameters in the address. It is needed if several tables on a page have any. */
   readonly id?: string;
   /** All rows, or one page of them from `loadPage` or `loadLongList`. */
   readonly rows: readonly Row[] | LongList<Row>;
@@ -26,21 +26,27 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly hasSearch?: boolean;
   /** Offers the rows as a file with the columns that `downloadColumns` declares under this name. */
   readonly download?: DownloadName | false;
-  /** For columns of the file that the table lacks, or shows in another way. */
+  /** The values for those columns of the downloaded file that the table lacks, or shows in another way. */
   readonly fileCells?: FileCells<Row>;
-  /** For a heading of the file that names a unit. */
+  /** The unit, such as "kg", if a heading of the downloaded file names one. */
   readonly fileUnit?: string;
   /** The page that gives the file, if it is not this one. */
   readonly downloadFrom?: string;
-  /** The first one holds until another is chosen. The API filters its pages itself, so their filters are only labels. */
+  /**
+   * The filters that people can choose, by name. The first filter is the default. If the rows are a page from the API,
+   * the API does the filtering, and each filter here is only a label.
+   */
   readonly filters?: Readonly<
     Record<string, string | { readonly label: string; readonly keeps: (row: Row) => boolean }>
   >;
   /** The column by which rows are ordered until another is chosen; with "-" before it, the largest comes first. */
   readonly sort?: string;
-  /** The columns by which people can order. Without it: all with a value in a table with a search and rows in memory. */
+  /**
+   * The columns by which people can sort. By default, these are all columns with a `value`, but only if the table has
+   * a search and was given all its rows.
+   */
   readonly sortable?: readonly string[];
-  /** `Infinity` for a form or a paper, which need all their rows. */
+  /** The number of rows on a page. Use `Infinity` for a form or a printout that needs all its rows. */
   readonly pageSize?: number;
   /** Shown if there are no rows at all; usually an `EmptyState`. With `false`, only the download remains. */
   readonly empty?: ComponentChildren;
@@ -60,7 +66,7 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
 
 export interface ShownColumn<Row> extends Column<Row> {
   readonly name: string;
-  /** With the currency, if all amounts have the same. */
+  /** The label, followed by the currency if all amounts in the column have the same currency. */
   readonly heading: string;
   readonly currency: string;
   readonly isFigure: boolean;
@@ -69,9 +75,13 @@ export interface ShownColumn<Row> extends Column<Row> {
 
 export type List<Row> = ReturnType<typeof buildList<Row>>;
 
+/** The props of a table, together with the list that `buildList` made from them. */
 export type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
 
 /**
+ * Returns the columns and rows of a table, as the address asks for them. `matching` has the rows that pass the filter
+ * and the search, in their order. `shown` has those of them that are on the current page.
+ *
  * A table gets either all its rows, or one page of them from the API (`connection`). Only in the first case does it
  * filter, search, order and page the rows itself.
  */
@@ -81,13 +91,16 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const loadedRows = 'nodes' in props.rows ? props.rows.nodes : props.rows;
   const columns = buildColumns(props, loadedRows);
   const sort = findChosenSort(state, columns) ?? props.sort ?? '';
-  const matching = connection ? loadedRows : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
-  const largestSize = connection ? Infinity : (props.pageSize ?? rowsPerPage);
-  const size = Math.min(largestSize, matching.length || 1);
-  const pages = Math.ceil(matching.length / size) || 1;
+  const matchingRows = connection
+    ? loadedRows
+    : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
+  const largestPageSize = connection ? Infinity : (props.pageSize ?? rowsPerPage);
+  const pageSize = Math.min(largestPageSize, matchingRows.length || 1);
+  const pages = Math.ceil(matchingRows.length / pageSize) || 1;
   const requestedPage = Math.trunc(Number(state.get('page'))) || 1;
   const page = Math.min(Math.max(requestedPage, 1), pages);
-  const start = (page - 1) * size;
+  const start = (page - 1) * pageSize;
+  // `q` is the search, `show` is the filter, and `after` is the cursor of a later page.
   const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
   // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
   const isEmpty = loadedRows.length === 0 && !(connection && (isNarrowed || props.filters));
@@ -98,12 +111,12 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     loadedRows,
     columns,
     sort,
-    matching,
+    matching: matchingRows,
     page,
     pages,
     start,
     isEmpty,
-    shown: matching.slice(start, start + size),
+    shown: matchingRows.slice(start, start + pageSize),
   };
 }
 
@@ -147,9 +160,9 @@ function selectAndSortRows<Row>(
 ): readonly Row[] {
   const chosenFilter = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1];
   const filter = chosenFilter ?? Object.values(filters)[0];
-  const filtered = typeof filter === 'object' ? loadedRows.filter(filter.keeps) : loadedRows;
+  const filteredRows = typeof filter === 'object' ? loadedRows.filter(filter.keeps) : loadedRows;
   const search = hasSearch && state.get('q');
-  const matching = search ? searchRows(filtered, columns, search, visit) : filtered;
+  const matchingRows = search ? searchRows(filteredRows, columns, search, visit) : filteredRows;
   const sortColumn = columns.find(({ name }) => name === getSortColumnName(sort));
-  return sortColumn ? sortRows(matching, sortColumn, sort.startsWith('-'), visit) : matching;
+  return sortColumn ? sortRows(matchingRows, sortColumn, sort.startsWith('-'), visit) : matchingRows;
 }

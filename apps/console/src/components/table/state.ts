@@ -1,4 +1,5 @@
-// What the address says about a table: its search, filter, order and page.
+// A table keeps its state in the page's address: its search, filter, order and page. This file reads that state, and
+// applies it by loading a page of rows from the API, or by searching and sorting rows in memory.
 import { beginList, loadAll, asOnePage, type Connection, type LongList } from '../../api/all';
 import { Withheld } from '../../api/withheld';
 import { findFormat } from '../../downloads/download';
@@ -7,7 +8,7 @@ import { getSortKey, writeValue, type Column } from './columns';
 
 export const rowsPerPage = 50;
 
-/** For tables with fields in each row. Most associations then have all their members on one page. */
+/** The page size of tables with input fields. Most associations then have all their members on one page. */
 export const rowsPerForm = 100;
 
 const rowsPerDownloadPage = 100;
@@ -15,7 +16,10 @@ const rowsPerDownloadPage = 100;
 /** `q` is the search, `show` the filter, and `after` the API's cursor. */
 type Parameter = 'q' | 'show' | 'sort' | 'page' | 'after' | 'download';
 
-/** If a page has several tables, each has an `id`, with which its parameters begin. */
+/**
+ * Reads one table's parameters from the address, and builds links that change them. If a page has several tables, each
+ * has an `id`, which is the prefix of its parameters, as in `members.sort`.
+ */
 export class TableState {
   constructor(
     private readonly address: URL,
@@ -30,7 +34,7 @@ export class TableState {
     return this.address.searchParams.get(this.nameOf(parameter))?.trim() || null;
   }
 
-  /** The parameters of the address without the page, and with these changes. */
+  /** Returns the address's parameters with these changes. Null removes one. The page is reset unless it is given. */
   with(changes: Partial<Record<Parameter, string | null>>): URLSearchParams {
     const query = new URLSearchParams(this.address.search);
     for (const [parameter, value] of Object.entries({ page: null, after: null, ...changes }))
@@ -113,8 +117,8 @@ export function sortRows<Row>(rows: readonly Row[], { value }: Column<Row>, isDe
     .sort(({ key: a }, { key: b }) => {
       if (a === undefined) return b === undefined ? 0 : 1;
       if (b === undefined) return -1;
-      const order = typeof a === 'number' && typeof b === 'number' ? a - b : format.compare(`${a}`, `${b}`);
-      return isDescending ? -order : order;
+      const comparison = typeof a === 'number' && typeof b === 'number' ? a - b : format.compare(`${a}`, `${b}`);
+      return isDescending ? -comparison : comparison;
     })
     .map(({ row }) => row);
 }

@@ -17,8 +17,9 @@ export function Table<Row>(props: TableProps<Row>) {
   const visit = useVisit();
   const { id, title, note, action, empty, isBare, download } = props;
   const list = buildList(props, visit);
-  const sheet = download && prepareSheet(download, props, list, visit as MemberVisit);
-  if (sheet && sendIfAsked(visit, sheet, list.state.nameOf('download'))) return null;
+  // If the address asks for a download, the file is sent in place of the page, and nothing needs to be rendered.
+  const buildSheet = download && prepareSheet(download, props, list, visit as MemberVisit);
+  if (buildSheet && sendIfAsked(visit, buildSheet, list.state.nameOf('download'))) return null;
   if (list.isEmpty && empty === false) return null;
   const content = list.isEmpty ? (
     (empty ?? <EmptyState title={visit.t('table.empty')} />)
@@ -53,6 +54,7 @@ function InForm<Row>(props: Listed<Row>) {
   const content = (
     <>
       <Rows {...props} />
+      {/* The style sheet shows either `some`, with the number of ticks before it, or `every`. */}
       <div class="bulk">
         {select && (
           <b>
@@ -64,13 +66,13 @@ function InForm<Row>(props: Listed<Row>) {
       </div>
     </>
   );
-  const look = select ? { class: 'select' } : {};
+  const formProps = select ? { class: 'select' } : {};
   return form ? (
-    <MutationForm {...form} {...look}>
+    <MutationForm {...form} {...formProps}>
       {content}
     </MutationForm>
   ) : (
-    <form method="post" {...look}>
+    <form method="post" {...formProps}>
       {content}
     </form>
   );
@@ -133,7 +135,10 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
   );
 }
 
-/** The server turns the field `all.<name>` into one field `<name>` for each of its values. */
+/**
+ * The tick box "Select all". Its field `all.<name>` holds the values of all matching rows as JSON. The server turns it
+ * into one field `<name>` for each value.
+ */
 function SelectAll({ name, values }: { readonly name: string; readonly values: readonly string[] }) {
   const { t } = useVisit();
   return (
@@ -206,12 +211,12 @@ function Content<Row>({
 }) {
   const { format } = useVisit();
   const content = cell ? cell(row) : writeValue(value?.(row), format, currency);
-  const shown = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
+  const styledContent = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
   const link = href?.(row);
   const secondLine = note?.(row);
   return (
     <>
-      {link ? <a href={link}>{shown}</a> : shown}
+      {link ? <a href={link}>{styledContent}</a> : styledContent}
       {secondLine && <small>{secondLine}</small>}
     </>
   );
