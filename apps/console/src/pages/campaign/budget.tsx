@@ -40,29 +40,29 @@ interface Budgeted extends Pick<Campaign, 'currency'> {
   readonly sales: readonly { readonly amount: Money }[];
 }
 
-/** What was spent on one budget line, or on all. */
+/** Returns what was spent on the named budget line. Without a name, returns what was spent on all lines. */
 export function calculateSpent(campaign: Budgeted, lineName?: string): Money {
-  const counted = campaign.costs.filter(({ status }) => status === 'COUNTED');
-  const costs = lineName === undefined ? counted : counted.filter(({ line }) => line === lineName);
+  const countedCosts = campaign.costs.filter(({ status }) => status === 'COUNTED');
+  const costs = lineName === undefined ? countedCosts : countedCosts.filter(({ line }) => line === lineName);
   return sumAmounts(campaign, costs);
 }
 
 /** The figures at the top of a campaign's page. */
 export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [label: string, value: Money])[] {
   if (!campaign.budget) return [];
-  const planned = sumAmounts(campaign, campaign.budget.lines);
+  const plannedAmount = sumAmounts(campaign, campaign.budget.lines);
   const spent = calculateSpent(campaign);
-  const left = subtract(planned, spent);
+  const remainingAmount = subtract(plannedAmount, spent);
   return present([
-    [t('campaign.budget'), planned],
+    [t('campaign.budget'), plannedAmount],
     [t('campaign.spent'), spent],
-    [t(Number(left.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent'), withoutSign(left)],
+    [t(Number(remainingAmount.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent'), withoutSign(remainingAmount)],
     campaign.sales.length > 0 && [t('campaign.sales'), sumAmounts(campaign, campaign.sales)],
   ]);
 }
 
 interface BudgetProps extends CampaignProps {
-  /** The fields of the form that corrects it. Absent for viewers who don't run the campaign. */
+  /** The fields of the form that corrects the budget. They are absent for viewers who don't run the campaign. */
   readonly fields?: ComponentChildren;
 }
 
@@ -79,7 +79,10 @@ function buildCorrectionForm(visit: Visit, { campaign, fields }: BudgetProps): R
   };
 }
 
-/** Each budget line with what was spent. Until a budget is approved, the proposed one. */
+/**
+ * Shows each budget line with what was spent on it. Until a budget is approved, the table shows the proposed budget. A
+ * line's `alone` is what a member would pay for the same thing alone.
+ */
 export function Budget({ campaign, fields }: BudgetProps) {
   const visit = useVisit();
   const { t } = visit;
@@ -173,12 +176,15 @@ export const noteRenamedLines: Check = (form) => {
 const maxLines = 50;
 const emptyRows = 12;
 
-/** A new budget replaces the whole of the last one. So the form shows all of that, and begins with its values. */
+/**
+ * The fields of a budget. A new budget replaces the previous one completely, so the form begins with all lines of the
+ * previous one.
+ */
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
   const { currency, budget, proposedBudget, costs } = data.campaign;
   const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
-  const bookable = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
+  const bookableAssets = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
   const rows = Array.from({ length: Math.min(maxLines, lines.length + emptyRows) }, (_, index) => lines[index]);
   // Finds the name under which costs were recorded for this row. A proposed budget may have renamed the line already.
   const findFormerName = (index: number) =>
@@ -213,8 +219,8 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
         </FieldGroup>
       ))}
       <small>{t('campaign.aloneHelp')}</small>
-      {bookable.length > 0 && (
-        <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookable} ticked={assets} />
+      {bookableAssets.length > 0 && (
+        <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookableAssets} ticked={assets} />
       )}
       <EarlierPaper of={evidence} label={t('campaign.quotes')} />
     </>

@@ -55,7 +55,10 @@ export function Costs({ campaign, suppliers }: CostsProps) {
   );
 }
 
-/** A new cost begins with the first line on which nothing was spent, and a correction with the `wrong` cost. */
+/**
+ * The fields of a cost. In a correction, `wrong` is the recorded cost, and the fields begin with its values. For a new
+ * cost, they begin with the first budget line on which nothing was spent.
+ */
 export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readonly wrong?: Cost }) {
   const { t } = useVisit();
   const { currency, budget, costs } = campaign;

@@ -29,7 +29,7 @@ import { isAboveZero } from '../../parts/money/amounts';
 export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
 
 async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  // The member whose own part the page shows. Officers see only the campaign as a whole.
+  // `firm` is the member whose contribution the page shows. It is undefined for officers, who see the whole campaign.
   const firm = isStaff(visit) ? undefined : visit.firm;
   const data = await visit.query(campaignDocument, {
     id,
@@ -141,6 +141,7 @@ function Figures({ campaign }: CampaignProps) {
   );
 }
 
+/** Shows what the campaign saved, with a note if it had a subsidy. */
 function Saved({ campaign: { results } }: CampaignProps) {
   const { t, format } = useVisit();
   const subsidy = results && isAboveZero(results.subsidy) ? format.money(results.subsidy) : undefined;

@@ -22,6 +22,7 @@ const document = graphql(`
   }
 `);
 
+/** The page with all campaigns. A campaign that was cancelled before it had costs is listed only for officers. */
 export const campaignList = jointActionList('campaigns', 'campaign', document, (campaign, visit) => ({
   ...toListRow(visit, campaign, campaignProgress(campaign.phase, visit)),
   isCalledOff: campaign.phase === 'CANCELLED' && campaign.costs.length === 0,

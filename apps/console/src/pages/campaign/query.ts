@@ -135,7 +135,7 @@ export type CampaignData = QueryResult & { readonly campaign: Campaign };
 
 export const hasCampaign = (data: QueryResult): data is CampaignData => Boolean(data.campaign);
 
-/** What most parts of a campaign's page get. */
+/** The props of most components on a campaign's page. */
 export interface CampaignProps {
   readonly campaign: Campaign;
 }

@@ -23,7 +23,10 @@ const document = graphql(`
   }
 `);
 
-/** Without a supplier, only the budget line says that two costs are for the same thing. */
+/**
+ * Asks the officer to confirm a new cost if a recorded cost has the same amount and the same supplier. Costs without a
+ * supplier must also have the same budget line to count as duplicates.
+ */
 export const askAboutSecondCost: Ask = async (form, visit) => {
   const id = readText(form, 'campaignId');
   if (!id || isCorrection(form)) return [];

@@ -16,7 +16,10 @@ import { isOpened } from '../../parts/corrections/row-forms';
 export const needsMoney = ({ dueSteps }: Campaign): boolean =>
   dueSteps.some(({ command }) => command === 'openFunding');
 
-/** What the people who run a campaign can do: what is due to them, or all the rest. */
+/**
+ * Shows the forms with which officers run a campaign. With `show="next"`, these are the steps that are due for the
+ * viewer. With `show="others"`, they are the other steps that the viewer can take.
+ */
 export function CampaignSteps({ data, show }: { readonly data: CampaignData; readonly show: 'next' | 'others' }) {
   const visit = useMemberVisit();
   const campaign = data.campaign;
@@ -25,7 +28,8 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
     recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,
     endCampaign: <EndFields campaign={campaign} />,
   };
-  // A step is hidden while a correction with the same mutation is open, since a refusal would show in both forms.
+  // A step is hidden while the address opens a correction with the same mutation (`isOpened`). Otherwise a refusal
+  // would show in both forms.
   const dueSteps = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
   const otherSteps = offered({
     recordCampaignCost: campaign.budget !== null,
@@ -52,10 +56,11 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
 function EndFields({ campaign }: CampaignProps) {
   const { t } = useVisit();
   const { budget, fundings, participants } = campaign;
-  const namedBefore = participants.flatMap(({ enterprise }) => enterprise ?? []);
+  const earlierParticipants = participants.flatMap(({ enterprise }) => enterprise ?? []);
+  // A pledge is called when the member is asked to pay it. `counts` leaves out pledges that were withdrawn.
   const calledPledges = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
   const contributors = calledPledges.flatMap(({ enterprise }) => enterprise ?? []);
-  const members = uniqBy([...contributors, ...namedBefore], ({ id }) => id);
+  const members = uniqBy([...contributors, ...earlierParticipants], ({ id }) => id);
   return (
     <>
       {members.length > 0 && budget?.lines.some(({ alone }) => alone) && (
@@ -63,7 +68,7 @@ function EndFields({ campaign }: CampaignProps) {
           name="enterpriseIds"
           label={t('campaign.membersWithOwnStand')}
           options={members}
-          ticked={isOver(campaign) ? namedBefore : members}
+          ticked={isOver(campaign) ? earlierParticipants : members}
         />
       )}
       {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}

@@ -56,6 +56,7 @@ const document = graphql(
   [moneyFields, fundingSummaryFields, actionSavingFields],
 );
 
+/** Loads a campaign's stage, figures and lists, for the page that shows a joint action as it was at a past moment. */
 export const campaignSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
   const { campaign } = await visit.query(document, { id });

@@ -1,4 +1,6 @@
-// The members of a purchase, with their answers and payments.
+// The officers' table of a purchase's members, with each member's status, quantity and amount to pay. A member first
+// requests a quantity (`demand`), which binds nobody. Once an offer is chosen, the member places a binding order
+// (`commitment`). The member's `allocations` are its bills.
 import { groupBy } from '@jointly/kernel';
 import { Table, type Tone } from '../../../components';
 import { plus, isAboveZero } from '../../../parts/money/amounts';
@@ -17,7 +19,10 @@ import { comparesOffers } from '../stage';
 const hasOnlyRequested = (member: Participant): boolean =>
   Boolean(member.demand) && !isBound(member) && !member.isTakenOut && member.response !== 'DECLINED';
 
-/** The quantity requested by members who have not ordered. For viewers who see only totals, requested minus ordered. */
+/**
+ * Returns the total quantity that members have requested but not ordered. Some viewers may see only the purchase's
+ * totals. For them, the result is the requested total minus the ordered total.
+ */
 export function sumUnorderedRequests({ participants, demanded, committed }: StaffPurchase): number {
   const seesRequests = participants.some(({ demand }) => demand);
   if (!seesRequests) return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
@@ -28,7 +33,7 @@ export function sumUnorderedRequests({ participants, demanded, committed }: Staf
   return Number(total);
 }
 
-/** What the member has to pay: the payment before the order, or else all its open bills. */
+/** Returns what the member has to pay: its unpaid prepayment if it has one, or else the sum of its open bills. */
 function calculateAmountDue(member: Participant) {
   if (isBound(member) && member.prepayment?.settled === false) return member.prepayment.amount;
   const openBills = member.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
@@ -56,14 +61,15 @@ function getStatus(member: Participant, { phase, answersCountFrom }: StaffPurcha
   if (hasBill(member.allocations)) return 'paid';
   if (isBound(member)) return 'ordered';
   if (member.demand && hasOnlyRequested(member)) {
-    // A request no longer counts once the terms have become worse for members.
+    // A request is outdated if the terms became worse for members after it was made. `answersCountFrom` is the oldest
+    // version of the terms under which a request still counts.
     if (phase === 'OPEN' && member.demand.termsVersion < answersCountFrom) return 'outdated';
     return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
   }
   return member.response === 'NONE' ? 'noAnswer' : 'declined';
 }
 
-/** What the member gets, once that is shared out; until then what it wants. */
+/** Returns the member's share of the accepted goods. Until it has a share, returns what it ordered or requested. */
 function getQuantity(member: Participant) {
   if (member.acceptedQuantity) return member.acceptedQuantity;
   if (isBound(member)) return member.commitment?.quantity;
@@ -122,10 +128,10 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const rows = buildRows(purchase);
-  const isShared = rows.some((row) => row.acceptedQuantity);
+  const areGoodsSharedOut = rows.some((row) => row.acceptedQuantity);
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
   const filters = buildStatusFilters(visit, rows);
-  const counts = Object.values(filters)
+  const statusCounts = Object.values(filters)
     .map(({ label }) => label)
     .join(' · ');
   const areRequestsFixed = comparesOffers(purchase.phase) && isDemandFixed(purchase);
@@ -133,7 +139,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
     <Table
       id="members"
       title={t('common.members')}
-      note={areRequestsFixed ? `${counts} · ${t('purchase.correct.request.fixed')}` : counts}
+      note={areRequestsFixed ? `${statusCounts} · ${t('purchase.correct.request.fixed')}` : statusCounts}
       action={
         invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
       }
@@ -142,7 +148,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         hasSearch: true,
         filters: { all: t('jointActions.all'), ...filters },
       })}
-      download={isShared ? 'participants.shared' : 'participants'}
+      download={areGoodsSharedOut ? 'participants.shared' : 'participants'}
       empty={false}
       pageSize={25}
       columns={{
@@ -162,7 +168,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           place: 'brief',
         },
         quantity: {
-          label: t(isShared ? 'purchase.handOut.share' : 'common.quantity'),
+          label: t(areGoodsSharedOut ? 'purchase.handOut.share' : 'common.quantity'),
           value: 'quantity',
           total: true,
           place: 'brief',

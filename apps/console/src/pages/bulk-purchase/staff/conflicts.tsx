@@ -3,7 +3,10 @@ import { FormWithReason, Notice } from '../../../components';
 import type { OfPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
 
-/** The officers who do not take part in the award because of a conflict of interest. Another officer can end this. */
+/**
+ * Shows a notice for each officer who is barred from choosing the supplier because of a conflict of interest. Another
+ * officer gets a form that declares the conflict ended.
+ */
 export function Conflicts({ purchase }: OfPurchase) {
   const { t, format, who } = useMemberVisit();
   return purchase.conflictsOfInterest.map(({ person }) => (

@@ -5,7 +5,7 @@ import { onlyActive } from '../../../parts/pickers/parties';
 import { loadParticipants } from './participants.query';
 import { staffDocument } from './staff.query';
 
-/** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
+/** Loads everything that officers see of a purchase. Returns undefined if the purchase does not exist. */
 export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NAME' | null = null) {
   const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.bulkPurchase) return undefined;
@@ -13,7 +13,8 @@ export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NA
   const suppliers = onlyActive(data.suppliers?.nodes);
   return {
     ...data,
-    // The search needs the whole answer, which says whether there are more suppliers. Forms offer only the active ones.
+    // The search for suppliers needs the API's whole result, which says whether there are more. Forms use `suppliers`,
+    // which has only the active ones.
     foundSuppliers: data.suppliers,
     suppliers,
     members,
@@ -25,7 +26,7 @@ export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;
 export type StaffPurchase = StaffData['purchase'];
 export type Participant = StaffPurchase['participants'][number];
 
-/** What the parts of the officers' pages get. */
+/** The props of the components that show a purchase to officers. */
 export interface OfPurchase {
   readonly purchase: StaffPurchase;
 }
@@ -33,7 +34,10 @@ export interface OfPurchase {
 /** Whether the member has placed a binding order. */
 export const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
-/** Answers from a signed paper, which count only once a second person has approved them. */
+/**
+ * Lists the members' answers that an officer entered from a signed paper, and that wait for a second person's approval.
+ * The API calls a proposal of this kind `WORD`.
+ */
 export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
 
 /** Whether a record of what members really took still waits for a second person's approval. */

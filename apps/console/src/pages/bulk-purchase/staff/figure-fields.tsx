@@ -1,4 +1,6 @@
-// The fields with which baselines, offers, deliveries and inspections are recorded, and corrected.
+// The fields with which baselines, offers, deliveries and inspections are recorded and corrected. In a correction, a
+// component gets the existing record, and its fields begin with that record's values. The form asks for confirmation if
+// a typed figure is far from the `expected` one, or differs from the hidden `RecordedFigure`.
 import Decimal from 'decimal.js';
 import { FieldGroup, Hidden, Input } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
@@ -9,7 +11,7 @@ import { OfferFields } from '../offer-fields';
 import { Prices } from '../prices';
 import type { Baseline, Delivery, Offer, OfPurchase, StaffData } from './data';
 
-/** A baseline is the price list against which members' savings are measured. */
+/** The fields of a baseline, which is the price list against which members' savings are measured. */
 export function BaselineFields({
   purchase: { currency, item },
   baseline,
@@ -32,14 +34,17 @@ export function BaselineFields({
   );
 }
 
-/** The fields of an offer that an officer enters. A link in `Exchange` chooses another currency through the address. */
+/**
+ * The fields of a supplier's offer that an officer enters. `Exchange` shows links that reload the page with another
+ * `currency` in the address.
+ */
 export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & { readonly offer?: Offer }) {
   const { currency: ownCurrency, item, previous, baselines } = purchase;
   const chosenCurrency = useVisit().address.searchParams.get('currency');
   const offerCurrency = offer?.tiers?.[0]?.unitPrice.currency;
   const currency = chosenCurrency ?? offerCurrency ?? ownCurrency;
   const supplier = offer?.supplier;
-  // The list has only the first suppliers, or those that were searched for.
+  // `suppliers` has only the first suppliers, or the results of a search. So the offer's own supplier may be missing.
   const options = supplier && !suppliers.some(({ id }) => id === supplier.id) ? [supplier, ...suppliers] : suppliers;
   return (
     <>
@@ -56,22 +61,25 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
   );
 }
 
-/** The part of the order that has not arrived yet. The delivery that is being corrected does not count. */
-function calculateMissingQuantity({ confirmation, deliveries }: OfPurchase['purchase'], corrected?: Delivery): Decimal {
-  let missing = new Decimal(confirmation?.quantity?.value ?? 0);
+/** Returns how much of the order has not arrived yet. The delivery that is being corrected does not count. */
+function calculateMissingQuantity(
+  { confirmation, deliveries }: OfPurchase['purchase'],
+  correctedDelivery?: Delivery,
+): Decimal {
+  let missingQuantity = new Decimal(confirmation?.quantity?.value ?? 0);
   for (const { id, quantity, inspection } of deliveries ?? []) {
-    const received = inspection?.accepted ?? quantity;
-    if (id !== corrected?.id) missing = missing.minus(received.value);
+    const receivedQuantity = inspection?.accepted ?? quantity;
+    if (id !== correctedDelivery?.id) missingQuantity = missingQuantity.minus(receivedQuantity.value);
   }
-  return missing;
+  return missingQuantity;
 }
 
-/** The typed quantity is compared with what is still missing of the order. */
+/** The fields of a delivery. The typed quantity is compared with what is still missing of the order. */
 export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly delivery?: Delivery }) {
   const { t, format } = useVisit();
   const { item, collection } = purchase;
-  const missing = calculateMissingQuantity(purchase, delivery);
-  const expected = missing.gt(0) ? missing.toFixed() : null;
+  const missingQuantity = calculateMissingQuantity(purchase, delivery);
+  const expected = missingQuantity.gt(0) ? missingQuantity.toFixed() : null;
   const timeHint = delivery
     ? t('purchase.correct.keepsTime', { time: format.dayAndTime(delivery.recordedAt) })
     : t('common.arrivedAtHint');

@@ -10,29 +10,33 @@ import { LeftOver } from '../mending/leftover';
 import type { OfPurchase } from './data';
 import { ActionSavings, type ActionSaving } from '../../../parts/results/action-savings';
 
-/** How far the purchase is from its minimum. Until members can order, their requests count. */
+/**
+ * Shows how far the purchase is from its minimum (`threshold`). While members can order, the figures count their
+ * binding orders (`committed`). Before that, the figures count their requests (`demanded`).
+ */
 export function BeforeOrder({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { threshold, committed, demanded, item, phase, participants } = purchase;
   const isOrdering = phase === 'COMMITTING';
-  const reached = isOrdering ? committed : demanded;
-  if (!reached || phase === 'DRAFT' || isOver(phase)) return null;
+  const totals = isOrdering ? committed : demanded;
+  if (!totals || phase === 'DRAFT' || isOver(phase)) return null;
   const formatQuantity = (value: Decimal.Value) =>
     format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
-  const value = Number(reached.quantity.value);
+  const value = Number(totals.quantity.value);
   const minimum = Number(threshold.quantity.value);
-  const missing = new Decimal(threshold.quantity.value).minus(reached.quantity.value);
-  const missingMembers = threshold.members - reached.members;
-  const unanswered = participants.filter(({ response }) => response === 'NONE').length;
-  // Enough may be ordered and still not count, if the maximum prices of some members are too low.
+  const missingQuantity = new Decimal(threshold.quantity.value).minus(totals.quantity.value);
+  const missingMembers = threshold.members - totals.members;
+  const unansweredCount = participants.filter(({ response }) => response === 'NONE').length;
+  // The minimum may be ordered while the purchase is still held back, because an order does not count if the member's
+  // maximum price is too low.
   const reachedText = isOrdering && findHoldingBack(purchase).length > 0 ? 'heldBack' : 'reached';
   return (
     <Stats>
       <Stat
         label={t(isOrdering ? 'purchase.figures.ordered' : 'purchase.figures.requested')}
-        value={format.quantity(reached.quantity)}
-        note={t(missing.gt(0) ? 'purchase.figures.missing' : `purchase.figures.${reachedText}`, {
-          missing: formatQuantity(missing),
+        value={format.quantity(totals.quantity)}
+        note={t(missingQuantity.gt(0) ? 'purchase.figures.missing' : `purchase.figures.${reachedText}`, {
+          missing: formatQuantity(missingQuantity),
           minimum: formatQuantity(minimum),
         })}
       >
@@ -43,13 +47,13 @@ export function BeforeOrder({ purchase }: OfPurchase) {
       )}
       <Stat
         label={t('common.members')}
-        value={reached.members}
+        value={totals.members}
         unit={
-          participants.length >= reached.members && t('common.ofTotal', { figure: format.number(participants.length) })
+          participants.length >= totals.members && t('common.ofTotal', { figure: format.number(participants.length) })
         }
         note={missingMembers > 0 && t('purchase.missingMembers', { count: missingMembers })}
       />
-      {unanswered > 0 && <Stat label={t('purchase.status.noAnswer')} value={unanswered} />}
+      {unansweredCount > 0 && <Stat label={t('purchase.status.noAnswer')} value={unansweredCount} />}
     </Stats>
   );
 }

@@ -1,3 +1,5 @@
+// The page on which an officer records a hand-out: the quantity that each member really took of the delivered goods. A
+// member's share (`acceptedQuantity`) is the quantity that it is billed for.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
@@ -10,7 +12,7 @@ import { isHandOutWaiting, loadStaffData, type OfPurchase, type Participant, typ
 import { withHeader } from '../../../parts/page-content';
 import { chunk } from 'es-toolkit';
 
-/** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
+/** The form for the quantities that differ from members' shares. The bills change once the hand-out is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
@@ -51,19 +53,19 @@ function buildRows({ form, format }: MemberVisit, purchase: StaffPurchase) {
   const recipients = purchase.participants.filter(hasShare);
   return recipients.map(({ enterprise, acceptedQuantity, commitment, isHandedOut }, index) => {
     const field = `members.${index}`;
-    // A typed quantity is compared with the member's share. After a hand-out, the share is the figure that may be
-    // wrong, so the order is used instead.
-    const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
-    const earlier = isHandedOut ? format.typed(acceptedQuantity.value) : '';
-    const typed = form && readText(form, `${field}.quantity.value`);
+    // The form asks for confirmation if a typed quantity is far from this one, which is usually the member's share.
+    // After a hand-out, the share is the very figure that may be wrong, so the ordered quantity is used instead.
+    const expectedQuantity = isHandedOut ? commitment?.quantity : acceptedQuantity;
+    const earlierText = isHandedOut ? format.typed(acceptedQuantity.value) : '';
+    const typedText = form && readText(form, `${field}.quantity.value`);
     return {
       name: format.name(enterprise),
       id: enterprise?.id,
       share: acceptedQuantity,
-      planned,
+      expectedQuantity,
       field,
-      earlier,
-      isFilled: Boolean(earlier || typed),
+      earlierText,
+      isFilled: Boolean(earlierText || typedText),
     };
   });
 }
@@ -84,12 +86,12 @@ function Taken({ purchase }: OfPurchase) {
   const { unit } = purchase.item;
   const rows = buildRows(visit, purchase);
   const pages = chunk(rows, rowsPerForm);
-  const shown = pages[Number(form?.get('page'))] ?? pages[0] ?? [];
+  const shownRows = pages[Number(form?.get('page'))] ?? pages[0] ?? [];
   return (
     <>
-      {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
+      {pages.length > 1 && <TurnPage pages={pages} pageIndex={pages.indexOf(shownRows)} />}
       {rows
-        .filter((row) => row.isFilled && !shown.includes(row))
+        .filter((row) => row.isFilled && !shownRows.includes(row))
         .map((row) => (
           <div hidden>
             <TakenInput row={row} unit={unit} />
@@ -97,7 +99,7 @@ function Taken({ purchase }: OfPurchase) {
         ))}
       <Table
         name={t('purchase.handOut.title')}
-        rows={shown}
+        rows={shownRows}
         pageSize={Infinity}
         columns={{
           name: { label: t('common.member'), value: 'name' },
@@ -114,7 +116,7 @@ function Taken({ purchase }: OfPurchase) {
 }
 
 function TakenInput({
-  row: { field, name, id, earlier, planned, share },
+  row: { field, name, id, earlierText, expectedQuantity, share },
   unit,
 }: {
   readonly row: Row;
@@ -129,10 +131,10 @@ function TakenInput({
         label={`${name}: ${t('purchase.handOut.taken', { unit })}`}
         isLabelHidden
         unit={unit}
-        text={earlier}
-        expected={planned}
+        text={earlierText}
+        expected={expectedQuantity}
       />
-      {earlier && <RecordedFigure path={`${field}.quantity.value`} of={share} unit={unit} />}
+      {earlierText && <RecordedFigure path={`${field}.quantity.value`} of={share} unit={unit} />}
     </>
   );
 }
@@ -144,7 +146,8 @@ function describeNameRange(rows: readonly Row[]): string {
   return `${first.name} – ${last.name}`;
 }
 
-function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[]; readonly shown: number }) {
+/** Lets the officer choose another page of the table. The button `ask` shows the form again without saving it. */
+function TurnPage({ pages, pageIndex }: { readonly pages: readonly (readonly Row[])[]; readonly pageIndex: number }) {
   const { t } = useVisit();
   const options = Object.fromEntries(pages.map((rows, page) => [page, describeNameRange(rows)]));
   return (
@@ -154,7 +157,7 @@ function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[
         label={t('common.members')}
         hint={t('purchase.handOut.pagesHelp')}
         options={options}
-        value={String(shown)}
+        value={String(pageIndex)}
       />
       <button name="ask">{t('common.show')}</button>
     </div>

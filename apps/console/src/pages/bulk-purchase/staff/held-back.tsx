@@ -7,15 +7,16 @@ import type { StaffPurchase, OfPurchase } from './data';
 // Each member orders with a maximum price. An order whose maximum is below the member's price does not count towards
 // the purchase's minimum, and can so "hold back" the whole purchase.
 
+/** Indexes the purchase's prices by member. `oncePerState` caches the map for each purchase object. */
 const pricesByMember = oncePerState(
   ({ orderPrices }: StaffPurchase) => new Map(orderPrices?.map((price) => [price.enterprise?.id, price])),
 );
 
-/** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
+/** Returns the price that a member has to accept for its order to count once the purchase reaches its minimum. */
 export const priceToAgree = (purchase: StaffPurchase, enterpriseId: string | undefined) =>
   pricesByMember(purchase).get(enterpriseId);
 
-/** That price as it is printed for a member without a phone: with two decimals, rounded up. */
+/** Returns the price of `priceToAgree` for a printed list that members sign: rounded up to two decimals. */
 export function priceToSign(purchase: StaffPurchase, enterpriseId: string | undefined) {
   const price = priceToAgree(purchase, enterpriseId)?.unitPrice;
   return price && { ...price, amount: new Decimal(price.amount).toFixed(2, Decimal.ROUND_UP) };
@@ -28,7 +29,7 @@ const findHighest = (amounts: readonly (string | undefined)[]): string =>
 export const findHoldingBack = (purchase: StaffPurchase) =>
   purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
 
-/** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
+/** Warns that the maximum prices of some members hold the purchase back. It names these members and gives advice. */
 export function HeldBack({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;

@@ -19,6 +19,8 @@ export function NewInvoice({ purchase }: OfPurchase) {
   const winningOffer = offers?.find(({ id }) => id === award?.offerId);
   const offerCurrency = winningOffer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
   const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : offerCurrency;
+  // `uninvoiced` has the agreed costs that the supplier has not invoiced yet. The form begins with these amounts,
+  // unless the invoice is in a foreign currency.
   const agreed = currency === ownCurrency ? uninvoiced : [];
   const creditableInvoices = validInvoices(purchase)
     .filter(({ creditsId }) => !creditsId)
@@ -49,12 +51,12 @@ export function NewInvoice({ purchase }: OfPurchase) {
 /** The invoices that were not taken back. */
 export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);
 
-/** Tells `askAboutTotal` what the lines should add up to. */
+/** Hidden fields with the total that was agreed with the supplier. `askAboutTotal` reads them from the sent form. */
 export const AgreedTotal = ({ of }: { readonly of: Money | undefined }) => (
   <Hidden values={{ 'agreed.amount': of?.amount, 'agreed.currency': of?.currency }} />
 );
 
-/** The sum of the typed lines without tax. Undefined while one of them is unclear. */
+/** Returns the sum of the typed lines without tax. Returns undefined if one of them can't be read as a number. */
 export function readTotal(form: FormData, { format }: Visit, currency: string): Money | undefined {
   // The field of a line's amount has a name such as `lines.0.amount.amount`.
   const amountFields = [...form.keys()].filter((name) => /^lines\.\d+\.amount\.amount$/.test(name));
@@ -64,15 +66,18 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
   return areClear ? sum(amounts.map((amount) => priced({ amount, currency }))) : undefined;
 }
 
-/** Members are billed as soon as an invoice is saved, so any difference from the agreed sum is asked about. */
+/**
+ * Asks the officer to confirm an invoice whose total differs from the agreed total. Even a small difference is asked
+ * about, because members are billed as soon as the invoice is saved.
+ */
 export const askAboutTotal: Ask = (form, visit) => {
   const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
   const isDecimalNumber = /^\d+(\.\d+)?$/.test(agreed.amount);
   const isCreditNote = Boolean(readText(form, 'credits'));
   if (!isDecimalNumber || agreed.currency === '' || isCreditNote) return [];
-  const typed = readTotal(form, visit, agreed.currency);
-  if (!typed || isZero(subtract(typed, agreed))) return [];
-  const amounts = { typed, agreed, difference: withoutSign(subtract(typed, agreed)) };
+  const typedTotal = readTotal(form, visit, agreed.currency);
+  if (!typedTotal || isZero(subtract(typedTotal, agreed))) return [];
+  const amounts = { typed: typedTotal, agreed, difference: withoutSign(subtract(typedTotal, agreed)) };
   const values = mapValues(amounts, (amount) => visit.format.money(amount));
-  return [question('INVOICE_DIFFERS', `total=${typed.amount}`, values, 'lines.0.amount.amount')];
+  return [question('INVOICE_DIFFERS', `total=${typedTotal.amount}`, values, 'lines.0.amount.amount')];
 };

@@ -1,4 +1,5 @@
-// Suppliers' offers as a table, beside what members would pay alone.
+// The table of suppliers' offers in a purchase. It also has a row for each baseline, which is the price list for a
+// member that buys alone. `offerComparison` says what the requested quantity would cost with each offer, and alone.
 import { Badge, Notice, present, Table, type Tone } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { comparesOffers } from '../stage';
@@ -24,19 +25,19 @@ interface Row {
   /** The address of the signed offer. */
   readonly paper?: string | null | undefined;
   /** The id of the offer or baseline, if the viewer may correct it. */
-  readonly correctable?: string | false;
+  readonly correctableId?: string | false;
   /** Set for a baseline that was corrected when an offer was known. */
-  readonly isMarked?: boolean | null;
+  readonly isAfterOffer?: boolean | null;
   /** What the quantity that members requested would cost. */
   readonly cost?: { readonly [Name in keyof Cost]?: Cost[Name] | null } | undefined;
 }
 
-/** Until an offer is chosen, the table says what each one costs in total, the cheapest first. */
+/** Shows the offers. Until one is chosen, the table also has the total cost of each, with the cheapest first. */
 export function Offers({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { currency, item, phase } = purchase;
-  // Null for viewers who may not see how much all members want.
+  // `offerComparison` is null for viewers who may not see the total that members have requested.
   const comparison = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
   const offerRows = buildOfferRows(visit, purchase, comparison);
   const baselineRows = buildBaselineRows(visit, purchase, comparison);
@@ -73,10 +74,10 @@ export function Offers({ purchase }: OfPurchase) {
             place: 'full',
           },
           total: !!comparison && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
-          correct: rows.some(({ correctable }) => correctable) && {
+          correct: rows.some(({ correctableId }) => correctableId) && {
             label: t('mend.correct'),
-            cell: ({ correctable, name }) =>
-              correctable && <MendLinks purchase={purchase} recordId={correctable} name={name} correct="correct" />,
+            cell: ({ correctableId, name }) =>
+              correctableId && <MendLinks purchase={purchase} recordId={correctableId} name={name} correct="correct" />,
             place: 'end',
           },
         }}
@@ -85,7 +86,7 @@ export function Offers({ purchase }: OfPurchase) {
   );
 }
 
-/** What the totals are for, and what to do about a price that can't be corrected. */
+/** Returns the table's note. It names the quantity that is compared, and says which prices can't be corrected. */
 function describeOffers(
   { t, format }: MemberVisit,
   purchase: StaffPurchase,
@@ -122,7 +123,7 @@ function buildOfferRows(
     tiers: offer.tiers,
     terms: listTerms(visit, offer),
     badge: chooseBadge(visit, purchase, offer.id, cheapest?.offerId),
-    correctable: mayCorrectOffer(purchase, offer) && offer.id,
+    correctableId: mayCorrectOffer(purchase, offer) && offer.id,
     // The signed offer is the `paper` if it came with a sealed bid, and the `evidence` otherwise.
     paper: (offer.paper ?? offer.evidence)?.path,
     cost: costs.find(({ offerId }) => offerId === offer.id),
@@ -145,7 +146,10 @@ function chooseBadge({ t }: MemberVisit, purchase: StaffPurchase, offerId: strin
   return offerId === cheapestId ? { text: t('purchase.offers.lowest'), tone: 'good' } : undefined;
 }
 
-/** A baseline is a price list for members that buy alone. With several baselines, their cost has a row of its own. */
+/**
+ * Builds a row for each baseline. The cost of buying alone is shown in the baseline's row if there is only one
+ * baseline, and otherwise in a further row.
+ */
 function buildBaselineRows(
   { t }: MemberVisit,
   purchase: StaffPurchase,
@@ -160,8 +164,8 @@ function buildBaselineRows(
       note: source,
       tiers: schedule,
       badge: { text: t(`purchase.offers.baseline.${status}`), tone },
-      isMarked: isAfterOffer,
-      correctable: mayCorrectBaseline(purchase, baseline) && id,
+      isAfterOffer,
+      correctableId: mayCorrectBaseline(purchase, baseline) && id,
     };
   });
   if (!comparison?.alone) return rows;
@@ -170,12 +174,12 @@ function buildBaselineRows(
   return [...rows, { name, cost }];
 }
 
-function NameWithBadges({ name, badge, isMarked }: Row) {
+function NameWithBadges({ name, badge, isAfterOffer }: Row) {
   const { t } = useVisit();
   return (
     <>
       {name} {badge && <Badge tone={badge.tone}>{badge.text}</Badge>}{' '}
-      {isMarked && <Badge tone="wait">{t('change.field.isAfterOffer')}</Badge>}
+      {isAfterOffer && <Badge tone="wait">{t('change.field.isAfterOffer')}</Badge>}
     </>
   );
 }
@@ -217,16 +221,21 @@ function listWarnings({ t, format }: MemberVisit, purchase: StaffPurchase): stri
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
   const [cheapest] = offers;
   if (!chosenOffer || !cheapest) return [];
-  const chosen = format.name(chosenOffer.supplier);
+  const chosenName = format.name(chosenOffer.supplier);
   const describeExtraCost = (alternative: Cost['total'] | null | undefined) => {
     const extraCost = alternative && subtract(chosenOffer.total, alternative);
     if (!extraCost || !isAboveZero(extraCost)) return undefined;
     return `${format.whole(extraCost, 'ceil')} ${extraCost.currency}`;
   };
-  const overOffer = cheapest.canBeOrdered && describeExtraCost(cheapest.total);
-  const overAlone = describeExtraCost(offerComparison?.alone);
+  const extraOverCheapest = cheapest.canBeOrdered && describeExtraCost(cheapest.total);
+  const extraOverBuyingAlone = describeExtraCost(offerComparison?.alone);
   return present([
-    overOffer && t('purchase.offers.dearerThan', { chosen, more: overOffer, other: format.name(cheapest.supplier) }),
-    overAlone && t('purchase.offers.dearerThanAlone', { chosen, more: overAlone }),
+    extraOverCheapest &&
+      t('purchase.offers.dearerThan', {
+        chosen: chosenName,
+        more: extraOverCheapest,
+        other: format.name(cheapest.supplier),
+      }),
+    extraOverBuyingAlone && t('purchase.offers.dearerThanAlone', { chosen: chosenName, more: extraOverBuyingAlone }),
   ]);
 }

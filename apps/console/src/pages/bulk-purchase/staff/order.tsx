@@ -5,7 +5,7 @@ import { TextToCopy } from './group-message';
 import { Send } from '../../../parts/members/send';
 import type { OfPurchase, StaffPurchase } from './data';
 
-/** The order as a text for the supplier, until the first delivery. An officer has to send it. */
+/** Shows the order as a text that an officer has to send to the supplier. The card is gone after the first delivery. */
 export function Order({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
@@ -26,8 +26,8 @@ export function Order({ purchase }: OfPurchase) {
 }
 
 /**
- * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
- * charges and time of delivery.
+ * Returns the lines of the order. The first line has the goods, the quantity, and the price of the highest tier that
+ * this quantity reaches. The other lines have the agreed charges, such as freight, and the days until delivery.
  */
 function describeGoods({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
   const quantity = confirmation?.quantity;

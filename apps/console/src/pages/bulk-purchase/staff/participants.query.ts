@@ -76,8 +76,8 @@ const participantsDocument = graphql(`
 `);
 
 /**
- * All members that were invited to a purchase, with what officers see of their part. An allocation is a member's part
- * of the costs.
+ * Loads all members that were invited to a purchase. A member's `demand` is its request, which binds nobody, and its
+ * `commitment` is its order. An allocation is a member's part of the costs.
  */
 export const loadParticipants = (visit: MemberVisit, id: string, orderBy: 'NAME' | null) =>
   loadAll(

@@ -18,23 +18,25 @@ export function PurchaseRecord({ purchase }: OfPurchase) {
   const { t, format, linkTo } = visit;
   const { deliveries, confirmation, award, openedAt, previous } = purchase;
   const supplier = format.name(award?.supplier);
-  const billed = validInvoices(purchase).map((invoice) => buildInvoiceEntry(visit, purchase, invoice));
-  const delivered = (deliveries ?? []).map((delivery) => buildDeliveryEntry(visit, purchase, delivery));
-  const opened = {
+  const invoiceEntries = validInvoices(purchase).map((invoice) => buildInvoiceEntry(visit, purchase, invoice));
+  const deliveryEntries = (deliveries ?? []).map((delivery) => buildDeliveryEntry(visit, purchase, delivery));
+  const openingEntry = {
     text: t('purchase.history.opened'),
     at: openedAt,
     note: previous?.purchase && <a href={linkTo('purchases', previous.purchase.id)}>{t('purchase.history.repeats')}</a>,
   };
-  const ordered = confirmation && { text: t('purchase.history.ordered', { supplier }) };
+  const orderEntry = confirmation && { text: t('purchase.history.ordered', { supplier }) };
   return (
     <Card title={t('purchase.history.title')}>
-      <Timeline entries={[opened, ordered, ...delivered, ...billed].reverse()} />
+      <Timeline entries={[openingEntry, orderEntry, ...deliveryEntries, ...invoiceEntries].reverse()} />
     </Card>
   );
 }
 
+/** Builds an invoice's entry, with the links "Correct" and "Withdraw" (`MendLinks`) where the viewer may use them. */
 function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice) {
   const { id, number, total, allocationId, awaitsApproval, creditsId } = invoice;
+  // An invoice has an `allocationId` once its costs were shared out among the members.
   const sharingNote = t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared');
   const name = t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number });
   return {
@@ -57,18 +59,18 @@ function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, 
 function buildDeliveryEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: Delivery) {
   const { t, format } = visit;
   const { id: recordId, quantity, recordedAt, inspection } = delivery;
-  const delivered = t('purchase.history.delivered', { quantity: format.quantity(quantity) });
-  const accepted = inspection
+  const deliveryText = t('purchase.history.delivered', { quantity: format.quantity(quantity) });
+  const inspectionText = inspection
     ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) })
     : t('purchase.history.notInspected');
   return {
     text: (
       <>
-        {delivered}
+        {deliveryText}
         <MendLinks
           purchase={purchase}
           recordId={recordId}
-          name={delivered}
+          name={deliveryText}
           correct={maySend(purchase, 'recordDelivery') && 'correct'}
           withdraw={mayWithdrawDelivery(purchase, delivery) && 'withdraw'}
         />
@@ -77,11 +79,11 @@ function buildDeliveryEntry(visit: MemberVisit, purchase: StaffPurchase, deliver
     at: recordedAt,
     note: (
       <>
-        {accepted}
+        {inspectionText}
         <MendLinks
           purchase={purchase}
           recordId={recordId}
-          name={accepted}
+          name={inspectionText}
           correct={mayCorrectInspection(visit, purchase, delivery) && 'inspection'}
           withdraw={mayWithdrawInspection(purchase, delivery) && 'withdraw-inspection'}
         />

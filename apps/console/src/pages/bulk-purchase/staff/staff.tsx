@@ -24,7 +24,7 @@ import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { MoveDates } from '../mending/terms';
 
-/** A purchase for officers: where it stands, the next step, and whom to call. */
+/** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const data = await loadStaffData(visit, id);
   if (!data) return undefined;
@@ -32,7 +32,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { purchase } = data;
   const { title, item, phase } = purchase;
   const { saving, invoices } = await loadOutcome(visit, purchase);
-  const unconfirmed = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
+  const waitingAnswerCount = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
   return withHeader(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
@@ -46,7 +46,9 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       <MoveDates purchase={purchase} />
       <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
-      {unconfirmed > 0 && <Notice tone="wait">{t('purchase.onPaper.waiting', { count: unconfirmed })}</Notice>}
+      {waitingAnswerCount > 0 && (
+        <Notice tone="wait">{t('purchase.onPaper.waiting', { count: waitingAnswerCount })}</Notice>
+      )}
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
       <Waiting of={purchase} />
       {purchase.confirmation ? <AfterOrder purchase={purchase} saving={saving} /> : <BeforeOrder purchase={purchase} />}

@@ -15,13 +15,14 @@ export const findUninspectedDelivery = ({ deliveries }: StaffPurchase) =>
   deliveries?.find(({ inspection }) => !inspection);
 
 export const listUninvitedMembers = ({ purchase, members }: StaffData) => {
-  const invited = new Set(purchase.participants.map(({ enterprise }) => enterprise?.id));
-  return members.filter(({ id }) => !invited.has(id));
+  const invitedIds = new Set(purchase.participants.map(({ enterprise }) => enterprise?.id));
+  return members.filter(({ id }) => !invitedIds.has(id));
 };
 
 /**
- * The amounts to show if the free reserve is too small for the costs above the members’ maximum prices. The association
- * can then still book these costs as its loss.
+ * Returns the amounts `excess` and `reserve` if the association's free reserve is too small to cover the excess, and
+ * otherwise undefined. The excess is the cost above the members' maximum prices. The API reports both amounts in its
+ * refusal of `absorbExcessCost`. The association can then still book the excess as its loss.
  */
 export const findAmountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
   viewerActions.find(({ command, refusal }) => command === 'absorbExcessCost' && refusal?.code === 'RESERVE_SHORT')
@@ -34,12 +35,13 @@ const maxUnfoldedNames = 12;
 export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<StaffData>>>> = {
   inviteEnterprises: (data) => {
     const { t, format } = useVisit();
-    const uninvited = listUninvitedMembers(data);
+    const uninvitedMembers = listUninvitedMembers(data);
     return (
-      <details open={uninvited.length <= maxUnfoldedNames}>
-        <summary>{t('purchase.notInvitedCount', { count: uninvited.length })}</summary>
-        {uninvited.map(({ id, name }, index) => (
-          // `splitIntoRequests` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
+      <details open={uninvitedMembers.length <= maxUnfoldedNames}>
+        <summary>{t('purchase.notInvitedCount', { count: uninvitedMembers.length })}</summary>
+        {uninvitedMembers.map(({ id, name }, index) => (
+          // When the form is sent, `splitIntoRequests` collects the ticked boxes into the list `enterpriseIds`. The "="
+          // tells it that the value is a plain id, and not a set of fields.
           <Checkbox name={`each.enterpriseIds.${index}.`} value={`=${id}`} checked>
             {format.name(name)}
           </Checkbox>

@@ -51,7 +51,7 @@ const rareSteps: readonly Step[] = [
 
 interface StepsProps {
   readonly data: StaffData;
-  /** Only the steps that few purchases need. They come last on the page. */
+  /** If true, only the `rareSteps` are shown, and otherwise all other steps. The rare ones stand last on the page. */
   readonly areRare?: boolean;
 }
 
@@ -66,7 +66,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   const { phase, baselines, tender } = purchase;
   if (rareSteps.includes(step)) return true;
   if (step === 'closeDemand') return !isEnoughAskedFor(purchase);
-  // After the first invoice, members pay. Most purchases have only one.
+  // Most purchases have only one invoice. Once it is recorded, the next thing to happen is that members pay.
   if (step === 'recordInvoice') return phase !== 'SETTLING' || validInvoices(purchase).length > 0;
   if (step === 'recordDelivery') return phase === 'SETTLING' || findUninspectedDelivery(purchase) !== undefined;
   if (step === 'declareBaseline') return baselines.length > 0;
@@ -75,6 +75,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   return false;
 }
 
+/** Whether the viewer gets the step's form. In general, the API decides this, and `maySend` reads its answer. */
 function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && listUninvitedMembers(data).length === 0) return false;
@@ -85,8 +86,8 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
   if (step === 'registerSupplier') return isCoordinator(visit);
   if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;
-  // `viewerActions` refuses this step if the reserve is too small. Its form then sends `asLoss`, with which it is
-  // allowed.
+  // The API lists this step as refused if the reserve is too small for the excess cost. The step is offered all the
+  // same, because its form then sends `asLoss`, with which the API allows it.
   if (step === 'absorbExcessCost' && findAmountsAboveReserve(purchase)) return true;
   return maySend(purchase, step);
 }

@@ -21,8 +21,9 @@ import { withHeader } from '../../../parts/page-content';
 import { withCookie } from '../../../cookies/cookies';
 
 /**
- * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
- * the supplier a link with one half of a secret, and `half` is the one in this address.
+ * The page on which a supplier without an account sends a sealed bid. The page never shows an earlier bid. Two people
+ * each sent the supplier a link with one half of a secret, and the page needs both halves. `half` comes from this
+ * address, and a cookie keeps the half of the link that was opened first.
  */
 export async function bidPage(
   request: Request,
@@ -56,8 +57,8 @@ export async function bidPage(
 const isRefused = (answer: Receipt | readonly Refusal[]): answer is readonly Refusal[] => Array.isArray(answer);
 
 /**
- * Asks for the other half of the secret, since one alone opens nothing. The hidden field `of` is the end of the
- * supplier's id, since several suppliers may share a phone.
+ * Asks for the second link, because one half of the secret opens nothing. The hidden field `of` has the last characters
+ * of the supplier's id. It keeps apart the links of several suppliers that share a phone.
  */
 const otherHalfPage = ({ t, address }: Visit): PageContent => ({
   title: t('tender.bid.title'),
@@ -75,16 +76,17 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
   ),
 });
 
-/** Shows what is wanted. While bids are taken (`takes`), it has the form for a bid, and afterwards the result. */
+/** Shows the goods that are wanted. While bids are accepted, the page has the form for a bid, and later the result. */
 function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
-  const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
+  const { title, item, association, restoredAt, answers, takes: acceptsBids, result, winningPrice } = invitation;
   return withHeader(
     { title, note: t('tender.bid.invitedBy', { association }) },
     <>
+      {/* Bids may have been lost if the data was restored from a backup. */}
       {restoredAt && !receipt && (
         <Notice tone="bad" role="status">
           {t('tender.restored.supplier', { time: format.dayAndTime(restoredAt) })}{' '}
-          {takes && t('tender.restored.bidAgain')}
+          {acceptsBids && t('tender.restored.bidAgain')}
         </Notice>
       )}
       {receipt && (
@@ -93,19 +95,22 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
           {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
         </Notice>
       )}
-      {!takes && (
+      {!acceptsBids && (
         <Notice tone={result === 'WON' ? 'good' : undefined} title={t(`tender.results.${result}`)}>
           {winningPrice && t('tender.winningPrice', { price: format.perUnit(winningPrice, item.unit) })}
         </Notice>
       )}
       <Wanted {...invitation} />
       {answers.length > 0 && <Answers answers={answers} />}
-      {takes && <Bid {...invitation} />}
+      {acceptsBids && <Bid {...invitation} />}
     </>,
   );
 }
 
-/** `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning price. */
+/**
+ * Describes the goods. `about` is the approximate quantity. `takes` says whether bids are still accepted. `tellsPrice`
+ * says whether all suppliers will be told the winning price.
+ */
 function Wanted({ item, about, packSize, specification, delivery, closesAt, takes, tellsPrice }: Invitation) {
   const { t, format } = useVisit();
   const inUnits = (value: string): string => format.quantity({ value, unit: item.unit });
@@ -142,7 +147,7 @@ function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
   const chosenCurrency = address.searchParams.get('currency');
   const allowedCurrencies = [buyersCurrency, ...currencies.map((foreign) => foreign.currency)];
   const currency = allowedCurrencies.find((code) => code === chosenCurrency) ?? buyersCurrency;
-  const withdraw = (
+  const withdrawalForm = (
     <form method="post" encType="multipart/form-data">
       <button class="danger" name="withdraw" value="true">
         {t('tender.bid.withdraw')}
@@ -150,9 +155,10 @@ function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
     </form>
   );
   return (
-    <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdraw}>
+    <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdrawalForm}>
       {currencies.length > 0 && <Currencies all={allowedCurrencies} named={currency} />}
       <form method="post" encType="multipart/form-data" class="form">
+        {/* The inputs are those of an officer's form for an offer, so they are declared by that mutation. */}
         <MutationContext.Provider value="recordOffer">
           <OfferFields currency={currency} unit={item.unit} />
           <Input name="evidence" label={t('tender.bid.paper')} required={false} />

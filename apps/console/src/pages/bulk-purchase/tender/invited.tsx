@@ -8,8 +8,8 @@ import { nameOfBook, useMemberVisit } from '../../../visit';
 type TenderProps = OfPurchase & { readonly tender: NonNullable<OfPurchase['purchase']['tender']> };
 
 /**
- * The suppliers that are invited to send sealed bids. While the bids are sealed, each has a link to be sent.
- * After they are opened, it says who sent no bid.
+ * Shows the suppliers that are invited to send sealed bids. While the bids are sealed, each supplier is listed with the
+ * link that the viewer has to send. Once the bids are opened, a notice names the suppliers that sent none.
  */
 export function Invited({ purchase }: OfPurchase) {
   const { tender } = purchase;

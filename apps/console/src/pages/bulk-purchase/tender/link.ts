@@ -6,7 +6,10 @@ import { uniq } from 'es-toolkit';
 /** A browser keeps the halves for 120 days, the longest time between the invitation and the award. */
 const cookieSeconds = 120 * 86_400;
 
-/** The parameter `of` is the end of the supplier's id. It names the cookie, since suppliers may share a phone. */
+/**
+ * Returns the last characters of the supplier's id, from the parameter `of`. They are part of the cookie's name, so
+ * that suppliers that share a phone each get their own cookie.
+ */
 function readSupplierTag({ searchParams }: URL): string {
   const tag = searchParams.get('of') ?? '';
   return /^\w{1,8}$/.test(tag) ? tag : '';
