@@ -20,7 +20,11 @@ function findAdmissionMeeting({ of: consortium, signature }: AdmissionProps) {
   );
 }
 
-/** An enterprise that signs the statutes after the founding has to be admitted. This says what it still waits for. */
+/**
+ * Shows what the admission of an enterprise still waits for. An enterprise that signs the statutes after the founding
+ * has to be admitted. If its signature names a `seller`, it buys that member's shares, and the seller has to agree
+ * first.
+ */
 export function Admission({ of: consortium, signature }: AdmissionProps) {
   const { t, linkTo } = useMemberVisit();
   if (consortium.phase === 'FOUNDED') return <>{t('consortium.join.afterRegistration')}</>;

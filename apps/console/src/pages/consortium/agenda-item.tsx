@@ -26,7 +26,7 @@ interface AgendaItemProps extends ItemProps {
   readonly place: number;
   /** Whether the viewer may edit the wording of questions. */
   readonly mayEdit: boolean;
-  /** What a corrected motion can name. It is set only if the viewer can change the agenda. */
+  /** The members, suppliers and joint actions to choose from. They are set only if the viewer can change the agenda. */
   readonly choices: MeetingCallData | undefined;
   readonly proposals: Proposals;
 }
@@ -34,7 +34,8 @@ interface AgendaItemProps extends ItemProps {
 export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }: AgendaItemProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
-  // `standing` is the presence while voting is open; before and after that, it is null.
+  // `standing` has the attendance and the quorum while voting is open, and is null at other times. `reportId` is set
+  // while a count by tellers, who count the votes in the room, waits for a second person's confirmation.
   const { standing, result, ballots, reportId } = item;
   const isUpcoming = !result && !standing && ballots.length === 0 && !meeting.isCancelled;
   return (
@@ -134,15 +135,15 @@ function CountToConfirm({ consortiumId, reportId, proposals }: CountToConfirmPro
 function MissingVotes({ ballots }: Pick<Item, 'ballots'>) {
   const { t, format } = useMemberVisit();
   const voterIds = ballots.filter(({ hasVoted }) => hasVoted).map(({ enterprise }) => enterprise?.id);
-  const openBallots = ballots.filter(({ hasVoted, proxy }) => {
+  const uncastBallots = ballots.filter(({ hasVoted, proxy }) => {
     const hasProxyVoted = proxy && voterIds.includes(proxy.id);
     return !hasVoted && !hasProxyVoted;
   });
-  if (openBallots.length === 0) return null;
+  if (uncastBallots.length === 0) return null;
   return (
     <details>
-      <summary>{t('meeting.notVotedCount', { count: openBallots.length })}</summary>
-      <p>{format.list(openBallots.map(({ enterprise }) => format.name(enterprise)))}</p>
+      <summary>{t('meeting.notVotedCount', { count: uncastBallots.length })}</summary>
+      <p>{format.list(uncastBallots.map(({ enterprise }) => format.name(enterprise)))}</p>
     </details>
   );
 }

@@ -1,6 +1,7 @@
-// The fields for the agenda of a new meeting, or for further items of one. Every possible item is a numbered row of the
-// form: first the motions, then each delegate for each office, then the free items. `splitIntoRequests` builds the
-// agenda from the rows that are chosen.
+// The fields for the agenda of a new meeting, or for adding items to a meeting. Every possible item is a numbered row
+// of the form. The rows are first the motions, then a candidacy of each delegate for each office, and then the free
+// items, whose text the officer writes. A row's checkbox carries the item's fixed fields as a query string. When the
+// form is sent, `splitIntoRequests` builds the agenda from the ticked rows.
 import { Card, Checkbox, CheckboxWithFields, Hidden, Input, Notice, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import { requireConsortium, type MeetingCallData } from './call.query';
@@ -14,8 +15,8 @@ const freeItemCount = 10;
 const rowPrefix = (index: number): string => `each.agenda.${index}.`;
 
 /**
- * A free item has no checkbox, and counts as chosen once its text is filled in. Its hidden field `ifFilled` holds the
- * value that a checkbox would have sent.
+ * Marks each free item whose text is filled in as ticked. A free item has no checkbox. Its hidden field `ifFilled`
+ * holds the value that a checkbox would have sent.
  */
 export const chooseWrittenItems: Check = (form) => {
   for (const [name, choice] of [...form]) {
@@ -32,7 +33,7 @@ interface AgendaProps {
   readonly isCalled?: boolean;
 }
 
-/** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
+/** Shows all rows. Elections follow the other motions, so that a seat that is freed by a dismissal can be filled. */
 export function Agenda({ of: data, isCalled }: AgendaProps) {
   const visit = useVisit();
   const { t, format } = visit;
@@ -40,11 +41,12 @@ export function Agenda({ of: data, isCalled }: AgendaProps) {
   const consortium = requireConsortium(data);
   const delegates = consortium.delegates.toSorted((left, right) => format.compare(left.name ?? '', right.name ?? ''));
   // Spending above the officers' limit is put on the agenda of a new meeting automatically.
-  const excess = !isCalled && consortium.spending?.waitingExcess;
+  const excessSpending = !isCalled && consortium.spending?.waitingExcess;
   const idToAdmit = visit.address.searchParams.get('admit');
   const firstFreeItemRow = motions.length + offices.length * delegates.length;
   return (
     <>
+      {/* All rows go into one request, since a second request would call a second meeting. */}
       <Hidden values={{ isOneRequest: 'true' }} />
       <Card title={t('meeting.call.agenda')} note={t('meeting.call.agendaHelp')}>
         <div>
@@ -60,7 +62,7 @@ export function Agenda({ of: data, isCalled }: AgendaProps) {
             </CheckboxWithFields>
           ))}
         </div>
-        {excess && <Notice>{t('meeting.call.excessAdded', { amount: format.money(excess) })}</Notice>}
+        {excessSpending && <Notice>{t('meeting.call.excessAdded', { amount: format.money(excessSpending) })}</Notice>}
       </Card>
       <Card title={t('meeting.call.elections')} note={t('meeting.call.electionsHelp')}>
         <Stack isTight>

@@ -47,6 +47,7 @@ export function Books({ of: books }: { readonly of: ResultOf<typeof booksFields>
   const { t, format } = useVisit();
   const rows = (['assets', 'liabilities'] as const).flatMap((side) =>
     books[side].rows.map(({ group, action, amount }) => {
+      // A row is named after its joint action. Other rows are named after their group of accounts.
       const name = action?.title ?? t.optional(`year.${side}.${group}`) ?? t.optional(`year.groups.${group}`);
       const sign = side === 'assets' ? '' : '−';
       return [name, `${sign}${format.money(amount)}`] as const;

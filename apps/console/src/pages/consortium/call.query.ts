@@ -3,9 +3,9 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 
 /**
- * The data for the page on which an officer calls a meeting of a consortium: what members can decide on, and the people
- * and things that they can name. `rules` are the statutes, and `law` applies where they have no rule. The `book` of an
- * asset or a purchase is the consortium that owns it; it is null if the association does.
+ * The data for the page on which an officer calls a meeting of a consortium. It has the members, suppliers, assets and
+ * joint actions that a motion can name. `rules` are the statutes, and `law` applies where they have no rule. The `book`
+ * of an asset or a purchase is the consortium that owns it, or null if the association owns it.
  */
 export const callDocument = graphql(`
   query Calling($id: ID!, $supplier: String) {
@@ -123,5 +123,5 @@ export const callDocument = graphql(`
 
 export type MeetingCallData = ResultOf<typeof callDocument>;
 
-/** The fields of motions are shown only for a consortium that was found. */
+/** Returns the consortium. It exists here, because the fields of motions are shown only after it was found. */
 export const requireConsortium = ({ consortium }: MeetingCallData) => orThrow(consortium, 'the consortium');

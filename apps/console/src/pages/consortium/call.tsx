@@ -84,6 +84,7 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   const { t, linkTo, who } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.consortium?.officers.some(({ person }) => isViewer(who, person))) return undefined;
+  // The rule `OFFICERS_UP_TO` names the amount up to which officers decide on a subject without a meeting.
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   // A limit without a subject applies to every subject that has no limit of its own.
   const findLimit = (subject: string) =>

@@ -14,7 +14,9 @@ import type { Item, Meeting } from './query';
 export const mayCallMeetings = ({ consortium }: Meeting): boolean =>
   consortium !== null && maySend(consortium, 'callMeeting');
 
-/** Once its meeting has begun, an item has a current count (`standing`), a result or ballots. */
+/**
+ * Whether voting on the item has begun. From then on, the item has its attendance (`standing`), a result or ballots.
+ */
 const hasVotingBegun = ({ standing, result, ballots }: Item): boolean =>
   Boolean(standing ?? result) || ballots.length > 0;
 
@@ -25,7 +27,10 @@ export const mayChangeAgenda = (meeting: Meeting): boolean =>
 export const loadChoices = (visit: MemberVisit, { consortium }: Meeting): Promise<MeetingCallData> =>
   visit.query(callDocument, { id: consortium?.id ?? '', supplier: searchedSupplier(visit) });
 
-/** Says which changes are still possible, and what follows from them. */
+/**
+ * Says which changes to the agenda are still possible, and whether the notice period can still be kept. A second call
+ * repeats a meeting that had no quorum.
+ */
 export function AgendaRules({ meeting: { consortium, startsAt, isSecondCall } }: { readonly meeting: Meeting }) {
   const { t, format } = useVisit();
   if (isSecondCall) return <small>{t('meeting.change.atSecondCall')}</small>;
@@ -50,6 +55,7 @@ interface MendItemProps {
  */
 export function MendItem({ meeting, item: { id: itemId, motion }, choices }: MendItemProps) {
   const { t } = useVisit();
+  // This item was added automatically, because officers spent more than their limit.
   if (motion.subject === 'APPROVE_EXCESS') return null;
   return (
     <>

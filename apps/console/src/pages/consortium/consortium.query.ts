@@ -8,7 +8,8 @@ import { guaranteeFields } from './guarantees';
 import { resultFields } from './results';
 import { spendingFields } from './spending';
 
-// `$firm` is used in `FoundingFields`.
+// Everything that the page of a consortium shows. The `capTable` lists the shareholders with their numbers of shares.
+// `$firm` is the enterprise that the viewer acts for. Only the fragment `FoundingFields` uses that variable.
 export const consortiumDocument = graphql(
   `
     query Consortium($id: ID!, $firm: ID) {

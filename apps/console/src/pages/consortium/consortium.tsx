@@ -123,8 +123,10 @@ function Header({ of }: SectionProps) {
   const { t, linkTo, who } = visit;
   const { id, title, phase, officers, rules } = of;
   const office = officers.find(({ person }) => isViewer(who, person))?.office;
-  // Officers see the books, except for ordinary members of the board. So do those who keep the association's books.
+  // The link to the books is for officers, except ordinary members of the board. A viewer without an office gets it if
+  // they keep the association's books.
   const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
+  // Officers can decide without a meeting if the statutes give them a spending limit, or if there is a budget.
   const hasLimit = rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
   const mayDecide = office && (hasLimit || Boolean(of.spending?.budget));
   return (
@@ -198,7 +200,7 @@ function Officers({ of: { officers } }: SectionProps) {
   );
 }
 
-/** The form with which a shareholder gives notice, or withdraws the notice that it has given. */
+/** The form with which a shareholder gives notice that it leaves the consortium, or withdraws that notice. */
 function Leave({ of }: SectionProps) {
   const visit = useMemberVisit();
   const { t, firm } = visit;

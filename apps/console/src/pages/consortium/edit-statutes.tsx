@@ -34,6 +34,7 @@ export function nameOfRule({ t }: Visit, namedRule: NamedRule): string {
   return subject ? t(`consortium.statutes.spending.${subject}`) : t(`consortium.statutes.rules.${namedRule.rule}`);
 }
 
+/** The input for one rule's value. Hidden fields send the rule's name, its subject and its clause, such as "art. 3". */
 export function RuleField({ rule: { rule, subject, value, clause }, place, currency }: RuleFieldProps) {
   const visit = useVisit();
   const { t } = visit;

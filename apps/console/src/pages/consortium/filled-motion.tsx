@@ -15,12 +15,12 @@ type Motion = Item['motion'];
 
 interface FilledProps {
   readonly motion: Motion;
-  /** The prefix of the names of its fields. */
+  /** The prefix of the fields' names, such as `motion.` or `agenda.0.`. */
   readonly row: string;
   readonly of: MeetingCallData;
 }
 
-/** What the motion names stays a choice, even if the usual list no longer has it. */
+/** Returns the options of a field. The motion's current choice comes first, even if the usual list lacks it. */
 const withCurrentChoice = (current: Named | null | undefined, usualChoices: readonly (Named | null)[] = []): Named[] =>
   uniqBy(compact([current, ...usualChoices]), ({ id }) => id);
 
@@ -32,9 +32,9 @@ function collectReferences({
   purchase,
   action,
 }: Motion): Partial<Record<FieldName, Named | null>> {
-  const byTitle = (titled: Motion['action']) => titled && { id: titled.id, name: titled.title };
-  const spentOn = { assetId: byTitle(asset), purchaseId: byTitle(purchase), actionId: byTitle(action) };
-  return { enterpriseId: enterprise, supplierId: supplier, ...spentOn };
+  const toChoice = (jointAction: Motion['action']) => jointAction && { id: jointAction.id, name: jointAction.title };
+  const jointActionsByField = { assetId: toChoice(asset), purchaseId: toChoice(purchase), actionId: toChoice(action) };
+  return { enterpriseId: enterprise, supplierId: supplier, ...jointActionsByField };
 }
 
 function collectFieldValues(motion: Motion, row: string): Map<string, GivenFigure> {
@@ -44,7 +44,10 @@ function collectFieldValues(motion: Motion, row: string): Map<string, GivenFigur
   return new Map(values.map(([field, value]) => [`${row}${field}`, value]));
 }
 
-/** The motion's values are passed down as a draft, in which each input finds its value by its name. */
+/**
+ * Shows a motion's fields, filled in. The components below it get a copy of the visit whose `draft` has the motion's
+ * values by field name. Each `Input` looks up its first value in that draft.
+ */
 export function FilledMotion(props: FilledProps) {
   const visit = useVisit();
   const { motion, row } = props;
@@ -83,7 +86,7 @@ function UsualFields({ motion, row, of: data, fields }: FilledProps & { readonly
     const idField = field === 'payee' ? 'supplierId' : field;
     return withCurrentChoice(collectReferences(motion)[idField], listChoices(data)[idField]);
   };
-  // A bill without a due date is due at once. It gets no field for the date, so that this stays so.
+  // A bill without a due date is due at once. The field for the date is then left out, since it would propose a date.
   return fields
     .filter((field) => field !== 'billDueAt' || motion.dueAt)
     .map((field) => <MotionField field={field} row={row} of={data} choices={choicesFor(field)} />);

@@ -1,3 +1,6 @@
+// The mutations that a consortium's pages may send. Before a form is sent, its `checks` can change or refuse it, and
+// its `questions` can ask the person to confirm it. `replacesRecord` marks a form that saves a whole record, so that
+// changes that others made in the meantime are kept.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';

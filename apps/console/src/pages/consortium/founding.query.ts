@@ -3,8 +3,9 @@ import { graphql } from '../../api/graphql';
 import { dueFields } from '../../parts/tasks/due';
 
 /**
- * What the pages need about the founding of a consortium and about later admissions. `rules` are the statutes, and
- * `law` applies where they have no rule. `exchange` is set if the statutes name amounts in a foreign currency.
+ * The data about the founding of a consortium and about later admissions. `rules` are the statutes, and `law` applies
+ * where they have no rule. `exchange` is set if the statutes name amounts in a foreign currency. A signature has a
+ * `seller` if the signer buys that member's shares, and `isAgreed` says whether the seller has agreed.
  */
 export const foundingFields = graphql(
   `

@@ -1,3 +1,5 @@
+// The founding of a consortium. The founders sign the statutes, the consortium is founded and registered, and a first
+// meeting elects its officers. Enterprises that join later sign the statutes too.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Input, LinkButton, Notice, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
@@ -22,6 +24,7 @@ const takesMembers = (phase: Founding['phase']): boolean => ['FOUNDED', 'REGISTE
 
 interface FoundingProps {
   readonly of: Founding;
+  /** The members whose signature the viewer can record from a paper. */
   readonly members: readonly Named[];
 }
 
@@ -32,7 +35,7 @@ const stepIndexByPhase: Partial<Record<Founding['phase'], number>> = {
   REGISTERED: 2,
 };
 
-/** The way from the statutes to the first election. */
+/** Shows which stage the founding has reached. It shows nothing once the founding is over. */
 export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
   const steps = Object.values(useVisit().t.labels('consortium.stages', ['signing', 'registration', 'election']));
   return stepIndexByPhase[phase] === undefined ? null : <Steps steps={steps} current={stepIndexByPhase[phase]} />;
@@ -58,7 +61,10 @@ function CorrectPayee({ of: consortium }: Pick<FoundingProps, 'of'>) {
   );
 }
 
-/** What is due until the first election, or whom it waits for, and the form to sign the statutes. */
+/**
+ * Shows the viewer's next step in the founding, or who else has to act. Below that are the signatures under the
+ * statutes, with the form to sign.
+ */
 export function FoundingSteps({
   of: consortium,
   members,
@@ -66,7 +72,7 @@ export function FoundingSteps({
 }: FoundingProps & { readonly holdsShares: boolean }) {
   const visit = useMemberVisit();
   const { t, linkTo, firm } = visit;
-  // Later, an enterprise signs in order to be admitted.
+  // After the founding, an enterprise without shares signs the statutes in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(consortium, 'signStatutes');
   const hasJoiners = takesMembers(consortium.phase) && consortium.signatures.length > 0;
   const fields = {

@@ -85,6 +85,7 @@ interface RowProps {
   readonly guarantee: Guarantee;
 }
 
+/** The form that withdraws a claim. A guarantee is claimed when the consortium has to pay the lender for the member. */
 function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise, isClaimWithdrawable } }: RowProps) {
   const { t, format } = useVisit();
   if (!isClaimWithdrawable) return <small>{t('consortium.guarantees.claimStands')}</small>;
@@ -101,6 +102,10 @@ function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise,
   );
 }
 
+/**
+ * The forms that correct the recorded debt, record a newer figure for it, and record the lender's claim. `earlierDebt`
+ * is the debt before the latest figure was recorded, so without it there is no figure to correct.
+ */
 function DebtForms({ consortiumId, guarantee }: RowProps) {
   const { t, format } = useVisit();
   const { id: guaranteeId, enterprise, debt, earlierDebt, part } = guarantee;

@@ -23,7 +23,8 @@ export const meeting: Page = async (visit, id, subpage, action) => {
   if (subpage !== undefined) return showSubpage(visit, shownMeeting, subpage, action);
 
   const { items, isSecondCall, isCancelled } = shownMeeting;
-  // `choices` are what motions can name. They are loaded only if the viewer can change the agenda.
+  // `choices` has the members, suppliers and joint actions that a motion can name. It is loaded only if the viewer can
+  // change the agenda, so below it also stands for that right.
   const choices = mayChangeAgenda(shownMeeting) ? await loadChoices(visit, shownMeeting) : undefined;
   const mayEdit = items.some((item) => hasOpenQuestion(shownMeeting, item)) && (await mayEditTexts(visit, id));
   const isAgendaFinal = !choices && mayCallMeetings(shownMeeting) && !isCancelled;
@@ -70,7 +71,7 @@ function buildHeader(
   id: string,
   { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes }: MeetingWithConsortium,
 ): Parameters<typeof withHeader>[0] {
-  // The large screen starts with the first item that is not decided, or with the first of all.
+  // The large screen in the room starts with the first undecided item. If all are decided, it starts with item 1.
   const undecidedIndex = items.findIndex(({ result }) => !result);
   const firstItemNumber = undecidedIndex === -1 ? 1 : undecidedIndex + 1;
   return {

@@ -19,6 +19,7 @@ const document = graphql(`
   }
 `);
 
+/** The page with all consortia. A consortium that was abandoned without members is listed only for officers. */
 export const consortiumList = jointActionList('consortia', 'building', document, (consortium, { t }) => ({
   ...consortium,
   stage: t(`consortium.phases.${consortium.phase}`),

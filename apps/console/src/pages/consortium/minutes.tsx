@@ -26,6 +26,7 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
   // The firm is needed only for what a viewer can do in the meeting, which the minutes don't show.
   const { node: meeting } = await visit.query(meetingDocument, { id, firm: null });
   if (meeting?.__typename !== 'Meeting') return undefined;
+  // The footer prints a signed checkpoint of the event log. It proves later that the events were not changed.
   const { checkpoint } = await visit.query(document);
   const { title, startsAt, endsAt, items, consortium } = meeting;
   return printPage(

@@ -1,4 +1,5 @@
-// The fields of a motion, for an agenda and for a decision of officers.
+// The fields of a motion, which is a question that a consortium decides, such as whether to borrow money. Its subject
+// says what kind of question it is. The fields are used on a meeting's agenda, and where officers decide alone.
 import { orThrow } from '@jointly/kernel';
 import { compact } from 'es-toolkit';
 import { Field, Input } from '../../components';
@@ -10,7 +11,9 @@ import { nameOfRule } from './edit-statutes';
 import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
 import { formatRuleValue } from './statutes';
 
-/** The fields to fill in for each subject of a motion. What the motion's label already names needs no field. */
+/**
+ * The fields to fill in for each subject. A subject has none if the motion's label says everything, as in "Admit X".
+ */
 export const motionFieldsBySubject = {
   ADMIT: [],
   TRANSFER: [],
@@ -56,7 +59,7 @@ export function listChoices(data: MeetingCallData): Partial<Record<FieldName, re
 
 const toChoice = ({ id, title }: { readonly id: string; readonly title: string }): Named => ({ id, name: title });
 
-/** These subjects are about a particular signer or officer, so each of those gets a motion of their own. */
+/** These subjects are about one signer or one officer. Each signer and each officer gets a separate motion. */
 type PersonalSubject = 'ADMIT' | 'TRANSFER' | 'DISMISS';
 
 const generalSubjects = (Object.keys(motionFieldsBySubject) as Subject[]).filter(
@@ -64,13 +67,15 @@ const generalSubjects = (Object.keys(motionFieldsBySubject) as Subject[]).filter
 );
 
 /**
- * Lists a motion about each signer and each officer, and one for each other subject that is possible at present. A
- * signer joins the consortium or, if there is a `seller`, takes over that member's shares.
+ * Lists the motions that can be proposed at present: the admission of each signer, the dismissal of each officer, and
+ * one motion for each other possible subject. A signer is an enterprise that signed the statutes in order to join. If
+ * its signature has a `seller`, it takes over that member's shares.
  */
 export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
   const { signatures, officers, books, rules } = requireConsortium(data);
   const choices = listChoices(data);
-  // A consortium has `books` from its registration on. Until then, nothing may change what anybody gets.
+  // A consortium has `books` from its registration on. Until then, the only general subjects are a change of the
+  // statutes and the dissolution.
   const isRegistered = Boolean(books);
   const isPossible = (subject: Subject): boolean => {
     if (!isRegistered && subject !== 'CHANGE_STATUTES' && subject !== 'DISSOLVE') return false;
@@ -101,7 +106,7 @@ export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion
 
 interface MotionFieldProps {
   readonly field: FieldName;
-  /** The prefix of the names of its fields. */
+  /** The prefix of the fields' names, such as `motion.` or `each.agenda.3.`. */
   readonly row: string;
   readonly of: MeetingCallData;
   /** What to choose from, in place of the usual list. */
@@ -148,7 +153,10 @@ export function MotionField({ field, row, of: data, choices }: MotionFieldProps)
 
 type Rules = NonNullable<MeetingCallData['consortium']>['rules'];
 
-/** Statutes without a limit for officers can get one, as their last clause. */
+/**
+ * Adds a general spending limit of 0 for officers as the last clause, if the statutes have no such limit. A motion can
+ * then introduce a limit by changing that clause.
+ */
 const withOfficersLimit = (rules: Rules): Rules =>
   rules.some(({ rule, subject }) => rule === 'OFFICERS_UP_TO' && !subject)
     ? rules

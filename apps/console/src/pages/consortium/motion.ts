@@ -9,7 +9,8 @@ export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): 
   const { subject, enterprise, person, supplier, amount, purpose, payee, endsAt } = motion;
   if (subject === 'RESOLUTION') return motion.text ?? '';
   return t(`meeting.motions.${subject}`, {
-    // Motions of earlier releases name no purpose, and no payee but a registered supplier.
+    // Each subject's text uses only some of these values. The two flags choose its wording, because a motion that an
+    // earlier release stored may lack a payee or a purpose.
     hasPayee: String(Boolean(supplier ?? payee)),
     hasPurpose: String(Boolean(purpose)),
     who: payee ?? format.name(enterprise ?? person ?? supplier),
@@ -19,7 +20,7 @@ export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): 
   });
 }
 
-/** Names what a motion is about. Which of these fields it has depends on its subject. */
+/** Names what a motion is about: an office, a guaranteed fraction, a purpose, a joint action, or the changed rules. */
 function describeTopic(visit: Visit, motion: Item['motion']): string {
   const { office, part: guaranteedFraction, purpose, asset, purchase, action, rules } = motion;
   if (office) return visit.t(`consortium.offices.${office}`);

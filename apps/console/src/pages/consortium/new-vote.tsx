@@ -10,8 +10,8 @@ import { describeMotion } from './motion';
 import type { Item, Meeting } from './query';
 
 /**
- * A motion that passed has been carried out: another yes would do it twice, and a no would not undo it. A resolution is
- * the exception, because it is only a text.
+ * Whether the motion can be put to a new vote. A motion that passed has been carried out, so a second "yes" would carry
+ * it out twice and a "no" would not undo it. A resolution is the exception, because it is only a text.
  */
 function canBeVotedAgain({ motion: { subject }, result }: Item): boolean {
   if (!result || subject === 'APPROVE_EXCESS') return false;
@@ -22,6 +22,7 @@ function canBeVotedAgain({ motion: { subject }, result }: Item): boolean {
 interface AfterCountProps {
   readonly meeting: Meeting;
   readonly item: Item;
+  /** The number of the item on the agenda, counted from 1. */
   readonly place: number;
 }
 

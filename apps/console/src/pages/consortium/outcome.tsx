@@ -2,7 +2,7 @@ import { Card, Figure, Meter, Row } from '../../components';
 import { useVisit } from '../../visit';
 import type { Item, Result } from './query';
 
-/** The count, and the clause by which a motion passed or failed. */
+/** Shows the count of the votes, and the clause of the statutes that decided the outcome. */
 export function CountAndClause({ result: { quorum, majority, ...count } }: { readonly result: Result }) {
   const { t } = useVisit();
   return (
@@ -13,7 +13,7 @@ export function CountAndClause({ result: { quorum, majority, ...count } }: { rea
   );
 }
 
-/** The signed list behind the tellers' count. */
+/** Links to the signed list of votes, if tellers counted the votes in the room. */
 export function SignedList({ of: { signedList } }: { readonly of: Item }) {
   const { t } = useVisit();
   if (!signedList?.path) return null;
@@ -24,7 +24,10 @@ export function SignedList({ of: { signedList } }: { readonly of: Item }) {
   );
 }
 
-/** The members present, all members, and the quorum. An item has a `standing` during the vote and a result after it. */
+/**
+ * Shows how many members are present, out of all who may vote (`electorate`), and the quorum. The figures come from the
+ * item's `standing` during the vote, and from its result afterwards.
+ */
 export function Presence({ of: count }: { readonly of: NonNullable<Item['standing']> | Result }) {
   const { t, format } = useVisit();
   const { electorate, present, quorum } = count;

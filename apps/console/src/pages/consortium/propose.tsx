@@ -1,3 +1,5 @@
+// The form that proposes a new consortium with its statutes. The statutes are a list of rules, such as the price of a
+// share. They can follow a law, which the API calls a rule pack. The chosen law and currency are in the address.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Badge, Card, Form, Hidden, Input, LinkButton, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
@@ -29,7 +31,7 @@ const document = graphql(`
 
 type Laws = ResultField<typeof document, 'rulePacks'>;
 
-/** The rules that all statutes need, with what most founders choose. Each group has its own price for a share. */
+/** The rules that all statutes need, with the values that most founders choose. A share's price has no usual value. */
 const usualRules = {
   SHARE_PRICE: '',
   FEWEST_MEMBERS: '2',
@@ -56,7 +58,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const ownCurrency = who.association?.currency ?? '';
   const currency = address.searchParams.get('currency') ?? ownCurrency;
   const { association, rulePacks } = await query(document);
-  // The association's own limit for costs suits its currency.
+  // The association's own limit for costs is proposed as the officers' spending limit, if the currency is the same.
   const costLimit = currency === ownCurrency ? association?.rules.costLimit?.amount : undefined;
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
   return withHeader(
@@ -118,7 +120,10 @@ interface StatutesProps {
   readonly officersLimit: string;
 }
 
-/** The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. */
+/**
+ * The fields for the rules. A rule begins with the law's value if there is one, since most laws allow only stricter
+ * values.
+ */
 function StatutesFields({ law, currency, officersLimit }: StatutesProps) {
   const { t, refused } = useVisit();
   const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
@@ -144,7 +149,9 @@ interface SpendingLimitProps {
   readonly value: string;
 }
 
-/** One amount, which the statutes get as a rule for each kind of spending. */
+/**
+ * One input for the amount that officers may spend alone. The statutes get it as one rule for each kind of spending.
+ */
 function SpendingLimit({ firstPlace, currency, value }: SpendingLimitProps) {
   const { t } = useVisit();
   const name = `rules.${firstPlace}.value`;

@@ -3,8 +3,9 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { booksFields } from './books';
 
 /**
- * A meeting with its agenda, the current counts, and the viewer's actions. The `standing` of an item is the presence
- * and the quorum while voting is open. An item has a `reportId` while the tellers' count waits for a second person.
+ * A meeting with its agenda, the current counts, and the viewer's actions. The `standing` of an item has the attendance
+ * and the quorum while voting is open. `byTellers` says that tellers count the votes in the room. An item has a
+ * `reportId` while their count waits for a second person. A second call repeats a meeting that had no quorum.
  */
 export const meetingDocument = graphql(
   `

@@ -1,4 +1,5 @@
-// The deadline for a consortium's registration or its number, and the form that calls it off.
+// The card with a consortium's registration number, or with the deadline for its registration. The file also has the
+// form that calls off the founding of the consortium.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Input, ReasonField } from '../../components';
 import { useVisit } from '../../visit';
@@ -12,18 +13,20 @@ export function Registration({ of: consortium }: RegistrationProps) {
   const { t, format } = useVisit();
   const { id: consortiumId, phase, registrationNumber, registrationDueAt } = consortium;
   if (phase === 'ABANDONED') return null;
-  const isAwaited = ['PROPOSED', 'SIGNING', 'FOUNDED'].includes(phase);
+  const awaitsRegistration = ['PROPOSED', 'SIGNING', 'FOUNDED'].includes(phase);
   const numberNote = registrationNumber && t('consortium.registration.number', { number: registrationNumber });
-  const form = { values: { consortiumId }, look: 'plain' } as const;
+  const commonFormProps = { values: { consortiumId }, look: 'plain' } as const;
   return (
     <Card
       title={t('consortium.registration.title')}
-      note={isAwaited ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : numberNote}
+      note={
+        awaitsRegistration ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : numberNote
+      }
     >
       {phase === 'FOUNDED' && <small>{t('consortium.registration.dayStays')}</small>}
       {maySend(consortium, 'moveRegistrationDate') && (
         <FoldedForm
-          {...form}
+          {...commonFormProps}
           title={t('mend.moveDate')}
           mutation="moveRegistrationDate"
           submit={t('consortium.registration.move')}
@@ -38,7 +41,7 @@ export function Registration({ of: consortium }: RegistrationProps) {
       )}
       {maySend(consortium, 'correctRegistration') && (
         <FoldedForm
-          {...form}
+          {...commonFormProps}
           title={t('mend.correct')}
           mutation="correctRegistration"
           submit={t('mend.saveCorrection')}

@@ -52,6 +52,7 @@ function YearCard({ year }: { readonly year: Year }) {
   const { t, format } = visit;
   const { income, costs, profit, bought, sold, membersSaved } = year;
   const isLoss = !isZero(profit) && !isAboveZero(profit);
+  // `Facts` leaves out a line whose value is false or null.
   const unlessZero = (amount: Year['sold']) => amount && !isZero(amount) && amount;
   return (
     <Card title={t('consortium.results.title', { year: nameOfYear(visit, year) })}>

@@ -1,4 +1,6 @@
-// The shareholders, how they are related, and sales of shares.
+// The table of a consortium's shareholders (`capTable`), and the sale of shares from one enterprise to another.
+// Officers can record that two shareholders are related. The two then count together for the statutes' limit per
+// member.
 import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
@@ -13,7 +15,7 @@ interface SharesProps {
   readonly of: Consortium;
 }
 
-/** A shareholder can belong to one of these groups, which are not users of the consortium. */
+/** The groups of outsiders. An outsider holds shares, but does not use the consortium's services. */
 const outsiders = ['BUYERS', 'SUPPLIERS', 'INVESTORS', 'PUBLIC_BODIES'] as const;
 
 const findRelation = ({ relations }: Consortium, id: string | undefined) =>
@@ -27,9 +29,9 @@ export function Shares({ of: consortium }: SharesProps) {
     keepsBooks(visit) &&
     !who.me?.enterprises.some((ownEnterprise) => ownEnterprise.id === id) &&
     consortium.correctableShares.some(({ enterprise }) => enterprise?.id === id);
-  // Those who call meetings also record relations.
-  const mayRelate = maySend(consortium, 'callMeeting');
-  const hasForms = mayRelate || (keepsBooks(visit) && consortium.correctableShares.length > 0);
+  // A viewer who may call meetings may also record relations.
+  const mayRecordRelations = maySend(consortium, 'callMeeting');
+  const hasForms = mayRecordRelations || (keepsBooks(visit) && consortium.correctableShares.length > 0);
   const describeRelation = (id: string | undefined) => {
     const { related, outsiders: kind } = findRelation(consortium, id) ?? {};
     return joinWithCommas(
@@ -50,14 +52,14 @@ export function Shares({ of: consortium }: SharesProps) {
         member: { ...nameColumn(visit), note: ({ enterprise }) => describeRelation(enterprise?.id) },
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
         relation: hasForms && {
-          label: t(mayRelate ? 'consortium.relation.title' : 'mend.correct'),
+          label: t(mayRecordRelations ? 'consortium.relation.title' : 'mend.correct'),
           cell: ({ enterprise, shares }) =>
             enterprise && (
               <FormsInCell>
                 {mayCorrect(enterprise.id) && (
                   <CorrectShares of={consortium} enterpriseId={enterprise.id} shares={shares} />
                 )}
-                {mayRelate && <Relation of={consortium} enterpriseId={enterprise.id} />}
+                {mayRecordRelations && <Relation of={consortium} enterpriseId={enterprise.id} />}
               </FormsInCell>
             ),
           place: 'end',
@@ -122,11 +124,12 @@ function Relation({ of: consortium, enterpriseId }: SharesProps & { readonly ent
 /** Lists the enterprises that want to buy shares of the viewer's firm, each with a form to agree or to withdraw. */
 export function ShareTransfers({ of: consortium }: SharesProps) {
   const { t, format, firm } = useMemberVisit();
-  // Whoever may give notice for the firm also sells its shares.
-  const mayAct = consortium.viewerActions.some(
+  // The right to sell the firm's shares is the same as the right to leave the consortium for it. So the viewer may act
+  // unless the API refuses `leaveConsortium` for lack of a mandate.
+  const maySellShares = consortium.viewerActions.some(
     ({ command, refusal }) => command === 'leaveConsortium' && refusal?.code !== 'NO_MANDATE',
   );
-  if (!firm || !mayAct) return null;
+  if (!firm || !maySellShares) return null;
   return consortium.signatures
     .filter(({ seller }) => seller?.id === firm.id)
     .map(({ enterprise, shares, isAgreed }) => (

@@ -34,7 +34,7 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
   // A signature is outdated if the statutes have since changed to the founder's disadvantage.
   const validSignatures = signatures.filter(({ isOutdated }) => !isOutdated);
   const signerIds = new Set(validSignatures.map(({ enterprise }) => enterprise?.id));
-  const otherMembers = members.filter(({ id }) => !signerIds.has(id));
+  const unsignedMembers = members.filter(({ id }) => !signerIds.has(id));
   const price = format.money(calculatePriceOfShares(consortium, 1));
   // Members see only their own signature, so a count of signatures would be wrong for them.
   const foundersTitle = keepsBooks(visit)
@@ -43,7 +43,9 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
   const hasOtherMainAction =
     maySend(consortium, 'foundConsortium') || (!isSigning && maySend(consortium, 'callMeeting'));
   const look = hasOtherMainAction ? 'plain' : 'primary';
-  const form = { mutation: 'signStatutes', look } as const;
+  const commonFormProps = { mutation: 'signStatutes', look } as const;
+  // After a refusal, the page finds the refused form by its fixed values. The empty `corrects` tells these forms from
+  // those that correct a signature, and `form: 'paper'` marks the form for a signed paper.
   const values = { consortiumId, statutesVersion, corrects: '' };
   const sharesField = (shares = 1) => (
     <Input
@@ -55,11 +57,12 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
     />
   );
   const paperFormProps = {
-    ...form,
+    ...commonFormProps,
     values: { ...values, form: 'paper' },
     submit: t('consortium.sign.record'),
-    children: [<Input name="enterpriseId" options={otherMembers} />, sharesField(), <SignedPaperInput />],
+    children: [<Input name="enterpriseId" options={unsignedMembers} />, sharesField(), <SignedPaperInput />],
   };
+  // The form for a paper is shown unfolded only during the founding, to a viewer who has no firm to sign for.
   const paperForm =
     firm || !isSigning ? (
       <FoldedForm {...paperFormProps} title={t('consortium.sign.onPaper')} look="plain" />
@@ -75,14 +78,14 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
       <Signatures of={consortium} members={members} isSigning={isSigning} />
       {mayFirmSign && (
         <Form
-          {...form}
+          {...commonFormProps}
           values={{ ...values, enterpriseId: firm.id }}
           submit={t('consortium.sign.submit', { firm: firm.name })}
         >
           {sharesField(signatures.find(({ enterprise }) => enterprise?.id === firm.id)?.shares)}
         </Form>
       )}
-      {otherMembers.length > 0 && paperForm}
+      {unsignedMembers.length > 0 && paperForm}
     </Card>
   );
 }
@@ -90,7 +93,8 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
 function Signatures({ of: consortium, members, isSigning }: Omit<SignProps, 'holdsShares'>) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
-  // A firm mends its own signature. The signature of another member is mended from a signed paper.
+  // A firm corrects or withdraws its own signature. It withdraws with `leaveConsortium`, so that right is checked.
+  // Another member's signature is changed from a signed paper.
   const mayMend = (id: string | undefined) =>
     firm && id === firm.id ? maySend(consortium, 'leaveConsortium') : members.some((member) => member.id === id);
   return (

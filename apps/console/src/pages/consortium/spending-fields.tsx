@@ -8,10 +8,10 @@ import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 
-/** The form proposes that the bill of a motion is due after so many days. */
+/** For a motion to spend, the form proposes that the bill is due after this many days. */
 export const daysToPay = 30;
 
-/** In the last 90 days of a year, a budget is usually for the next one. */
+/** In the last 90 days of a year, a new budget is usually meant for the next year. The value is in milliseconds. */
 const lastQuarter = days(90);
 
 /** Asks for the last day of a budget, and proposes the end of the consortium's year. */
@@ -35,9 +35,10 @@ export function PayeeFields({ row, suppliers }: { readonly row: string; readonly
   );
 }
 
-/** Refuses a motion to spend that has no purpose. The API accepts one, as earlier releases did. */
+/** Refuses the form if a motion to spend has no purpose. The API itself does not require one. */
 export const requirePurposes: Check = (form) => {
-  // A form for a single motion has the row `motion.`. On an agenda, a row is sent only if it is ticked.
+  // A row is the prefix of one motion's fields. A form for a single motion has the row `motion.`, which is always sent.
+  // On an agenda, the form has a field with the row's own name only if the row's checkbox is ticked.
   const isChosen = (row: string): boolean => row === 'motion.' || form.has(row);
   const emptyPurposeField = [...form.keys()].find(
     (name) => name.endsWith('.purpose') && isChosen(name.replace(/purpose$/, '')) && !readText(form, name).trim(),

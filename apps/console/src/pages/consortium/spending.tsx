@@ -45,7 +45,7 @@ interface SpendingProps {
 
 export function Spending({ of: { budget, officersLimit } }: SpendingProps) {
   const { t, format } = useVisit();
-  const limit = { hasLimit: String(isAboveZero(officersLimit)), amount: format.money(officersLimit) };
+  const limitTextValues = { hasLimit: String(isAboveZero(officersLimit)), amount: format.money(officersLimit) };
   return (
     <Card title={t('consortium.spending.title')}>
       {budget && (
@@ -63,13 +63,14 @@ export function Spending({ of: { budget, officersLimit } }: SpendingProps) {
           <Meter value={budget.spent} of={budget.amount} />
         </>
       )}
-      <p>{t(budget ? 'consortium.spending.afterBudget' : 'consortium.spending.noBudget', limit)}</p>
+      <p>{t(budget ? 'consortium.spending.afterBudget' : 'consortium.spending.noBudget', limitTextValues)}</p>
     </Card>
   );
 }
 
 const tones = { WAITING: 'wait', ON_AGENDA: 'wait', APPROVED: 'good', NOT_APPROVED: 'bad' } as const;
 
+/** Lists the expenses above the officers' limit, and whether a meeting has approved them. */
 export function Excesses({ of: spending }: SpendingProps) {
   const { t, format } = useVisit();
   return (

@@ -33,8 +33,8 @@ export function formatRuleValue({ t, format }: Visit, { rule, value }: Rule, cur
 }
 
 /**
- * The rules of the statutes and, where they have none, those of the law. `exchange` is set if the amounts in the
- * statutes are in another currency than the association's.
+ * Shows the rules of the statutes, followed by the law's rules on matters that the statutes leave open. `exchange` is
+ * set if the amounts in the statutes are in another currency than the association's.
  */
 export function Statutes({ of: consortium, laws }: StatutesProps) {
   const visit = useVisit();

@@ -10,7 +10,10 @@ interface StepsProps {
   readonly meeting: MeetingWithConsortium;
 }
 
-/** The next steps for people who run a meeting: the count of each item, the signed minutes, or a second call. */
+/**
+ * The next steps for people who run a meeting. They enter the tellers' count of each item, and attach the signed
+ * minutes. If an item had no quorum, they call the meeting a second time.
+ */
 export function Steps({ meeting }: StepsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -63,7 +66,7 @@ export function Steps({ meeting }: StepsProps) {
       steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
       also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('moveMeeting', 'cancelMeeting')}
       textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
-      // Every form sends all of these. The API takes those that the mutation has.
+      // Every form sends all of these values. Each mutation uses only those that its input has.
       values={{ consortiumId: consortium.id, meetingId: id, secondCallOf: id, itemId: uncountedItem?.id ?? '' }}
       fieldsOf={(step) => fields[step]}
     />

@@ -59,6 +59,10 @@ const document = graphql(
   [moneyFields, fundingSummaryFields],
 );
 
+/**
+ * Loads a consortium's stage, figures and lists, for the page that shows a joint action as it was at a past moment. The
+ * `capTable` lists the shareholders with their numbers of shares.
+ */
 export const consortiumSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
   const { consortium } = await visit.query(document, { id });

@@ -10,7 +10,7 @@ interface BallotProps {
   readonly firm: Firm;
 }
 
-/** A firm's vote. It also counts for members that named the firm as their proxy. */
+/** The buttons with which a firm votes on an item. The vote also counts for members that named the firm as proxy. */
 export function Ballot({ meeting, item, firm }: BallotProps) {
   const { t, format } = useVisit();
   const { consortium, endsAt, byTellers } = meeting;
@@ -52,25 +52,28 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
   );
 }
 
-/** The proxy of a firm that can't come, the firms for which it votes itself, and forms to name or withdraw a proxy. */
+/**
+ * Shows who votes for the firm as its proxy, and for which members the firm is the proxy. Below that is the form that
+ * names or withdraws the firm's proxy.
+ */
 export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
   const { t, format } = useVisit();
   const { id, consortium, endsAt, items } = meeting;
-  // If somebody is the proxy of more members than the statutes allow, only the first ones count. The ballots of the
-  // other members then name no proxy.
+  // The statutes limit how many members one proxy may represent, and only the first members count. For each further
+  // member the proxy is void, and that member's ballots name no proxy.
   const ballots = items.flatMap((item) => item.ballots);
   const isProxyVoid = (enterpriseId: string | undefined): boolean =>
     ballots.some(({ enterprise, choice, proxy }) => enterprise?.id === enterpriseId && !choice && !proxy);
   const validProxies = meeting.proxies.filter(({ enterprise }) => !isProxyVoid(enterprise?.id));
   const ownProxy = validProxies.find(({ enterprise }) => enterprise?.id === firm.id);
-  const givenOrHeldByFirm = validProxies.filter((entry) => entry === ownProxy || entry.proxy?.id === firm.id);
+  const proxiesInvolvingFirm = validProxies.filter((entry) => entry === ownProxy || entry.proxy?.id === firm.id);
   const mayChange = !meeting.isCancelled && endsAt > format.now && maySend(consortium, 'giveProxy');
   const ids = { consortiumId: consortium.id, meetingId: id, enterpriseId: firm.id };
   const shareholders = compact(consortium.capTable.map(({ enterprise }) => enterprise));
   const possibleHolders = shareholders.filter((shareholder) => shareholder.id !== firm.id);
   return (
     <>
-      {givenOrHeldByFirm.map(({ enterprise, proxy }) => (
+      {proxiesInvolvingFirm.map(({ enterprise, proxy }) => (
         <Notice>
           {t('meeting.proxy.given', {
             holder: format.name(proxy),

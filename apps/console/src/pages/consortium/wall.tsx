@@ -6,8 +6,8 @@ import { Presence, SignedList, Votes, CountAndClause } from './outcome';
 import { waitsForOthers, type Item, type Meeting } from './query';
 
 /**
- * One item for everybody in the room, readable from the last row. The result is at the top, since people in front hide
- * the bottom of the screen.
+ * The page that shows one item of a meeting on a large screen, readable from the last row of the room. The result is at
+ * the top, since people in front hide the bottom of the screen.
  */
 export function showItemOnWall(visit: MemberVisit, meeting: Meeting, item: Item, itemNumber: number): PageContent {
   const { t, format, linkTo } = visit;

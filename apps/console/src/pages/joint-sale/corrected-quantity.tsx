@@ -8,7 +8,10 @@ interface CorrectedQuantityProps {
   readonly recorded: Quantity;
 }
 
-/** The field of a recorded quantity. The question `showCorrection` shows the difference before it is saved. */
+/**
+ * The field that corrects a recorded quantity. `RecordedFigure` hides the old value in the form, so that the person is
+ * shown the difference before it is saved. `expected={null}` turns off the general question about unusual figures.
+ */
 export function CorrectedQuantity({ name, label, recorded: { value, unit } }: CorrectedQuantityProps) {
   return (
     <>

@@ -1,4 +1,6 @@
-// Shows what the corrected prices of a contract change, before they are saved.
+// An officer can correct the prices in the buyer's offer on which a sale's contract is based. That changes the buyer's
+// bills and the advances to members. This file asks the API for the totals before and after, and has the officer
+// confirm them before the form is saved.
 import { graphql } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -55,8 +57,8 @@ const priceField = /^prices\.\d+\.unitPrice\.amount$/;
 const emptyOrNumber = /^(\d{1,9}(\.\d{1,6})?)?$/;
 
 /**
- * Reads the typed prices and the exchange rate. Returns undefined if one of them is unclear. The API then says what is
- * wrong with it.
+ * Reads the typed prices and the exchange rate. Returns undefined if one of them is no valid number. The form is then
+ * sent without this question, and its refusal says what is wrong.
  */
 function readPrices(form: FormData, { format }: MemberVisit, currency: string) {
   const readFigure = (path: string, measure: Parameters<typeof format.read>[1]): string => {
@@ -75,7 +77,7 @@ function readPrices(form: FormData, { format }: MemberVisit, currency: string) {
 async function loadCorrection(form: FormData, visit: MemberVisit) {
   const id = readText(form, 'saleId');
   const currency = readText(form, 'prices.0.unitPrice.currency');
-  // An offer is named by its buyer.
+  // Offers have no ids. So the field `corrects` has the id of the buyer whose offer is corrected.
   const buyerId = readText(form, 'corrects');
   if (!id || !currency || !buyerId) return undefined;
   const typed = readPrices(form, visit, currency);

@@ -35,7 +35,10 @@ export function Costs({ sale, suppliers }: StaffData) {
   );
 }
 
-/** The fields of a new cost, or of the one that is corrected. */
+/**
+ * The fields of a cost. In a correction, `cost` is the recorded one. A cost without a supplier is owed to the
+ * association, or to the consortium (`book`) that runs the sale.
+ */
 export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & Partial<CostProps>) {
   const { t, book } = useMemberVisit();
   // The cost's own supplier stays in the list, even if it is not among the active ones.
@@ -72,16 +75,17 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
   );
 }
 
+/** The forms that correct and withdraw a cost. */
 function MendCost({ sale, suppliers, cost }: CostProps) {
   const { t, format } = useVisit();
   const { id, what, amount, borneBy, supplier } = cost;
-  const form = { mutation: 'recordSaleCost', look: 'plain' } as const;
+  const commonFormProps = { mutation: 'recordSaleCost', look: 'plain' } as const;
   // A cost is withdrawn by recording it again with an amount of zero.
   const zeroAmount = { 'amount.amount': '0', 'amount.currency': sale.currency };
   return (
     <>
       <FoldedForm
-        {...form}
+        {...commonFormProps}
         title={t('mend.correct')}
         values={{ saleId: sale.id, corrects: id }}
         submit={t('mend.saveCorrection')}
@@ -89,7 +93,7 @@ function MendCost({ sale, suppliers, cost }: CostProps) {
         <CostFields sale={sale} suppliers={suppliers} cost={cost} />
       </FoldedForm>
       <FoldedForm
-        {...form}
+        {...commonFormProps}
         title={t('mend.withdraw')}
         values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...zeroAmount }}
         submit={t('sale.withdraw.cost', { amount: format.money(amount) })}

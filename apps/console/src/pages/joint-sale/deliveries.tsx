@@ -1,4 +1,5 @@
-// What members handed over, with the form that corrects it.
+// The table of the goods that members delivered to a joint sale, with the forms that correct and withdraw a delivery. A
+// member may get an advance payment for a delivery. Deliveries are sent on to the buyer in shipments, called lots.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, Table } from '../../components';
@@ -26,8 +27,8 @@ export const actsFor = ({ who }: MemberVisit, enterpriseId: string | undefined):
   who.me?.enterprises.some(({ id }) => id === enterpriseId) ?? false;
 
 /**
- * The members whose deliveries the viewer can record. Former members with a part in the sale are included, since they
- * still hand over what they promised. Nobody records the goods of a member for which they act.
+ * Lists the members whose deliveries the viewer can record. Former members that take part in the sale are included,
+ * since they still deliver what they promised. The viewer's own enterprises are left out.
  */
 export function listDeliverers(visit: MemberVisit, { sale, members }: Pick<StaffData, 'sale' | 'members'>) {
   const sellers = sale.parts.flatMap(({ enterprise }) => enterprise ?? []);
@@ -93,10 +94,14 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
   const { sale } = data;
   const { id: corrects, enterprise, grade, quantity, weighedAt } = delivery;
   const { unit } = sale.item;
-  const form = { mutation: 'recordSaleDelivery', look: 'plain', done: t('sale.correct.deliveryDone') } as const;
+  const commonFormProps = {
+    mutation: 'recordSaleDelivery',
+    look: 'plain',
+    done: t('sale.correct.deliveryDone'),
+  } as const;
   const values = { saleId: sale.id, corrects };
   // A delivery is withdrawn by correcting its quantity to zero.
-  const removal = {
+  const withdrawalValues = {
     ...values,
     enterpriseId: enterprise?.id,
     grade,
@@ -107,7 +112,7 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
   const deliveryNoteInput = <Input name="evidence" label={t('sale.fields.deliveryNote')} required />;
   return (
     <>
-      <FoldedForm {...form} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
+      <FoldedForm {...commonFormProps} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
         <Consequences sale={sale} delivery={delivery} />
         <Input name="enterpriseId" options={listDeliverers(visit, data)} value={enterprise?.id} />
         <Input name="grade" options={listGrades(sale)} value={grade} />
@@ -115,7 +120,12 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
         <Input name="weighedAt" day="start" value={weighedAt} />
         {deliveryNoteInput}
       </FoldedForm>
-      <FoldedForm {...form} title={t('mend.withdraw')} values={removal} submit={t('sale.withdraw.delivery')}>
+      <FoldedForm
+        {...commonFormProps}
+        title={t('mend.withdraw')}
+        values={withdrawalValues}
+        submit={t('sale.withdraw.delivery')}
+      >
         <Consequences sale={sale} delivery={delivery} />
         {deliveryNoteInput}
       </FoldedForm>

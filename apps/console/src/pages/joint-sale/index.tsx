@@ -6,8 +6,11 @@ import { staffSale } from './staff';
 import { saleList } from './list';
 import { forOfficersOfBook, route } from '../../page';
 
-/** `/sales`: all joint sales, or one. */
-export const sale = route({ '': saleList, new: forOfficersOfBook(openSale) }, (visit, id, part, memberId) => {
-  if (part === 'move') return movePromisePage(visit, id, memberId);
+/**
+ * Routes `/sales`. `/sales/new` opens a sale, and `/sales/<id>` shows one to officers or to a member.
+ * `/sales/<id>/move/<memberId>` moves a promise that was entered for the wrong member.
+ */
+export const sale = route({ '': saleList, new: forOfficersOfBook(openSale) }, (visit, id, subpage, memberId) => {
+  if (subpage === 'move') return movePromisePage(visit, id, memberId);
   return isStaff(visit) ? staffSale(visit, id) : memberSale(visit, id);
 });

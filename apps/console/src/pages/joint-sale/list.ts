@@ -20,6 +20,7 @@ const document = graphql(`
   }
 `);
 
+/** The page with all joint sales. A cancelled sale is listed only for officers. */
 export const saleList = jointActionList('sales', 'tag', document, (sale, visit) => ({
   ...toListRow(visit, sale, saleProgress(sale, visit)),
   isCalledOff: sale.phase === 'CANCELLED',

@@ -50,17 +50,18 @@ export function Lots({ sale }: OfSale) {
 }
 
 /**
- * A checkbox for each delivery of the lot, and for each unsent delivery of its grade. A lot with a result keeps its
- * deliveries, so they are sent as hidden fields.
+ * Shows a checkbox for each delivery in the lot, and for each unsent delivery of the same grade. Once the lot has a
+ * result, its deliveries can't change, so the form carries them in hidden fields.
  */
 function LotContents({ sale, lot }: OfLot) {
   const visit = useVisit();
   const deliveries = new Map(listDeliveries(sale).map((delivery) => [delivery.id, delivery]));
-  const unsent = [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
-  const choices = lot.result ? lot.deliveries : [...lot.deliveries, ...unsent];
+  const unsentDeliveries = [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
+  const choices = lot.result ? lot.deliveries : [...lot.deliveries, ...unsentDeliveries];
   return choices.map(({ id, quantity }, index) => {
     const delivery = deliveries.get(id);
-    // Goods may be weighed again when the lot is sent. That weight is sent again if it differs from the first.
+    // A delivery may have been weighed a second time when the lot was shipped. If the two weights differ, the form has
+    // to include the second weight, so that the correction keeps it.
     const secondWeight = quantity.value !== delivery?.quantity.value && {
       'quantity.value': visit.format.typed(quantity.value),
       'quantity.unit': quantity.unit,
@@ -82,14 +83,14 @@ function MendLot({ sale, lot }: OfLot) {
   const { t } = useVisit();
   const { id: lotId, reference, result } = lot;
   const values = { saleId: sale.id, lotId };
-  const form = { mutation: 'sendSaleLot', look: 'plain' } as const;
+  const commonFormProps = { mutation: 'sendSaleLot', look: 'plain' } as const;
   // An inspector does not see members' deliveries, and so can't name those of a lot.
   const seesDeliveries = lot.deliveries.length > 0;
   return (
     <>
       {seesDeliveries && (
         <FoldedForm
-          {...form}
+          {...commonFormProps}
           title={t(result ? 'sale.correct.waybill' : 'mend.correct')}
           values={{ ...values, isOneRequest: 'true' }}
           submit={t('mend.saveCorrection')}
@@ -99,10 +100,10 @@ function MendLot({ sale, lot }: OfLot) {
           <LotContents sale={sale} lot={lot} />
         </FoldedForm>
       )}
-      {/* A lot without deliveries is dissolved. */}
+      {/* This form names no deliveries, and the mutation then dissolves the lot. */}
       {!result && (
         <FoldedForm
-          {...form}
+          {...commonFormProps}
           title={t('mend.withdraw')}
           values={{ ...values, reference }}
           submit={t('sale.withdraw.lot')}
@@ -138,7 +139,7 @@ export function ResultFields({
   );
 }
 
-/** The recorded result of a lot, to be saved again at the prices of a corrected contract. */
+/** The fields that bill a lot again after the contract's prices were corrected. They begin with the recorded result. */
 export function NewBillFields({ sale, lot: { id: lotId, reference, result } }: OfLot) {
   const { t } = useVisit();
   const { unit } = sale.item;
@@ -164,12 +165,12 @@ function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
   const { unit } = sale.item;
   if (!result || isViewer(who, sentBy) || !maySend(sale, 'recordSaleLotResult')) return null;
   const values = { saleId: sale.id, lotId };
-  const form = { mutation: 'recordSaleLotResult', look: 'plain' } as const;
+  const commonFormProps = { mutation: 'recordSaleLotResult', look: 'plain' } as const;
   const amount = format.money(result.amount);
   return (
     <>
       <FoldedForm
-        {...form}
+        {...commonFormProps}
         title={t('mend.correct')}
         values={{ ...values, form: 'correct' }}
         submit={t('mend.saveCorrection')}
@@ -184,7 +185,7 @@ function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
       </FoldedForm>
       {/* Without an accepted quantity, the mutation withdraws the result. */}
       <FoldedForm
-        {...form}
+        {...commonFormProps}
         title={t('mend.withdraw')}
         values={{ ...values, form: 'withdraw' }}
         submit={t('sale.withdraw.result')}

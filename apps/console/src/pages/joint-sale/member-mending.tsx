@@ -21,7 +21,10 @@ export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort
   );
 }
 
-/** A coordinator records the first promise of a member that signed a paper, also one that was left out of a contract. */
+/**
+ * The form with which a coordinator records a member's first promise from a signed paper. Once the sale has a contract,
+ * the promise is added as a correction.
+ */
 export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'members'>) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -72,6 +75,7 @@ function CorrectPromise({ sale, part }: PartProps) {
   );
 }
 
+/** The form that excuses a member for delivering less than it promised, or withdraws that excuse. */
 function Excuse({ sale, part: { enterprise, isExcused } }: PartProps) {
   const { t } = useVisit();
   const title = t(isExcused ? 'sale.excuse.withdraw' : 'sale.excuse.title');

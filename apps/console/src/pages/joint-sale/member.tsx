@@ -15,15 +15,19 @@ import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { findForGrade } from './grades';
 
-/** A joint sale for a member: its own part, the prices, and how much is promised. */
+/**
+ * The page of a joint sale for a member. It shows the prices, the progress towards the target, and the member's own
+ * `part`: its promise, its deliveries and its share of the proceeds.
+ */
 export async function memberSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, firm } = visit;
   const { jointSale: sale, savings, proposals } = await visit.query(saleDocument, { id, firm: firm?.id ?? null });
   if (!sale) return undefined;
   const { title, item, phase, progress, terms } = sale;
-  // The gain is expected from the member's promise until proceeds are shared, and known once they are shared in full.
-  const realised = realisedGain(sale.results);
-  const contracted = savings?.find((saving) => saving.class === 'HARD')?.contracted;
+  // Until the member has a share of the proceeds, the page shows the gain that is expected from its promise and the
+  // contract. After that, the page shows the realised gain, which is known once the proceeds are shared in full.
+  const actualGain = realisedGain(sale.results);
+  const expectedGain = savings?.find((saving) => saving.class === 'HARD')?.contracted;
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -39,8 +43,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       <Credited sale={sale} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       <Gain
-        of={sale.part?.share ? realised : contracted}
-        title={t(realised ? 'sale.gain' : 'sale.expectedGain')}
+        of={sale.part?.share ? actualGain : expectedGain}
+        title={t(actualGain ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />
       {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
@@ -112,20 +116,20 @@ function Deliveries({ sale: { part } }: SaleProps) {
 
 type GradePrices = Sale['gatePrices'][number]['prices'];
 
-/** A column of prices by grade. The buyer may pay in another currency, and `rate` converts its prices. */
+/** Builds a table column with the price of each grade. `rate` converts a buyer's prices into the sale's currency. */
 function buildPriceColumn({ format }: Visit, prices: GradePrices, currency: string, rate = '1') {
   const value = (grade: string) => {
     const price = findForGrade(prices, grade)?.unitPrice;
     return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
   };
   const cell = (grade: string) => {
-    const converted = value(grade);
-    return converted && format.quoted(converted);
+    const convertedPrice = value(grade);
+    return convertedPrice && format.quoted(convertedPrice);
   };
   return { value, cell };
 }
 
-/** For each grade: the promised quantity, and its price alone and together. */
+/** Shows for each grade what the member promised, the price when selling alone, and the price in the joint sale. */
 function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }: SaleProps) {
   const visit = useVisit();
   const { t } = visit;

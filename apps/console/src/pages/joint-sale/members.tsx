@@ -1,3 +1,6 @@
+// Two tables on the officers' page of a joint sale. `Members` compares what each member promised with what it
+// delivered. `Shares` shows each member's share of the money that the buyer paid. A `part` has one member's promises
+// and deliveries.
 import Decimal from 'decimal.js';
 import { partition } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
@@ -33,8 +36,8 @@ type Status = keyof typeof tones;
 type Part = StaffSale['parts'][number];
 
 /**
- * Under a contract, a promise binds only if the buyer takes goods of its grade, and pays at least the member's lowest
- * price. Until there is a contract, every promise counts.
+ * Whether a promise binds the member. Until there is a contract, every promise counts. Under a contract, a promise
+ * binds only if the buyer takes goods of its grade, and pays at least the member's lowest price.
  */
 function isBinding({ grade, leastPrice }: Part['promised'][number], contract: StaffSale['contract']): boolean {
   if (!contract) return true;
@@ -48,6 +51,7 @@ function isBinding({ grade, leastPrice }: Part['promised'][number], contract: St
 /** The status of a member that has delivered less than it owes. It is `missing` as long as it can still deliver. */
 function getShortfallStatus({ isExcused, dateStanding }: Part, canStillDeliver: boolean): Status {
   if (isExcused) return 'excused';
+  // The member withdrew the rest of its promise after the deadline for deliveries was moved.
   if (dateStanding === 'WITHDRAWN') return 'withdrawn';
   return canStillDeliver ? 'missing' : 'short';
 }
@@ -76,7 +80,7 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
   return [...missingRows, ...otherRows];
 }
 
-/** Once the proceeds are shared out, a promise can be neither corrected nor excused. A delivery can be corrected. */
+/** Whether the viewer can still correct deliveries, but not promises. That is so once the proceeds are shared out. */
 const canOnlyCorrectDeliveries = (sale: StaffSale): boolean =>
   maySend(sale, 'recordSaleDelivery') &&
   sale.viewerActions.some(
@@ -89,8 +93,8 @@ export function Members({ sale }: OfSale) {
   const { t, format } = visit;
   const rows = listMembers(sale, format.now);
   const hasContract = sale.contract !== null;
-  const missing = rows.filter(({ status }) => status === 'missing').length;
-  const missingNote = hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing });
+  const missingCount = rows.filter(({ status }) => status === 'missing').length;
+  const missingNote = hasContract && missingCount > 0 && t('sale.notDeliveredCount', { count: missingCount });
   return (
     <Table
       id="members"
@@ -132,6 +136,10 @@ export function Members({ sale }: OfSale) {
   );
 }
 
+/**
+ * One member's share. `proceeds` and `costs` are its parts of what the buyer paid and of the sale's costs. `due` is its
+ * total, including advances. `amount` is the part of that total that sharing out would credit now.
+ */
 type Share = Pick<StaffSale['shares'][number], 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount'> & {
   readonly enterprise: { readonly name: string | null } | null;
 };
@@ -155,7 +163,10 @@ export function shareColumns(visit: Visit, shares: readonly Share[]): TableColum
 const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolean =>
   Number(quantity.value) === 0 && [proceeds, costs, due, amount].every(isZero);
 
-/** Shares are shown once the buyer has paid something. A member whose deliveries were all taken back has none. */
+/**
+ * Returns no shares until the buyer has paid something. After that, returns the shares that are not empty. A share is
+ * empty if all of the member's deliveries were withdrawn.
+ */
 export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
   shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares.filter((share) => !isEmptyShare(share)) : [];
 

@@ -7,6 +7,7 @@ import { loadStaffData, type OfSale, type StaffSale } from './staff.query';
 const mayMovePromises = (visit: MemberVisit, { phase }: StaffSale): boolean =>
   keepsBooks(visit) && phase !== 'CANCELLED';
 
+/** The link on a member's row that leads to `movePromisePage`. */
 export function MovePromise({ sale, part }: OfSale & { readonly part: StaffSale['parts'][number] }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
@@ -20,6 +21,7 @@ export function MovePromise({ sale, part }: OfSale & { readonly part: StaffSale[
   );
 }
 
+/** The page on which an officer chooses the right member. Only a member without a promise can be chosen. */
 export async function movePromisePage(visit: MemberVisit, saleId: string, fromEnterpriseId = '') {
   const { t, format, linkTo } = visit;
   const data = keepsBooks(visit) ? await loadStaffData(visit, saleId) : undefined;
@@ -28,13 +30,13 @@ export async function movePromisePage(visit: MemberVisit, saleId: string, fromEn
   const sellers = partsWithPromise.flatMap(({ enterprise }) => enterprise ?? []);
   const wrongMember = sellers.find(({ id }) => id === fromEnterpriseId);
   if (!wrongMember) return undefined;
-  const excluded = new Set(sellers.map(({ id }) => id));
-  const receivers = data.members.filter(({ id }) => !excluded.has(id));
+  const sellerIds = new Set(sellers.map(({ id }) => id));
+  const membersWithoutPromise = data.members.filter(({ id }) => !sellerIds.has(id));
   const salePage = linkTo('sales', saleId);
   const title = t('purchase.move.title', { name: format.name(wrongMember) });
   return formPage(
     { title, note: t('sale.move.note'), back: [salePage, data.sale.title] },
-    receivers.length === 0 ? (
+    membersWithoutPromise.length === 0 ? (
       <p>{t('purchase.move.nobodyElse')}</p>
     ) : (
       <Form
@@ -44,7 +46,13 @@ export async function movePromisePage(visit: MemberVisit, saleId: string, fromEn
         then={salePage}
         cancel={salePage}
       >
-        <Input name="enterpriseId" label={t('purchase.move.rightMember')} options={receivers} blank="–" required />
+        <Input
+          name="enterpriseId"
+          label={t('purchase.move.rightMember')}
+          options={membersWithoutPromise}
+          blank="–"
+          required
+        />
         <SignedPaperInput />
       </Form>
     ),

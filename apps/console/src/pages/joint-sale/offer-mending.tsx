@@ -1,4 +1,5 @@
-// The forms on the rows of the contract, of an offer and of traders' prices.
+// The forms in a joint sale's table of offers. They move the contract's deadline for deliveries, correct or withdraw a
+// buyer's offer, and correct the prices that traders pay.
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -40,12 +41,13 @@ export function MendOffer({
   // Only a coordinator may change an offer that is under contract, or any offer while a contract awaits approval.
   const affectsContract = isContracted || sale.proposals.some(({ kind }) => kind === 'AWARD');
   if (!buyer || !maySend(sale, 'recordSaleOffer') || (affectsContract && !isCoordinator(visit))) return null;
-  const form = { mutation: 'recordSaleOffer', look: 'plain' } as const;
+  const commonFormProps = { mutation: 'recordSaleOffer', look: 'plain' } as const;
+  // Offers have no ids, so `corrects` names an offer by its buyer.
   const values = { saleId: sale.id, corrects: buyer.id };
   return (
     <>
       <FoldedForm
-        {...form}
+        {...commonFormProps}
         title={t('mend.correct')}
         values={values}
         submit={t('mend.saveCorrection')}
@@ -58,7 +60,7 @@ export function MendOffer({
       {/* Without prices, the mutation withdraws the offer. */}
       {!isContracted && (
         <FoldedForm
-          {...form}
+          {...commonFormProps}
           title={t('mend.withdraw')}
           values={{ ...values, buyerId: buyer.id, deliveryDueAt, expiresAt }}
           submit={t('sale.withdraw.offer')}
@@ -71,7 +73,7 @@ export function MendOffer({
   );
 }
 
-/** Gate prices are those that traders pay a member that sells alone. */
+/** The form that corrects the `noted` gate prices. Gate prices are those that traders pay a member that sells alone. */
 export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: GatePrices }) {
   const { t } = useVisit();
   if (!maySend(sale, 'noteGatePrices')) return null;

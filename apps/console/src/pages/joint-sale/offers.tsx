@@ -1,3 +1,5 @@
+// The table that compares buyers' offers in a joint sale. It also shows the gate prices, which are those that traders
+// pay a member that sells alone.
 import { orderBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Badge, present, Table, type Column } from '../../components';
@@ -14,6 +16,7 @@ interface Row {
   readonly name: string;
   readonly note: string;
   readonly prices: readonly GradePrice[];
+  /** What the buyer would pay for everything that members promised. */
   readonly value?: Money | null;
   readonly badge?: ComponentChildren;
   readonly forms: ComponentChildren;
@@ -23,7 +26,7 @@ interface Row {
 export const rankOffers = (offers: StaffSale['offers']) =>
   orderBy(offers, [(offer) => Number(offer.value?.amount ?? 0)], ['desc']);
 
-/** The contract, then the offers, and at the end the prices that members would get alone, the latest first. */
+/** Builds a row for the contract, then one for each offer, and then one for each set of gate prices, latest first. */
 function buildRows(visit: MemberVisit, { sale, suppliers }: StaffData): Row[] {
   const { t, format } = visit;
   const { offers, contract, gatePrices, currency } = sale;
@@ -36,7 +39,7 @@ function buildRows(visit: MemberVisit, { sale, suppliers }: StaffData): Row[] {
     prices,
   });
   return present<Row>([
-    // A later offer of the same buyer does not change the contract.
+    // The contract has a row of its own, since a later offer of the same buyer does not change it.
     contract && {
       ...buildBuyerCells(contract, t('sale.deliverBy', { day: format.lastDay(contract.deliveryDueAt) })),
       badge: <Badge tone="good">{t('sale.contract')}</Badge>,

@@ -1,6 +1,9 @@
 import { graphql } from '../../api/graphql';
 
-/** What each member promised and delivered. */
+/**
+ * What each member promised and delivered in a joint sale. `leastPrice` is the lowest price that the member accepts.
+ * `dateStanding` says how a moved deadline for deliveries affects the member's promise.
+ */
 export const partsDocument = graphql(`
   query PartsOfSale($id: ID!, $after: String) {
     jointSale(id: $id) {

@@ -48,13 +48,13 @@ function Prices({ sale: { terms, item }, currency, recorded, expected }: PricesP
   );
 }
 
-/** Gate prices are those that traders pay a member that sells alone. */
+/** The fields for gate prices, which are the prices that traders pay a member that sells alone. */
 export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: GatePrices }) {
   const { t, format } = useVisit();
-  const latest = sale.gatePrices.findLast((noted) => noted !== wrong);
+  const latestOtherPrices = sale.gatePrices.findLast((noted) => noted !== wrong);
   return (
     <>
-      <Prices sale={sale} currency={sale.currency} recorded={wrong?.prices} expected={latest?.prices} />
+      <Prices sale={sale} currency={sale.currency} recorded={wrong?.prices} expected={latestOtherPrices?.prices} />
       <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={wrong?.notedAt ?? format.now} />
       <EarlierPaper of={wrong?.evidence} />
     </>
@@ -66,15 +66,18 @@ type OfferProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly wrong?: Off
 /** The choice of the buyer. Suppliers can buy too, and are listed last. A sole buyer is preselected. */
 function Buyer({ suppliers, wrong }: OfferProps) {
   const { t } = useVisit();
-  const active = onlyActive(suppliers?.nodes);
-  const [buyers, otherSuppliers] = partition(active, ({ isBuyer }) => Boolean(isBuyer));
+  const activeSuppliers = onlyActive(suppliers?.nodes);
+  const [buyers, otherSuppliers] = partition(activeSuppliers, ({ isBuyer }) => Boolean(isBuyer));
   const onlyBuyer = buyers.length === 1 ? buyers[0] : undefined;
-  const chosen = wrong?.buyer ?? onlyBuyer;
-  const options = uniqBy(present([chosen, ...buyers, ...otherSuppliers]), ({ id }) => id);
-  const blank = chosen ? undefined : t('sale.fields.chooseBuyer');
-  // A required list preselects its only option. So the list is optional if that option is a mere supplier.
-  const required = chosen !== undefined || options.length > 1;
-  return <Input name="buyerId" options={options} value={chosen?.id ?? ''} blank={blank} required={required} />;
+  const preselectedBuyer = wrong?.buyer ?? onlyBuyer;
+  const options = uniqBy(present([preselectedBuyer, ...buyers, ...otherSuppliers]), ({ id }) => id);
+  const blank = preselectedBuyer ? undefined : t('sale.fields.chooseBuyer');
+  // A required list preselects its only option. If that option is a supplier and not a buyer, it should not be
+  // preselected, so the list is optional then.
+  const required = preselectedBuyer !== undefined || options.length > 1;
+  return (
+    <Input name="buyerId" options={options} value={preselectedBuyer?.id ?? ''} blank={blank} required={required} />
+  );
 }
 
 export function OfferFields(props: OfferProps) {

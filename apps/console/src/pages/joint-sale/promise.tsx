@@ -1,4 +1,5 @@
-// A member's promise, and its answer to a moved last day for deliveries.
+// A member's forms in a joint sale. With the first, the member promises to deliver goods. With the second, it answers
+// when the last day for deliveries was moved.
 import { maySend } from '../../api/mutations';
 import { Card, FieldGroup, FoldedForm, Form, Hidden, Input, Notice } from '../../components';
 import type { GivenFigure } from '../../components/expected';
@@ -50,7 +51,7 @@ interface PromiseProps {
   readonly sale: Sale;
 }
 
-/** A new promise replaces the earlier one, and an empty one withdraws it. */
+/** The form for the member's promise. A new promise replaces the earlier one, and an empty promise withdraws it. */
 export function MyPromise({ firm, sale }: PromiseProps) {
   const { t } = useVisit();
   const hasPromised = (sale.part?.promised.length ?? 0) > 0;
@@ -81,6 +82,8 @@ export function MyPromise({ firm, sale }: PromiseProps) {
 /** Tells the member that the last day for deliveries has moved, and lets it keep or withdraw its promise. */
 export function MovedDate({ firm, sale }: PromiseProps) {
   const { t, format } = useVisit();
+  // MAY_WITHDRAW: the deadline is later, and the promise holds unless the member withdraws it. MUST_AGREE: the deadline
+  // is earlier, and binds the member only once it agrees. WITHDRAWN: the member has withdrawn its promise.
   const standing = sale.part?.dateStanding;
   if (!standing || !sale.contract) return null;
   const text = t(`sale.moved.${standing}`, { day: format.lastDay(sale.contract.deliveryDueAt) });

@@ -5,8 +5,9 @@ import { stageFields } from '../../parts/money/gain';
 import { savingFields } from '../../parts/results/calculation';
 
 /**
- * A joint sale with the part of one member, `firm`, and its gain. Gate prices are those that traders pay a member that
- * sells alone. The contract has an `exchange` rate if its prices are in another currency than the sale.
+ * A joint sale as the member `$firm` sees it. `part` has that member's promise, deliveries and share, and `results` and
+ * `savings` have its gain. Gate prices are those that traders pay a member that sells alone. The contract has an
+ * `exchange` rate if its prices are in another currency than the sale.
  */
 export const saleDocument = graphql(
   `

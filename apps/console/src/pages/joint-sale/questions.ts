@@ -1,4 +1,5 @@
-// Asks about a member's quantity that is above the target of the whole sale.
+// Asks for confirmation if one member's promise or delivery is larger than the target of the whole sale, since that is
+// probably a typing mistake.
 import Decimal from 'decimal.js';
 import { graphql } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
@@ -26,7 +27,10 @@ const document = graphql(`
   }
 `);
 
-/** The sum of the form's quantities, and the first of their fields. The API says what is wrong with an unclear one. */
+/**
+ * Returns the sum of the form's quantities, and the name of the first quantity's field, beside which the question is
+ * shown. Quantities that are no valid numbers are left out of the sum.
+ */
 function readQuantities(form: FormData, { format }: MemberVisit) {
   const paths = [...form.keys()].filter((name) => name.endsWith('quantity.value') && readText(form, name).trim());
   const figures = paths.map((path) => {
@@ -66,8 +70,10 @@ async function askAboveTarget(
   return [question('ABOVE_SALE_TARGET', `${member}:${total.toFixed()}`, values, path)];
 }
 
+/** Asks about a promise above the target, unless the member's saved promise has the same total. */
 export const askAboutPromise: Ask = (form, visit) =>
   askAboveTarget(form, visit, (total, promised) => total.eq(promised));
 
+/** Asks about a delivery above the target, unless the member has promised at least that much. */
 export const askAboutDelivery: Ask = (form, visit) =>
   askAboveTarget(form, visit, (total, promised) => total.lte(promised));

@@ -39,7 +39,10 @@ function readProposedDelivery(changes: readonly Change[] | null) {
   return weighedAt && quantity ? [{ grade: findProposedValue('grade')?.text, weighedAt, quantity }] : [];
 }
 
-/** A delivery that still waits for confirmation counts too. */
+/**
+ * Asks the officer to confirm a new delivery if the member already has one with the same grade, day and quantity.
+ * Deliveries that still wait for approval are compared too.
+ */
 export const askAboutSecondDelivery: Ask = async (form, visit) => {
   const { format, query } = visit;
   const ids = { id: readText(form, 'saleId'), member: readText(form, 'enterpriseId') };
@@ -47,9 +50,9 @@ export const askAboutSecondDelivery: Ask = async (form, visit) => {
   const { jointSale: sale } = await query(deliveriesDocument, ids);
   if (!sale) return [];
   const proposals = sale.proposals.filter(({ enterprise }) => enterprise?.id === ids.member);
-  const recorded = sale.part?.deliveries ?? [];
-  const waiting = proposals.flatMap(({ changes }) => readProposedDelivery(changes));
-  const duplicates = [...recorded, ...waiting].filter(
+  const recordedDeliveries = sale.part?.deliveries ?? [];
+  const waitingDeliveries = proposals.flatMap(({ changes }) => readProposedDelivery(changes));
+  const duplicates = [...recordedDeliveries, ...waitingDeliveries].filter(
     ({ grade, weighedAt, quantity }) =>
       grade === readText(form, 'grade') &&
       format.field(weighedAt) === readText(form, 'weighedAt.start') &&
@@ -78,6 +81,7 @@ const costsDocument = graphql(`
   }
 `);
 
+/** Asks the officer to confirm a new cost if the sale already has one with the same supplier and amount. */
 export const askAboutSecondCost: Ask = async (form, visit) => {
   const id = readText(form, 'saleId');
   if (!id || isCorrection(form)) return [];

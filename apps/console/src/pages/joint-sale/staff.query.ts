@@ -220,7 +220,7 @@ const staffDocument = graphql(
   [actionSavingFields, dueFields, earlierPaperFields, priceFields, proposalFields, rejectedPaperFields],
 );
 
-/** What officers see of a sale, with all members by name. Undefined if the sale does not exist. */
+/** Loads what officers see of a sale, and the list of all members. Returns undefined if the sale does not exist. */
 export async function loadStaffData(visit: MemberVisit, id: string) {
   const { jointSale, ...data } = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!jointSale) return undefined;
@@ -235,7 +235,7 @@ export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;
 export type StaffSale = StaffData['sale'];
 export type GradePrice = ResultOf<typeof priceFields>;
 
-/** What the parts of the officers' page get. */
+/** The props of the components that show a sale to officers. */
 export interface OfSale {
   readonly sale: StaffSale;
 }

@@ -57,11 +57,11 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
 function Figures({ sale: { terms, promised, handedOver, contract, lots, results } }: OfSale) {
   const { t, format } = useVisit();
   if (!promised) return null;
-  const sold = sumValues(lots.map(({ result }) => result?.amount)) as Money | undefined;
+  const soldAmount = sumValues(lots.map(({ result }) => result?.amount)) as Money | undefined;
   return (
     <Stats>
       <ActionSavings of={results} label={t('results.sale.saved')} />
-      {sold && <Stat label={t('sale.sold')} value={sold} note={contract?.buyer?.name} />}
+      {soldAmount && <Stat label={t('sale.sold')} value={soldAmount} note={contract?.buyer?.name} />}
       {contract && handedOver && (
         <Stat
           label={t('sale.deliveredTotal')}

@@ -2,7 +2,10 @@ import { Notice, Steps } from '../../components';
 import type { StageProgress } from '../../parts/joint-actions/progress';
 import { useVisit, type Visit } from '../../visit';
 
-/** The position of each phase among the four stages that people see; 4 is after all of them, and -1 marks none. */
+/**
+ * Maps each phase to the index of the stage that people see. There are four stages, with the indexes 0 to 3. So 4 means
+ * that all stages are done, and -1 means that no stage is marked.
+ */
 const stages = {
   OPEN: 0,
   CONTRACTED: 1,
@@ -25,7 +28,7 @@ export const saleProgress = ({ phase }: Staged, { t }: Visit): StageProgress => 
   current: stages[phase],
 });
 
-/** The stages with the deadline of the current one, or that the sale was cancelled. */
+/** Shows the stages with the deadline of the current one. For a cancelled sale, it shows a notice instead. */
 export function SaleStages({ of }: { readonly of: Staged }) {
   const visit = useVisit();
   const { t, format } = visit;

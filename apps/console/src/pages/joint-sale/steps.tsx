@@ -1,3 +1,5 @@
+// The forms with which officers move a joint sale on. They record traders' prices and buyers' offers, propose a
+// contract, record members' deliveries, send these to the buyer in shipments (lots), and share out the proceeds.
 import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
@@ -16,8 +18,8 @@ import type { StaffData, StaffSale } from './staff.query';
 
 /** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
 function listNextLot(sale: StaffSale): Delivery[] {
-  const unsent = listDeliveries(sale).filter(({ lot }) => !lot);
-  return unsent.filter(({ grade }) => grade === unsent[0]?.grade);
+  const unsentDeliveries = listDeliveries(sale).filter(({ lot }) => !lot);
+  return unsentDeliveries.filter(({ grade }) => grade === unsentDeliveries[0]?.grade);
 }
 
 function ContractFields({ sale: { offers } }: StaffData) {
@@ -29,7 +31,7 @@ function ContractFields({ sale: { offers } }: StaffData) {
   );
 }
 
-/** The form begins with the first member that still has to deliver, and with the rest of that member's promise. */
+/** The fields of a delivery. They begin with the first member that still has to deliver, and the quantity it owes. */
 function DeliveryFields(data: StaffData) {
   const { sale } = data;
   const { unit } = sale.item;
@@ -42,6 +44,7 @@ function DeliveryFields(data: StaffData) {
     ({ enterprise, status }) =>
       status === 'missing' && !actsFor(visit, enterprise?.id) && !awaitsApproval(enterprise?.id),
   )?.enterprise;
+  // The form asks for confirmation if the typed quantity is far from the one expected of the chosen member.
   const expectedByMember = Object.fromEntries(
     rows.map(({ enterprise, owed, delivered, status }) => {
       const expected = status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed;
@@ -88,28 +91,28 @@ function LotFields({ sale }: StaffData) {
 function LotResultFields({ sale }: StaffData) {
   const { t, who } = useMemberVisit();
   const { lots, item } = sale;
-  const openLots = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
+  const lotsWithoutResult = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
   const lotToBillAgain = lots.find(({ awaitsNewBill, sentBy }) => awaitsNewBill && !isViewer(who, sentBy));
-  if (lotToBillAgain && openLots.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
-  const sentByLot = Object.fromEntries(
-    openLots.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
+  if (lotToBillAgain && lotsWithoutResult.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
+  const sentQuantityByLot = Object.fromEntries(
+    lotsWithoutResult.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
   );
-  // The quantity is filled in only for a single lot. With a choice of lots, it could be that of another one.
-  const onlyLot = openLots.length === 1 ? openLots[0] : undefined;
-  const filledIn = onlyLot && onlyLot.deliveries.length > 0 ? sentByLot[onlyLot.id] : undefined;
+  // The quantity is filled in only if there is a single lot. Otherwise it might not belong to the lot that is chosen.
+  const onlyLot = lotsWithoutResult.length === 1 ? lotsWithoutResult[0] : undefined;
+  const initialQuantity = onlyLot && onlyLot.deliveries.length > 0 ? sentQuantityByLot[onlyLot.id] : undefined;
   return (
     <>
       <Input
         name="lotId"
         label={t('sale.fields.lot')}
-        options={openLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
+        options={lotsWithoutResult.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
       />
       <Input
         name="accepted"
         label={t('purchase.fields.accepted', { unit: item.unit })}
         unit={item.unit}
-        value={filledIn}
-        expected={{ by: 'lotId', of: sentByLot }}
+        value={initialQuantity}
+        expected={{ by: 'lotId', of: sentQuantityByLot }}
         required
       />
       <ResultFields sale={sale} />
@@ -155,29 +158,31 @@ function mayTakeStep(visit: MemberVisit, sale: StaffSale, step: Step): boolean {
   return true;
 }
 
-/** What is due to the viewer, and below it what can be added or corrected in this phase. */
+/** Shows the steps that are due for the viewer, and below them the other steps that are possible in this phase. */
 export function Steps(data: StaffData) {
   const { sale } = data;
   const visit = useMemberVisit();
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
   const mayTake = (step: Step) => mayTakeStep(visit, sale, step);
-  // An offer needs a buyer, so the first one is added before it.
-  const due = ownSteps(visit, sale, fields)
+  // An offer needs a buyer. If an offer is due but can't be recorded yet, the step that adds a buyer takes its place.
+  // Buyers are registered as suppliers with `isBuyer`.
+  const dueSteps = ownSteps(visit, sale, fields)
     .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))
     .filter(mayTake);
-  const possible = isSelling ? stepsWhileSelling : stepsAfterDelivery;
+  const stepsOfPhase = isSelling ? stepsWhileSelling : stepsAfterDelivery;
   return (
     <NextSteps
-      steps={due}
-      also={possible.filter((step) => mayTake(step) && !due.includes(step))}
-      // A new cost has no id yet. The empty id tells its form from those that correct a cost.
+      steps={dueSteps}
+      also={stepsOfPhase.filter((step) => mayTake(step) && !dueSteps.includes(step))}
+      // After a refusal, the page finds the refused form by these values. The empty `costId` tells the form for a new
+      // cost from the forms on the rows of recorded costs.
       values={{ saleId: sale.id, costId: '', isBuyer: 'true', ...bookValue(visit) }}
       fieldsOf={(step) => {
         const Fields = fields[step];
         return <Fields {...data} />;
       }}
       textOf={(step, name) => {
-        const isRepeated = !due.includes(step) && step !== 'registerSupplier';
+        const isRepeated = !dueSteps.includes(step) && step !== 'registerSupplier';
         return visit.t.optional(isRepeated ? `stepAgain.${step}.${name}` : `sale.step.${step}.${name}`);
       }}
     />

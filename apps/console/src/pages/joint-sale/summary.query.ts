@@ -3,6 +3,10 @@ import { graphql } from '../../api/graphql';
 import { moneyFields, quantityFields } from '../../parts/joint-actions/summary';
 import { actionSavingFields } from '../../parts/results/action-savings';
 
+/**
+ * The data for the summary of a sale. Each of the `parts` has what one member promised and delivered. A lot is one
+ * shipment to the buyer. Each of the `shares` is one member's share of what the buyer paid.
+ */
 export const document = graphql(
   `
     query SaleSummary($id: ID!, $after: String) {

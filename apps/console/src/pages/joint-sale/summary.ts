@@ -38,6 +38,10 @@ function buildLists(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
   ];
 }
 
+/**
+ * Loads a sale's stage, figures and lists, for the page that shows a joint action as it was at a past moment. Each of
+ * the sale's `parts` has what one member promised and delivered.
+ */
 export const saleSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
   const loadPage = async (after: string | null) => (await visit.query(document, { id, after })).jointSale;

@@ -12,7 +12,10 @@ import type { OfSale } from './staff.query';
 
 type Terms = Sale['terms'];
 
-/** The console's forms always use these terms. Other values can be set only through the API, and are then shown. */
+/**
+ * The values that these terms have in a sale opened from the console. Other values can be set only through the API. A
+ * term is shown only if it has such another value.
+ */
 const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'DELIVERERS', countedWeight: 'FIRST' };
 
 export function TermFacts({ terms }: { readonly terms: Terms }) {
@@ -71,7 +74,10 @@ export function SaleTerms({ sale }: OfSale) {
   );
 }
 
-/** The unit can change only while no quantity and no price was given for it. */
+/**
+ * The fields for the target, the unit and the smallest step of a quantity. The unit can change only until the sale has
+ * a promise, an offer or traders' prices.
+ */
 function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfSale) {
   const { t, format } = useVisit();
   const { unit, unitDecimals } = item;
@@ -106,7 +112,10 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
   );
 }
 
-/** A grade whose name is emptied is removed. */
+/**
+ * Removes a grade whose name was emptied. It drops the grade's hidden field `formerName`, so that the whole row is
+ * empty and is not sent.
+ */
 export const dropEmptiedGrades: Check = (form) => {
   const isEmptied = (field: string) =>
     field.endsWith('.formerName') && !readText(form, field.replace(/formerName$/, 'name')).trim();
