@@ -6,7 +6,7 @@ import { loadClusters, type Clusters } from '../../parts/pickers/clusters';
 import { Edits, loadTexts, titleIn, type Texts } from '../../parts/texts/editable';
 import { useVisit, type MemberVisit } from '../../visit';
 
-/** A question is edited on the agenda of its meeting. */
+/** The kinds of text that this form edits. The question of a resolution is edited on its meeting's agenda instead. */
 type EditedText = Exclude<Texts['texts'][number]['edited'], 'QUESTION'>;
 
 /** The field of each text, in the order of the form. */
@@ -36,9 +36,9 @@ const folders = new Map([
 ]);
 
 /**
- * The address of the page that shows the texts. `entry` is the id of what is edited, and `part` of something within
- * it. A part without a page, such as a run or a maintenance, is on the page of its asset. The association's name is in
- * the settings.
+ * Returns the address of the page that shows the edited texts. `entry` is the id of the edited record, such as a
+ * consortium. `part` is the id of something within that record, such as a meeting. A part without a page of its own,
+ * such as an asset's maintenance, is shown on the entry's page. The association's name is shown in the settings.
  */
 function linkToEditedPage({ linkTo }: MemberVisit, { entry, part }: Texts): string {
   for (const id of [part ?? entry, entry]) {
@@ -50,17 +50,17 @@ function linkToEditedPage({ linkTo }: MemberVisit, { entry, part }: Texts): stri
 
 function TextFields({ of: { texts } }: { readonly of: Texts }) {
   const { t } = useVisit();
-  const savedTexts = new Map(texts.map(({ edited, text }) => [edited, text]));
+  const savedTexts = new Map(texts.map(({ edited: textKind, text }) => [textKind, text]));
   // Goods may have been entered without a specification. Its field is offered all the same, so that one can be added.
-  const isOffered = (edited: EditedText) => savedTexts.has(edited === 'SPECIFICATION' ? 'GOODS' : edited);
+  const isOffered = (textKind: EditedText) => savedTexts.has(textKind === 'SPECIFICATION' ? 'GOODS' : textKind);
   return (Object.keys(fields) as EditedText[])
     .filter(isOffered)
-    .map((edited) => (
+    .map((textKind) => (
       <Input
-        {...fields[edited]}
-        label={t(`edit.labels.${edited}`)}
-        value={savedTexts.get(edited)}
-        required={savedTexts.has(edited)}
+        {...fields[textKind]}
+        label={t(`edit.labels.${textKind}`)}
+        value={savedTexts.get(textKind)}
+        required={savedTexts.has(textKind)}
       />
     ));
 }
@@ -71,6 +71,7 @@ interface ClusterProps {
   readonly then: string;
 }
 
+/** The form that moves a joint action to another cluster, if there is another one. */
 function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps) {
   const { t } = useVisit();
   const currentCluster = clusters.find(({ id }) => id === cluster?.id);

@@ -16,13 +16,14 @@ const document = graphql(
   [headlineFields],
 );
 
-/** Null if the viewer may not see the totals, or there is no result yet. */
+/** Loads and renders these figures. Returns null if the viewer may not see the totals, or there is no result yet. */
 export async function loadAchievements({ t, query, linkTo }: MemberVisit) {
   const data = await query(document);
   const results = unlessWithheld(() => data.results);
   if (!results) return null;
   const { saved, participants, kept } = results.total;
-  // These are ratios, "k of n": the members who took part, and the commitments that were kept.
+  // Both values are ratios, "k of n". `participants.k` is the number of members who took part. `kept.n` is the number
+  // of commitments that count, whether they were kept or not.
   const hasActivity = participants.k + kept.n > 0;
   if (isZero(saved) && !hasActivity) return null;
   const label = t('home.inTwelveMonths', { what: t('results.saving') });

@@ -1,4 +1,5 @@
-// Tells a member of the uses that others entered for it from a logbook, since it may get no messages.
+// The card on a member's home page with its recent uses of shared equipment that somebody else entered from a logbook.
+// A member may get no messages, and would otherwise not learn of these uses.
 import { days } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card } from '../../components';

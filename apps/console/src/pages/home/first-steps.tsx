@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Task, TaskCard } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 
-/** What the association has already. */
+/** Asks what the association has set up already. */
 const document = graphql(`
   query FirstSteps {
     enterprises(first: 1, membership: MEMBER) {
@@ -59,7 +59,7 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
   const { t, linkTo, query, who } = visit;
   if (!isCoordinator(visit)) return [];
   const setup = await query(document);
-  // A role has no effect as long as it waits for a second person.
+  // `awaits` is set while a role waits for a second person's approval. Until then, the role has no effect.
   const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
   const hasMembers = Boolean(setup.enterprises?.totalCount);
@@ -97,10 +97,10 @@ function listMissingContacts(
   { t, linkTo }: MemberVisit,
   { association, myMessages }: ResultOf<typeof document>,
 ): Step[] {
-  // These are the channels by which the server can send messages: PHONE, EMAIL or both.
+  // `offered` has the channels by which the server can send messages: PHONE, EMAIL or both.
   const channels = myMessages?.offered ?? [];
   if (channels.length === 0) return [];
-  const ways = channels.length > 1 ? 'BOTH' : channels.join();
+  const channelsTextKey = channels.length > 1 ? 'BOTH' : channels.join();
   const roles = (association?.roles ?? []).filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER');
   const officers = roles.flatMap(({ person }) => person ?? []);
   const steps: Step[] = [];
@@ -108,7 +108,7 @@ function listMissingContacts(
     const contacts = { PHONE: phone ?? newPhone, EMAIL: email ?? newEmail };
     const isReachable = channels.some((channel) => contacts[channel]);
     if (name && !isReachable)
-      steps.push({ title: t('firstSteps.contact', { name, ways }), href: linkTo('members', id) });
+      steps.push({ title: t('firstSteps.contact', { name, ways: channelsTextKey }), href: linkTo('members', id) });
   }
   return steps;
 }

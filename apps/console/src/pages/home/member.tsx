@@ -1,4 +1,5 @@
-// A member's home: what to do, what it owes, what it saved, and its record.
+// The home page of a member. It shows the member's tasks, what it owes, what it saved, and its record of kept
+// commitments.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, LinkButton, Row } from '../../components';
@@ -50,7 +51,7 @@ interface Props {
 
 export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { format } = visit;
-  const [data, { toDos, waiting }, steps, record, uses] = await Promise.all([
+  const [data, { toDos, waiting }, firstSteps, record, enteredUses] = await Promise.all([
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit),
     loadFirstSteps(visit),
@@ -61,9 +62,9 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   return withHeader(
     { title: firm.name, note: format.weekday(format.now), isNarrow: true },
     <>
-      <FirstSteps steps={steps} />
+      <FirstSteps steps={firstSteps} />
       <OwnTasks toDos={[...toDos, ...listGoodsToCollect(visit, props)]} />
-      <EnteredUses uses={uses} />
+      <EnteredUses uses={enteredUses} />
       <Owed {...props} waiting={waiting} />
       {data.enterprise && (
         <WorthInBrief
@@ -86,7 +87,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   );
 }
 
-/** Where and when to collect what the member ordered. */
+/** Lists a task for each purchase whose goods the member has to collect. `collection` says where and when. */
 const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
     .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
@@ -98,8 +99,9 @@ const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): 
     }));
 
 /**
- * What the member owes the association, and where to pay. Its bills are the tasks without a command. Those with a
- * `book` are left out, since they are paid to a consortium's own account.
+ * Shows what the member owes the association, and where to pay. The bills are found among the viewer's tasks
+ * (`waiting`): a bill is a task about an account item that names no command. Bills with a `book` are left out, since
+ * they are paid to a consortium's own account.
  */
 function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
   const { t, linkAs } = useMemberVisit();

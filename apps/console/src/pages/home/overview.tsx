@@ -38,14 +38,14 @@ const document = graphql(
   [balanceFields],
 );
 
-type Running = ResultRow<typeof document, 'running'>;
+type RunningAction = ResultRow<typeof document, 'running'>;
 
 /** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
 const maxNextRounds = 3;
 
 export async function overview(visit: MemberVisit): Promise<PageContent> {
   const { t, format, who, linkTo } = visit;
-  const [data, { toDos }, steps, achievements, rounds, backup] = await Promise.all([
+  const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
     loadOwnTasks(visit),
     loadFirstSteps(visit),
@@ -53,7 +53,8 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     isCoordinator(visit) && loadNextRounds(visit),
     loadBackup(visit),
   ]);
-  const canStartPurchase = isCoordinator(visit) && steps.length === 0 && uses(visit, 'purchases');
+  // The button appears once the association is set up, and has begun to use bulk purchases.
+  const canStartPurchase = isCoordinator(visit) && firstSteps.length === 0 && uses(visit, 'purchases');
   const startButton = canStartPurchase && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
       {t('jointActions.start.purchases')}
@@ -63,7 +64,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
       <BackupWarning of={backup} />
-      <FirstSteps steps={steps} />
+      <FirstSteps steps={firstSteps} />
       <Stack>
         {achievements}
         <Columns leadsOnPhone>
@@ -77,9 +78,10 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-function RunningNow({ actions }: { readonly actions: readonly Running[] }) {
+/** Lists the joint actions that are under way, each with its stage and its next deadline. */
+function RunningNow({ actions }: { readonly actions: readonly RunningAction[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const renderAction = ({ __typename: kind, id, title, stage, dueAt }: Running) => {
+  const renderAction = ({ __typename: kind, id, title, stage, dueAt }: RunningAction) => {
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
     return (

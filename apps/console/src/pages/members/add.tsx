@@ -25,7 +25,7 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
         hint={t('people.members.registrationNumberHelp')}
         size={20}
       />
-      {/* The first member's sector is also that of the first cluster. */}
+      {/* The first member creates the first cluster, which needs a sector. */}
       {clusters.length === 0 && <Input name="sector" size={32} required />}
       {clusters.length > 1 && <Input name="clusterId" options={clusters} blank="–" required />}
       <DelegateFields />
@@ -39,7 +39,7 @@ export function DelegateFields() {
   return (
     <>
       <Input name="members.0.person" label={t('people.members.delegate')} size={32} required />
-      {/* The form asks first if an officer has this name. */}
+      {/* The delegate is entered as a new person. If an officer has the same name, the form asks before saving. */}
       <Hidden values={{ 'members.0.isNewPerson': 'true' }} />
       <Input name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
       <Input name="evidence" label={t('people.members.paper')} />

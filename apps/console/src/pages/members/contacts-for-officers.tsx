@@ -11,7 +11,7 @@ interface Props {
   readonly officerIds: readonly (string | undefined)[];
 }
 
-/** A contact that an officer lacks, and that another person of the same member has. */
+/** An e-mail address or phone number that could be copied from its `owner` to an officer who has none. */
 interface Offer {
   readonly officer: Person;
   readonly owner: Person;
@@ -38,9 +38,9 @@ function findOffers(officer: Person, nonOfficers: readonly Person[]): Offer[] {
 }
 
 /**
- * Offers to copy a contact to an officer who has none. An imported list may have made a second entry for an officer,
- * which has the only e-mail address or phone number. The officer would then get no messages. The contact is offered
- * even after that second entry was removed.
+ * Offers to copy an e-mail address or phone number to an officer who has none, from another delegate of this member. An
+ * imported list may have entered the officer a second time, and only that second entry has the contact. The officer
+ * then gets no messages. Former delegates count too, so the offer stays after the second entry was removed.
  */
 export function ContactsForOfficers({ enterprise, officerIds }: Props) {
   const visit = useMemberVisit();

@@ -45,15 +45,18 @@ const document = graphql(`
 type Item = ResultRow<typeof document, 'accountItems'>;
 
 /**
- * Returns the id of the entry that stays. It is in the form if joining was just refused because of the account. After
- * that, the steps carry it in the address.
+ * Returns the id of the original member, to which the duplicate is to be joined. Right after the join was refused
+ * because of the account, the id is in the refused form. Later it is in the address, as the parameter `stays`.
  */
 function readOriginalId({ refused, address }: MemberVisit) {
   if (refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS')) return readText(refused.form, 'originalId');
   return address.searchParams.get('stays');
 }
 
-/** Lists the items that still have to be moved or withdrawn. `isChanging` says that this already awaits approval. */
+/**
+ * Lists the items that still have to be moved or withdrawn. An item has `isChanging` if its correction or withdrawal
+ * already awaits approval. The status ENTERED means that an item awaits approval.
+ */
 function listRemainingItems(items: readonly Item[]) {
   const waitingItems = items.filter(({ status }) => status === 'ENTERED');
   const idsBeingUndone = new Set(waitingItems.flatMap(({ undoes }) => undoes?.id ?? []));
@@ -97,17 +100,21 @@ export function DuplicateAccount({ account }: { readonly account: Account }) {
   );
 }
 
+/**
+ * Shows how to clear one item from the account. An item of a batch, such as members' dues, is withdrawn with a form
+ * here. A payment gets a link to the page that moves it, and any other item a link to its own page.
+ */
 function Step({ account, item }: { readonly account: Account; readonly item: Account['items'][number] }) {
   const { t, format, linkTo } = useMemberVisit();
   const { id: itemId, kind, status, purpose, datedAt, amount, batch } = item;
-  const entry = joinWithCommas(purpose ?? format.day(datedAt), format.money(amount));
-  if (item.isChanging) return <Notice tone="wait">{t('people.join.changeWaits', { entry })}</Notice>;
+  const itemText = joinWithCommas(purpose ?? format.day(datedAt), format.money(amount));
+  if (item.isChanging) return <Notice tone="wait">{t('people.join.changeWaits', { entry: itemText })}</Notice>;
   if (batch)
     return (
       <Form
         mutation="reverseBatch"
         values={{ batchId: batch.id, itemId, partyId: account.partyId }}
-        submit={`${t('mend.withdraw')}: ${entry}`}
+        submit={`${t('mend.withdraw')}: ${itemText}`}
         then={account.here}
         done={t('batch.takenBack')}
         look="danger"
@@ -119,7 +126,7 @@ function Step({ account, item }: { readonly account: Account; readonly item: Acc
   return (
     <Row>
       <LinkButton href={isPayment ? linkTo('money', 'items', itemId, 'correct') : linkTo('money', 'items', itemId)}>
-        {t(isPayment ? 'people.join.movePayment' : 'people.join.withdrawEntry', { entry })}
+        {t(isPayment ? 'people.join.movePayment' : 'people.join.withdrawEntry', { entry: itemText })}
       </LinkButton>
       {isPayment && <small>{t('people.join.movePaymentHelp')}</small>}
     </Row>

@@ -88,8 +88,8 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
   const matches = (await visit.query(originalsDocument, { search })).enterprises?.nodes ?? [];
   const otherMembers = matches.filter((match) => match.id !== id);
   const ownPeople = listPeople(visit, enterprise);
-  const people = [enterprise, ...otherMembers].flatMap((entry) => listPeople(visit, entry));
-  const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
+  const possibleOriginalPeople = [enterprise, ...otherMembers].flatMap((entry) => listPeople(visit, entry));
+  const joinedDuplicates = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
   const account = await loadDuplicateAccount(visit, id);
   const title = t('people.join.title');
   const then = linkTo('members', id);
@@ -110,15 +110,20 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
         member={toOption(visit, enterprise)}
         originals={otherMembers.map((match) => toOption(visit, match))}
       />
-      {ownPeople.length > 0 && people.length > 1 && (
-        <SamePerson then={then} duplicates={ownPeople} originals={people} />
+      {ownPeople.length > 0 && possibleOriginalPeople.length > 1 && (
+        <SamePerson then={then} duplicates={ownPeople} originals={possibleOriginalPeople} />
       )}
-      {joined.length > 0 && <Joined then={then} entries={joined.map((entry) => ({ name: null, ...entry }))} />}
+      {joinedDuplicates.length > 0 && (
+        <Joined then={then} entries={joinedDuplicates.map((entry) => ({ name: null, ...entry }))} />
+      )}
     </>,
   );
 }
 
-/** A duplicate often has the same name as its original, so an option also has the number, village and delegates. */
+/**
+ * Turns a member into an option of a list. A duplicate often has the same name as its original, so the option also
+ * shows the member's number, village and delegates.
+ */
 const toOption = (visit: MemberVisit, entry: Entry): Named => ({
   id: entry.id,
   name: joinWithCommas(
@@ -131,15 +136,15 @@ const toOption = (visit: MemberVisit, entry: Entry): Named => ({
 
 /** Lists the people who act for a member, as options. */
 function listPeople(visit: MemberVisit, entry: Entry): Named[] {
-  const people = currentMandates(visit, entry).flatMap(({ person }) => person ?? []);
-  return people.map(({ id, name, phone }) => ({ id, name: joinWithCommas(name, phone, entry.name) }));
+  const delegates = currentMandates(visit, entry).flatMap(({ person }) => person ?? []);
+  return delegates.map(({ id, name, phone }) => ({ id, name: joinWithCommas(name, phone, entry.name) }));
 }
 
 interface SameMemberProps extends FormProps {
   readonly member: Named;
   /** The members of which it may be a duplicate. */
   readonly originals: readonly Named[];
-  /** The entry that was chosen before the duplicate's account was emptied. */
+  /** The original that the officer chose earlier, when the join was refused because of the duplicate's account. */
   readonly originalId: string | undefined;
 }
 
@@ -190,6 +195,9 @@ function SamePerson({ duplicates, originals, then }: SamePersonProps) {
   );
 }
 
+/**
+ * Lists the duplicates that were joined to this member or its delegates, each with a button that separates it again.
+ */
 function Joined({ entries, then }: FormProps & { readonly entries: readonly Named[] }) {
   const { t, format } = useVisit();
   const separateButton = (duplicateId: string) => (

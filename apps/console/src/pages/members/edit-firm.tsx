@@ -10,13 +10,13 @@ import { ContactsForOfficers } from './contacts-for-officers';
 import { Namesakes, OfficerAsDelegate } from './officer-as-delegate';
 
 /** An officer's role, or a delegate's mandate to act for a member. */
-interface Holder {
+interface RoleOrMandate {
   readonly person: Named | null;
 }
 
 interface FirmProps {
   readonly enterprise: Enterprise;
-  readonly officers: readonly Holder[];
+  readonly officers: readonly RoleOrMandate[];
   readonly clusters: readonly Named[];
 }
 
@@ -26,11 +26,12 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
   const { id, name, membership } = enterprise;
   const delegates = currentMandates(visit, enterprise).flatMap(({ person }) => person ?? []);
   const delegateIds = delegates.map((person) => person.id);
-  const listNonDelegates = (holders: readonly Holder[]) =>
-    holders.flatMap(({ person }) => person ?? []).filter((person) => !delegateIds.includes(person.id));
+  const listNonDelegates = (rolesOrMandates: readonly RoleOrMandate[]) =>
+    rolesOrMandates.flatMap(({ person }) => person ?? []).filter((person) => !delegateIds.includes(person.id));
   const otherOfficers = listNonDelegates(officers);
   const formerDelegates = listNonDelegates(enterprise.mandates);
-  const erasable = membership === 'MEMBER' ? formerDelegates : [enterprise, ...formerDelegates];
+  // The personal data of former delegates can be erased. The member's own data can be erased once it has left.
+  const erasableEntries = membership === 'MEMBER' ? formerDelegates : [enterprise, ...formerDelegates];
   return (
     <Card title={t('people.members.manage')} id="edit">
       <Namesakes officers={otherOfficers} delegates={delegates} />
@@ -60,7 +61,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
         <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
       )}
       <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
-      <Erase of={erasable} />
+      <Erase of={erasableEntries} />
     </Card>
   );
 }

@@ -16,6 +16,7 @@ export function EditPerson({ person, mandate }: PersonProps) {
   );
   if (!person) return removeButton;
   return (
+    // The forms stay unfolded if one of them was just refused.
     <details open={refused?.form.get('id') === person.id}>
       <summary>{t('people.members.editPerson')}</summary>
       <Stack>

@@ -7,6 +7,7 @@ const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'L
 /** Erases the personal data of a former member, a former contact person or an inactive supplier. */
 export function Erase({ of: entries, then }: { readonly of: readonly Named[]; readonly then?: string }) {
   const { t } = useVisit();
+  // An entry that was erased already has no name.
   const unerasedEntries = entries.filter(({ name }) => name);
   if (unerasedEntries.length === 0) return null;
   return (

@@ -1,5 +1,10 @@
 import { graphql, type ResultField } from '../../api/graphql';
 
+/**
+ * The data for a member's page. A mandate lets a person act for the member. `original` is set if this entry is a
+ * duplicate that was joined to another one. The units of recent joint sales show whether the association sells
+ * harvests, in which case the page also shows the member's plots.
+ */
 export const firmDocument = graphql(`
   query Firm($id: ID!) {
     association {

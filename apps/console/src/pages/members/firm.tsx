@@ -27,10 +27,12 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const { enterprise, association } = answer;
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
-  const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
-  // Whoever may see the savings may also see the account.
+  const memberNumberText = memberNumber && t('people.members.memberNumber', { number: memberNumber });
+  // Reading a field that the viewer may not see throws, and `unlessWithheld` then returns undefined. A viewer who may
+  // see the member's savings (`results`) may also see its account.
   const seesAccount = unlessWithheld(() => enterprise.results);
   const record = seesAccount ? await loadRecord(visit, id) : undefined;
+  // An entry with an `original` is a duplicate that was joined to another member. It can't be edited.
   const mayEdit = isCoordinator(visit) && !enterprise.original;
   const sales = unlessWithheld(() => answer.jointSales)?.nodes ?? [];
   const clusters = mayEdit ? await loadClusters(visit) : [];
@@ -46,7 +48,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           </LinkButton>
         ),
       ],
-      note: joinWithCommas(number, sector, village),
+      note: joinWithCommas(memberNumberText, sector, village),
       actions: seesAccount && (
         <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
           {t('print.statementTitle')}
@@ -86,11 +88,11 @@ function Figures({ enterprise }: EnterpriseProps) {
   const owed = unlessWithheld(() => enterprise.owed);
   const results = unlessWithheld(() => enterprise.results);
   if (!owed && !results) return null;
-  const overdue =
+  const overdueNote =
     owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
     <Stats>
-      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}
+      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdueNote} />}
       {results && (
         <Stat label={t('saving.saved')} value={results.saved} isSaved>
           <Unproven of={results} />

@@ -1,3 +1,6 @@
+// The mutations that the pages about members, suppliers and networks may send. Before a form is sent, its `checks` can
+// change or refuse it, and its `questions` can ask the person to confirm it. `replacesRecord` marks a form that saves a
+// whole record, so that changes that others made in the meantime are kept.
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutOfficerName } from './officer-as-delegate';

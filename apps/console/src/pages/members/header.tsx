@@ -23,7 +23,10 @@ const document = graphql(`
 
 const rolesWithoutSuppliers = ['MEDIATOR', 'PROGRAMME', 'AUDITOR'];
 
-/** Puts a page below the tabs for members and suppliers. Buyers and networks have a tab once there are some. */
+/**
+ * Builds a page with tabs above its content. Members always have a tab, and suppliers have one if the viewer may see
+ * them. Buyers and networks have a tab once there are some.
+ */
 export async function membersPage(
   visit: MemberVisit,
   header: Header,

@@ -86,7 +86,13 @@ const document = graphql(`
 type Member = ResultRow<typeof document, 'enterprises'>;
 type Columns = Readonly<Record<string, Column<Member>>>;
 
-const orders = { name: 'NAME', tookPart: 'ACTIONS', record: 'RELIABILITY', saved: 'SAVED', owed: 'OWED' } as const;
+const apiOrderByColumn = {
+  name: 'NAME',
+  tookPart: 'ACTIONS',
+  record: 'RELIABILITY',
+  saved: 'SAVED',
+  owed: 'OWED',
+} as const;
 const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
 /** The API's filter for each selection in the address. */
 const apiFilters = { OWING: 'OWING', OVERDUE: 'OVERDUE', NOT_TAKEN_PART: 'IDLE' } as const;
@@ -94,24 +100,27 @@ const apiFilters = { OWING: 'OWING', OVERDUE: 'OVERDUE', NOT_TAKEN_PART: 'IDLE' 
 export async function members(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const seesFigures = keepsBooks(visit);
-  const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
+  const sortableColumns = seesFigures
+    ? (Object.keys(apiOrderByColumn) as (keyof typeof apiOrderByColumn)[])
+    : (['name'] as const);
   const offeredSelections = seesFigures ? selections : [];
   const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
-    const order = sortable.find((column) => column === sort?.replace(/^-/, ''));
+    // `sort` and `show` come from the address. `sort` names a column, with a leading "-" for descending order.
+    const sortColumn = sortableColumns.find((column) => column === sort?.replace(/^-/, ''));
     const selection = offeredSelections.find((name) => name === show);
     const { enterprises } = await visit.query(document, {
       after,
       search,
       membership: show === 'FORMER' ? 'FORMER' : 'MEMBER',
       only: selection ? apiFilters[selection] : null,
-      orderBy: orders[order ?? 'name'],
-      descending: Boolean(order && sort?.startsWith('-')),
+      orderBy: apiOrderByColumn[sortColumn ?? 'name'],
+      descending: Boolean(sortColumn && sort?.startsWith('-')),
       hasFigures: seesFigures && !isDownload(visit),
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
   const filters = t.labels('people.members.filters', ['ALL', ...offeredSelections, 'FORMER']);
-  const isNew = rows.nodes.length === 0 && address.search === '';
+  const hasNoMembersYet = rows.nodes.length === 0 && address.search === '';
   const isWholeList = address.search === '' && rows.nodes.length === rows.totalCount;
   // Before the first joint action, the only meaningful figure is what members owe.
   const isBeforeFirstAction = isWholeList && !rows.nodes.some(hasHistory);
@@ -119,10 +128,10 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
   const actions = isCoordinator(visit) && (
     <>
-      <LinkButton href={linkTo('members', 'import')} look={isNew ? 'primary' : undefined}>
+      <LinkButton href={linkTo('members', 'import')} look={hasNoMembersYet ? 'primary' : undefined}>
         {t('people.members.import')}
       </LinkButton>
-      <LinkButton href={linkTo('members', 'new')} look={isNew ? undefined : 'primary'} icon="add">
+      <LinkButton href={linkTo('members', 'new')} look={hasNoMembersYet ? undefined : 'primary'} icon="add">
         {t('people.members.add')}
       </LinkButton>
     </>
@@ -136,9 +145,9 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       rows={rows}
       hasSearch
       download="members"
-      {...(!isNew && { filters })}
+      {...(!hasNoMembersYet && { filters })}
       sort="name"
-      sortable={sortable}
+      sortable={sortableColumns}
       fileCells={fileCells(visit)}
       columns={{ ...contactColumns(visit), ...(seesFigures && shownFigures) }}
       empty={<EmptyState icon="people" title={t('people.members.empty')} />}
@@ -147,7 +156,8 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
 }
 
 /**
- * Replaces each withheld figure with null. A role that is limited to a cluster sees only its members' figures.
+ * Replaces each figure that the viewer may not see with null, since reading such a field would throw. For example, an
+ * officer whose role is limited to a cluster sees only the figures of that cluster's members.
  */
 function withVisibleFigures(member: Member): Member {
   const { id, name, memberNumber, village, mandates } = member;
@@ -214,7 +224,7 @@ const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
   },
 });
 
-/** The file has plain columns and no figures, so that it can be imported again. */
+/** The columns of the downloaded file. They are plain and have no figures, so that the file can be imported again. */
 function fileCells(visit: MemberVisit): FileCells<Member> {
   const joinDelegates = (member: Member, field: 'name' | 'phone') =>
     joinWithCommas(...currentMandates(visit, member).map(({ person }) => person?.[field]));

@@ -40,7 +40,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
   const members = (await visit.query(document, { id })).network?.enterprises ?? [];
   const branches = networks.filter(({ parent }) => parent?.id === id);
   const candidates = isCoordinator(visit) ? await membersByName(visit) : [];
-  const outsiders = candidates.filter((candidate) => !members.some((member) => member.id === candidate.id));
+  const membersOutsideNetwork = candidates.filter((candidate) => !members.some((member) => member.id === candidate.id));
   return withHeader(
     {
       back: [linkTo('members', 'networks'), t('people.networks.title')],
@@ -63,15 +63,17 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
         empty={<EmptyState icon="people" title={t('people.members.empty')} />}
       />
       {isCoordinator(visit) && members.length + branches.length > 0 && (
-        <Changes of={shownNetwork} members={members} branches={branches} />
+        <NetworkForms of={shownNetwork} members={members} branches={branches} />
       )}
-      {outsiders.length > 0 && (
+      {membersOutsideNetwork.length > 0 && (
         <Table
           id="others"
           title={t('people.networks.addMembers')}
-          rows={outsiders}
+          rows={membersOutsideNetwork}
           hasSearch
           columns={{ name: { label: t('common.name'), value: format.name } }}
+          // Each ticked row is sent as a request of its own, with the row's `enterpriseId`. The name `each..*.` says
+          // so.
           select={{ name: 'each..*.', value: (member) => `enterpriseId=${member.id}` }}
           form={{ mutation: 'joinNetwork', values: { networkId: id } }}
           buttons={
@@ -93,8 +95,11 @@ interface ChangesProps {
   readonly branches: readonly Network[];
 }
 
-/** The leader is a contact person of one of its members, or leads one of its smaller networks. */
-function Changes({ of: changedNetwork, members, branches }: ChangesProps) {
+/**
+ * The forms that record the election or dismissal of the leader, and that take a member out of the network. The leader
+ * must be a contact person of one of the members, or lead one of the smaller networks.
+ */
+function NetworkForms({ of: changedNetwork, members, branches }: ChangesProps) {
   const visit = useMemberVisit();
   const { t, who } = visit;
   const { currency } = orThrow(who.association, 'the association');

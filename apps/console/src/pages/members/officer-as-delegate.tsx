@@ -1,3 +1,5 @@
+// A delegate is a person with a mandate to act for a member. An officer can be a delegate too, and should then be one
+// person in the register, not two.
 import { graphql } from '../../api/graphql';
 import { FoldedForm, Input, Notice } from '../../components';
 import type { Ask } from '../../forms/define-form';
@@ -21,18 +23,18 @@ const officersDocument = graphql(`
 `);
 
 /**
- * Asks before a delegate is added who has the name of an officer. A second entry for that officer would hide that the
- * officer acts for the member.
+ * Asks for confirmation before a new delegate is added who has the same name as an officer. If they are the same
+ * person, a second entry would hide that the officer acts for the member.
  */
 export const askAboutOfficerName: Ask = async (form, visit) => {
-  const typed = readText(form, 'members.0.person');
-  if (!typed) return [];
+  const typedName = readText(form, 'members.0.person');
+  if (!typedName) return [];
   const roles = (await visit.query(officersDocument, {})).association?.roles ?? [];
-  const officer = roles.find(({ person }) => isSameName(person?.name, typed))?.person;
-  return officer ? [question('OFFICERS_NAME', officer.id, { name: typed }, 'members.0.person')] : [];
+  const officer = roles.find(({ person }) => isSameName(person?.name, typedName))?.person;
+  return officer ? [question('OFFICERS_NAME', officer.id, { name: typedName }, 'members.0.person')] : [];
 };
 
-/** Points out the officers who have the name of one of the member's delegates, but are another entry. */
+/** Shows a notice for each of the member's delegates who has the same name as an officer, but is a separate entry. */
 export function Namesakes({ officers, delegates }: Record<'officers' | 'delegates', readonly Named[]>) {
   const { t } = useVisit();
   const namesakes = delegates.filter(({ name }) => name && officers.some((officer) => isSameName(officer.name, name)));

@@ -42,7 +42,10 @@ export async function person(visit: MemberVisit, id: string): Promise<PageConten
   );
 }
 
-/** The name and each contact have a form of their own, since a second person approves each by itself. */
+/**
+ * The forms that correct a person's details. The name, the phone number and the e-mail address each have their own
+ * form, since a second person approves each change separately.
+ */
 export function PersonForms({ of: details }: PersonProps) {
   const { t } = useVisit();
   const { id, name, phone, email } = details;
@@ -55,7 +58,7 @@ export function PersonForms({ of: details }: PersonProps) {
   return (
     <>
       <small>{t('people.members.contactHelp')}</small>
-      {/* The fixed value tells the forms apart after a refusal. */}
+      {/* All forms have the same mutation. After a refusal, `notice.of` shows which of them was sent. */}
       {Object.entries(fields).map(([detail, field]) => (
         <Form
           mutation="correctEntry"

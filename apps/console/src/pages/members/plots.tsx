@@ -1,4 +1,5 @@
-// Where a member's harvest grows.
+// The card with a member's plots, which are the pieces of land on which its harvest grows. Its forms all send
+// `locatePlot`. After a refusal, their fixed value `notice.of` shows which of them was sent.
 import { measureOf } from '@jointly/tables';
 import { Card, Facts, FoldedForm, Form, Input, Row } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
@@ -9,7 +10,10 @@ type Plot = Enterprise['plots'][number];
 /** Matches the words for bags, quintals, bales and bunches in several languages. */
 const harvestUnit = /^(bag|sack?|saco|bolsa|quintal|quintaux|quintale|bale|balle|paca|bunch|bunche)s?$/i;
 
-/** Harvests are sold by weight or in bags. An association that sells chairs has no use for plots. */
+/**
+ * Guesses from the units of recent sales whether the association sells harvests, which go by weight or in bags. An
+ * association that sells chairs has no use for plots.
+ */
 export const sellsHarvests = (sales: readonly { readonly item: { readonly unit: string } }[]): boolean =>
   sales.some(({ item: { unit } }) => measureOf(unit)?.unit === 'kg' || harvestUnit.test(unit));
 
@@ -20,7 +24,7 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
   const showLocation = (plot: Plot) => (
     <Row>
       {plot.latitude ? `${plot.latitude}, ${plot.longitude}` : t('common.erasedName')}
-      {mayLocate && <Changes enterpriseId={enterpriseId} of={plot} />}
+      {mayLocate && <PlotForms enterpriseId={enterpriseId} of={plot} />}
     </Row>
   );
   return (
@@ -42,8 +46,8 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
   );
 }
 
-/** The mutation removes a plot if it gets no coordinates. */
-function Changes({ enterpriseId, of: plot }: { readonly enterpriseId: string; readonly of: Plot }) {
+/** The forms that edit and remove a plot. The mutation removes the plot if it gets no coordinates. */
+function PlotForms({ enterpriseId, of: plot }: { readonly enterpriseId: string; readonly of: Plot }) {
   const { t } = useVisit();
   const values = { enterpriseId, plot: plot.plot };
   return (

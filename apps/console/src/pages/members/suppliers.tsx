@@ -1,4 +1,5 @@
-// The association's suppliers or its buyers, each with a link to its account. Suppliers also have a record.
+// The list of the association's suppliers, or of its buyers. The API treats a buyer as a supplier with `isBuyer`. Each
+// name links to its account. A supplier's `record` says how reliably it fulfilled its orders.
 import { graphql, type ResultRow } from '../../api/graphql';
 import {
   Badge,
@@ -50,8 +51,8 @@ type Supplier = ResultRow<typeof document, 'suppliers'>;
 
 /** Asks before a supplier's name is entered again. Two entries would split its bills between two accounts. */
 export const askAboutSameName: Ask = async (form, visit) => {
-  const typed = readText(form, 'name');
-  const namesake = (await loadActiveSuppliers(visit)).find(({ name }) => isSameName(name, typed));
+  const typedName = readText(form, 'name');
+  const namesake = (await loadActiveSuppliers(visit)).find(({ name }) => isSameName(name, typedName));
   if (!namesake?.name) return [];
   return [question('REPEATED_NAME', namesake.id, { name: namesake.name }, 'name')];
 };
@@ -60,8 +61,9 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
   const { t, format, linkTo } = visit;
   const isBuyer = list === 'buyers';
   const page = await loadPage(visit, async (paging) => (await visit.query(document, { ...paging, isBuyer })).suppliers);
-  // A share is null while too few orders are known.
-  const shareColumn = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> | false =>
+  // Builds a column with a percentage, such as that of orders on time. The figure is null while too few orders are
+  // known.
+  const percentColumn = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> | false =>
     !isBuyer && {
       label,
       value: ({ record }) => (record?.[name] ? format.percent(record[name]) : '–'),
@@ -87,12 +89,12 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
             label: t('people.suppliers.recordColumn'),
             value: (supplier) => supplier.record?.orders,
           },
-          onTime: shareColumn(t('tasks.record.onTime'), 'onTime'),
-          accepted: shareColumn(t('people.suppliers.accepted'), 'accepted'),
-          priceHeld: shareColumn(t('tasks.record.priceHeld'), 'priceHeld'),
+          onTime: percentColumn(t('tasks.record.onTime'), 'onTime'),
+          accepted: percentColumn(t('people.suppliers.accepted'), 'accepted'),
+          priceHeld: percentColumn(t('tasks.record.priceHeld'), 'priceHeld'),
           remove: keepsBooks(visit) && {
             label: t('people.suppliers.remove'),
-            cell: (supplier) => <Changes of={supplier} />,
+            cell: (supplier) => <SupplierButtons of={supplier} />,
             place: 'full',
           },
         }}
@@ -121,8 +123,8 @@ function NewSupplier({ list }: { readonly list: 'suppliers' | 'buyers' }) {
   );
 }
 
-/** An erased supplier has no name, and can't be changed. */
-function Changes({ of: { id, name, status } }: { readonly of: Supplier }) {
+/** The buttons that edit a supplier, and deactivate or reactivate it. An erased supplier has no name, and gets none. */
+function SupplierButtons({ of: { id, name, status } }: { readonly of: Supplier }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const isActive = status === 'ACTIVE';

@@ -1,5 +1,6 @@
-// Asks the API what an imported list would change in the register of members. A row may resemble an existing member or
-// name an officer. The preview then asks "Is this the same?", and the answers go into the comparison.
+// Asks the API what an imported list would change in the register of members. A row may resemble an existing member, or
+// name an officer. The preview then asks "Is this the same?". The answers are in `list.said`, under keys that end in
+// the row's number (`place`). Each answer changes the row's input, so the API is asked again.
 import { orThrow } from '@jointly/kernel';
 import { rowText, type Remark } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
@@ -34,23 +35,23 @@ type Change = ResultRow<typeof document, 'memberListChanges'>;
 export interface Compared extends Change {
   /** The row as the API takes it. */
   readonly input: ListedMember;
-  /** The members that it may be, if that was unclear. */
+  /** The existing members that the row resembles, if the API could not tell which one it is. */
   readonly like?: Change['enterprises'] | undefined;
-  /** The id of the member that the person said it is, or "new". */
+  /** The answer to "Which member is this?": the id of an existing member, or "new". */
   readonly answer: string | undefined;
-  /** The officer whose name or contact the row has, also if the person said that it is somebody else. */
+  /** The name of the officer whom the row resembles. It stays set after the answer that this is somebody else. */
   readonly likeOfficer: string | null;
 }
 
 /** A row with the answer to the question which member it is. */
 type Matched = Pick<Compared, 'input' | 'like' | 'answer'>;
 
-const mostRowTextLength = 1_000;
+const maxRowTextLength = 1_000;
 
 /** The API returns one change for each row, in the order of the rows. */
 const getChange = (changes: readonly Change[], index: number): Change => orThrow(changes[index], 'the change of a row');
 
-/** Compares the rows as they are, and again after each kind of question that the person has answered. */
+/** Returns each readable row of the list, with the change that importing it would make. */
 export async function compareMembers(
   { query }: MemberVisit,
   list: LoadedList<ListedMember>,
@@ -63,14 +64,14 @@ export async function compareMembers(
   };
   let changes = await loadChanges(rows.map(({ value }) => value));
 
-  // The first question is which member an unclear row is.
+  // Apply the answers to the first question: which existing member is this row?
   const matchedRows = rows.map((row, index) => ({
     row,
     ...applyMemberAnswer(row, getChange(changes, index), list.said[`match.${row.place}`]),
   }));
   if (matchedRows.some(({ answer }) => answer)) changes = await loadChanges(matchedRows.map(({ input }) => input));
 
-  // The second question is whether the row's person is the officer with the same name or contact.
+  // Apply the answers to the second question: is the row's person the officer with the same name or contact?
   const decidedRows = matchedRows.map((matched, index) => {
     const likeOfficer = getChange(changes, index).officer;
     const isNewPerson = likeOfficer !== null && list.said[`person.${matched.row.place}`] === 'new';
@@ -85,13 +86,15 @@ export async function compareMembers(
   });
 }
 
+/** Adds the answer to the row's input, as the `id` of an existing member or as `isNew`. */
 function applyMemberAnswer(row: TakenRow<ListedMember>, change: Change, sentAnswer: string | undefined): Matched {
   const like = change.outcome === 'UNCLEAR' ? change.enterprises : undefined;
   const possibleAnswers = like ? ['new', ...like.map(({ id }) => id)] : [];
   // After a cell was corrected, an earlier answer may not fit any more.
   const answer = possibleAnswers.find((possibleAnswer) => possibleAnswer === sentAnswer);
   const identity = answer === 'new' ? { isNew: true } : { id: answer };
-  const originalText = row.original && { listedAs: rowText(row.original).slice(0, mostRowTextLength) || '–' };
+  // If a cell was corrected in the preview, `listedAs` has the row as it is in the file, for the approver to see.
+  const originalText = row.original && { listedAs: rowText(row.original).slice(0, maxRowTextLength) || '–' };
   const input = { ...row.value, ...(answer && identity), ...originalText };
   return { like, answer, input };
 }

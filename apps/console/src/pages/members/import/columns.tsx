@@ -9,6 +9,7 @@ import type { Compared } from './changes';
 
 type Row = TakenRow<Compared>;
 
+/** The tone of each outcome. LEFT means that the row names a former member, whom an import does not admit again. */
 const tones = { NEW: 'good', CHANGED: 'wait', UNCLEAR: 'bad', LEFT: undefined, UNCHANGED: undefined } as const;
 
 export const memberColumns = (t: Translate): TableColumns<Row> => ({
@@ -33,13 +34,17 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
 const translateValue = (t: Translate, field: string, value: string | undefined) =>
   t.optional(`people.import.values.${field}.${value}`) ?? value;
 
-/** Sex and year of birth belong to a person, and without a name or a contact no person is entered. */
+/**
+ * Returns the line below a member's name. Sex and year of birth appear only if the row has a person's name or contact,
+ * since no person is entered otherwise.
+ */
 function describeDetails(t: Translate, { input }: Compared): string {
   const person = joinWithCommas(input.person, ...input.phones, input.email);
   const details = person && joinWithCommas(translateValue(t, 'sex', input.sex), input.yearOfBirth);
   return joinWithCommas(input.registrationNumber, input.village, person, details);
 }
 
+/** Asks which member the row is, if it resembles existing members (`like`). `place` is the row's number in the file. */
 function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
   if (!like) return null;
   const similarMembers = like.map(({ id, name, village, memberNumber }) => ({
@@ -58,6 +63,10 @@ function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
   );
 }
 
+/**
+ * Asks whether the row's person is the officer with the same name or contact. `likeOfficer` is that officer's name.
+ * `officer` is set as long as the import takes the two to be the same person.
+ */
 function askWhetherOfficer(t: Translate, { place, value: { likeOfficer: name, officer } }: Row) {
   if (!name) return null;
   return (

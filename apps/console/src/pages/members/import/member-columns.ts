@@ -1,10 +1,15 @@
-// Finds out what each column of a list of members contains. A word in a heading proposes a meaning, and the column's
-// cells have to confirm it. If several columns remain for one meaning, the person who imports the list is asked.
+// Finds out what each column of an imported list of members contains, which is called its meaning. Columns are given by
+// their indexes. A heading that is known as a whole settles the meaning. A heading that only contains a known word
+// merely proposes it (`table.proposed`), and the column's cells have to confirm it. The person who imports the list can
+// also choose a meaning (`table.chosen`), and is asked if several columns remain for one meaning.
 import { difference, omit, range, uniq } from 'es-toolkit';
 import { emailPattern } from '@jointly/kernel';
 import { writtenDay, type Columns, type ListTable } from '@jointly/tables';
 
-/** A column `name` has the enterprise's name, or the person's if another column has the enterprise's. */
+/**
+ * The meanings that a column can have. `name` is the enterprise's name, unless the list also has a column `enterprise`.
+ * In that case, `name` is the person's name.
+ */
 export const meanings = [
   'enterprise',
   'name',
@@ -39,7 +44,10 @@ function isVaried(table: Table, column: number): boolean {
   return new Set(cells).size * 2 > cells.length;
 }
 
-/** Whether a column can have the meaning that a word in its heading proposes. "Registration date" has no numbers. */
+/**
+ * Whether a column's cells confirm the meaning that its heading proposes. For example, "Registration date" proposes
+ * `registrationNumber`, but its cells are dates.
+ */
 function fits(table: Table, meaning: Meaning, column: number): boolean {
   const hasMostly = (test: (text: string) => boolean) => table.hasMostly(column, test);
   if (meaning === 'phone' || meaning === 'email') return hasMostly(meaning === 'phone' ? isPhone : isEmail);
@@ -51,18 +59,21 @@ function fits(table: Table, meaning: Meaning, column: number): boolean {
   return isContact || (hasMostly(isName) && isVaried(table, column));
 }
 
-/** Whether the column's meaning needs no check: a person chose it, or it was not merely proposed. */
+/** Whether the column's meaning needs no check, because the person chose it or the whole heading is known. */
 const isCertain = ({ proposed, chosen }: Table, column: number): boolean =>
   chosen.has(column) || !Object.values(proposed).some((columns) => columns?.includes(column));
 
+/** Returns the columns of each meaning. It first drops the proposed columns whose cells don't fit. */
 export function decide(table: Table): Columns<Meaning> {
   const columnsByMeaning: ColumnsByMeaning = {};
   for (const meaning of [...meanings, 'contact'] as const) {
-    const fitting =
+    const fittingColumns =
       table.columns[meaning]?.filter((column) => isCertain(table, column) || fits(table, meaning, column)) ?? [];
-    if (fitting.length > 0) columnsByMeaning[meaning] = fitting;
+    if (fittingColumns.length > 0) columnsByMeaning[meaning] = fittingColumns;
   }
-  return withoutUnread(table, withNames(table, withContacts(table, columnsByMeaning)));
+  const withSortedContacts = withContacts(table, columnsByMeaning);
+  const withSortedNames = withNames(table, withSortedContacts);
+  return withoutUnread(table, withSortedNames);
 }
 
 /** Sorts the columns headed "person" or "contact" by their cells into people, phone numbers and e-mail addresses. */
@@ -84,42 +95,49 @@ function withContacts(
 }
 
 /**
- * Gives the columns headed "name" their meaning. If it is not certain which column names the members, each column of
- * names becomes a candidate.
+ * Decides what the columns headed "name" contain: the enterprise, the person, or a part of the person's name. If it is
+ * not certain which column names the enterprises, all columns with names are returned under `enterprise`, so that the
+ * person is asked to choose.
  */
 function withNames(table: Table, { name, ...others }: ColumnsByMeaning): ColumnsByMeaning {
   const { enterprise, givenName, surname, person } = others;
-  const named = [...(enterprise ?? []), ...(name ?? [])];
-  const isClear = (enterprise ?? name ?? []).every((column) => isCertain(table, column));
-  const candidates = uniq([...named, ...findUnassignedNameColumns(table)]);
-  if (!isClear && candidates.length > 1) return { ...omit(others, ['enterprise']), enterprise: candidates };
+  const headedNameColumns = [...(enterprise ?? []), ...(name ?? [])];
+  const isEnterpriseColumnCertain = (enterprise ?? name ?? []).every((column) => isCertain(table, column));
+  const candidates = uniq([...headedNameColumns, ...findUnassignedNameColumns(table)]);
+  if (!isEnterpriseColumnCertain && candidates.length > 1)
+    return { ...omit(others, ['enterprise']), enterprise: candidates };
   if (!name) return others;
   // Beside given names, a column "Name" has the family names. Beside family names, it has the given names.
   if (givenName && !surname && !enterprise) return { ...others, surname: name };
   if (surname && !givenName) return { ...others, givenName: name };
   if (!enterprise) return { ...others, name };
-  // Beside the enterprise, it has the person. A heading such as "Zone name" does not say so.
+  // Beside a column for the enterprise, a column "Name" has the person's name. A column that is only proposed, such as
+  // "Zone name", is left out.
   const people = name.filter((column) => isCertain(table, column));
-  if (person && !table.chosen.has(person[0] ?? -1)) return { ...others, person: [...person, ...people] };
+  const hasPersonByHeading = person && !table.chosen.has(person[0] ?? -1);
+  if (hasPersonByHeading) return { ...others, person: [...person, ...people] };
   return { ...others, name: people };
 }
 
-const mostSearchedColumns = 60;
+const maxSearchedColumns = 60;
 
 /** Finds the columns that have no meaning yet and whose cells look like names. */
 function findUnassignedNameColumns(table: Table): number[] {
-  const assigned = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
-  const searched = range(Math.min(mostSearchedColumns, table.heading.cells.length));
-  return difference(searched, assigned).filter((column) => fits(table, 'name', column));
+  const assignedColumns = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
+  const searchedColumns = range(Math.min(maxSearchedColumns, table.heading.cells.length));
+  return difference(searchedColumns, assignedColumns).filter((column) => fits(table, 'name', column));
 }
 
-/** Leaves out the columns from which nothing is stored, so that the preview lists them as unread. */
+/**
+ * Leaves out the columns from which nothing is stored, so that the preview lists them as unread. Member numbers are not
+ * needed beside registration numbers. If every row has a `person`, other columns with people's names are not needed.
+ */
 function withoutUnread(table: Table, columnsByMeaning: ColumnsByMeaning): ColumnsByMeaning {
   const { enterprise, name, person, registrationNumber } = columnsByMeaning;
-  const hasAllPeople = person && table.lines.every((line) => line.isTotal || line.text(person[0]) !== '');
-  const unread: Meaning[] = [];
-  if (registrationNumber) unread.push('memberNumber');
-  if (hasAllPeople && (enterprise ?? name)) unread.push('givenName', 'surname');
-  if (hasAllPeople && enterprise) unread.push('name');
-  return omit(columnsByMeaning, unread);
+  const hasPersonInEveryRow = person && table.lines.every((line) => line.isTotal || line.text(person[0]) !== '');
+  const unreadMeanings: Meaning[] = [];
+  if (registrationNumber) unreadMeanings.push('memberNumber');
+  if (hasPersonInEveryRow && (enterprise ?? name)) unreadMeanings.push('givenName', 'surname');
+  if (hasPersonInEveryRow && enterprise) unreadMeanings.push('name');
+  return omit(columnsByMeaning, unreadMeanings);
 }

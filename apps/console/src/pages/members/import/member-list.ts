@@ -1,5 +1,6 @@
-// Reads a list of members, as an association keeps it in a spreadsheet. A row can be skipped or refused, and
-// `line.doubt` adds a remark about a cell without stopping the row.
+// Reads a list of members, as an association keeps it in a spreadsheet. A column's meaning says what it contains, such
+// as `phone`. `throw line.skip(…)` leaves out a row that is no member, and `throw line.refuse(…)` marks a row as wrong.
+// `line.doubt` adds a remark about a cell, and the row is still read.
 import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
@@ -8,7 +9,7 @@ import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
 import { decide, emailRegex, meanings, type Meaning } from './member-columns';
 import { sexReader, type Sex } from './sex-in-list';
 
-/** What the list does not contain is absent. */
+/** One member as the list describes it. A field is absent if the list does not contain it. */
 export interface ListedMember {
   readonly name: string;
   readonly registrationNumber?: string;
@@ -28,14 +29,19 @@ const nameMeanings = ['enterprise', 'name', 'surname', 'givenName', 'person'] as
 /** A long number that a spreadsheet shortened, such as 2.51911E+11. */
 const lostDigits = /^\d[.,]\d+E\+\d+$/i;
 
+/** Tells the general reader of lists how to read a list of members. */
 export const members: ListKind<Meaning, ListedMember, Country> = {
   name: 'members',
+  // Lists are read in a worker, which loads this file by its built name.
   file: join(__dirname, 'member-list.js'),
   meanings,
+  // A list can have several columns of phone numbers.
   several: ['phone'],
-  // `decide` checks their cells.
+  // A column is taken even if its heading only hints at the meaning, because `decide` checks its cells.
   takesProposed: meanings,
+  // The list needs at least one column with names.
   needs: [nameMeanings],
+  // In these columns, a cell that is merged over several rows counts only for one of them.
   countsOnce: ['enterprise', 'name', 'givenName', 'registrationNumber', 'memberNumber'],
   decide,
   rowReader(table, country) {
@@ -44,6 +50,7 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   },
   // Skips the rows that repeat an earlier one.
   check(lines) {
+    // A line's `place` is its row number in the spreadsheet.
     const placesByKey = new Map<string, string>();
     for (const line of lines) {
       const { name, registrationNumber, village, phones, yearOfBirth, sex } = line.value;
@@ -93,7 +100,7 @@ function findYear(text: string): string | undefined {
   return /(?<!\d)(19|20)\d\d(?!\d)/.exec(withoutSeparator)?.[0];
 }
 
-/** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */
+/** Removes spaces and punctuation, and turns letters into capitals, so that numbers and names can be compared. */
 const normalize = (text = ''): string =>
   text
     .normalize('NFKC')
@@ -106,7 +113,10 @@ function readShortText(line: Line, meaning: Meaning, most = 200): string {
   return line.text(meaning);
 }
 
-/** If the list has no column for enterprises, an artisan's own name is the name of the enterprise. */
+/**
+ * Reads the names of the enterprise and of its contact person. If the list has no column for enterprises, the person's
+ * name is also the name of the enterprise, as is usual for artisans.
+ */
 function readNames(line: Line) {
   const { columns } = line.table;
   const nameColumn = orThrow(
@@ -114,13 +124,15 @@ function readNames(line: Line) {
     'the column of names',
   );
   const wholeName = `${readShortText(line, 'givenName')} ${readShortText(line, 'surname')}`.trim();
+  // Beside a column `enterprise`, the column `name` has the person's name.
   const person = readShortText(line, 'person') || wholeName || (columns.enterprise ? readShortText(line, 'name') : '');
-  const name = (columns.enterprise ?? columns.name) ? readShortText(line, nameColumn) : wholeName || person;
+  const hasEnterpriseColumn = Boolean(columns.enterprise ?? columns.name);
+  const name = hasEnterpriseColumn ? readShortText(line, nameColumn) : wholeName || person;
   if (!normalize(name)) throw line.skip('NO_NAME', nameColumn);
   return { name, ...(/\p{L}/u.test(person) && { person }) };
 }
 
-/** In a list without registration numbers, the member numbers tell firms apart. */
+/** Chooses the column whose numbers tell firms apart: the registration numbers, or else the member numbers. */
 const chooseNumberColumn = ({ table }: Line): Meaning =>
   table.columns.registrationNumber ? 'registrationNumber' : 'memberNumber';
 
@@ -133,7 +145,7 @@ function readNumber(line: Line) {
 }
 
 /** The register keeps this many numbers for a person. */
-const mostPhones = 6;
+const maxPhones = 6;
 
 function readPhones(line: Line, country: Country): string[] {
   const allPhones = (line.table.columns.phone ?? []).flatMap((column) => {
@@ -143,6 +155,6 @@ function readPhones(line: Line, country: Country): string[] {
     return phones;
   });
   const distinctPhones = uniq(allPhones);
-  if (distinctPhones.length > mostPhones) throw line.refuse('TOO_MANY_PHONES', 'phone');
+  if (distinctPhones.length > maxPhones) throw line.refuse('TOO_MANY_PHONES', 'phone');
   return distinctPhones;
 }

@@ -27,20 +27,23 @@ const document = graphql(`
   }
 `);
 
-/** A list of up to so many members is imported before the next page is shown. */
-const mostWithoutProgress = 100;
+/**
+ * Up to this many members are imported before the next page is shown. A longer import gets a page with its progress.
+ */
+const maxRowsWithoutProgress = 100;
 
 export const importMembers: Page = async (visit, step) => {
   const { t, linkTo } = visit;
-  const latest = visit.form ? null : await loadLatestImport(visit);
+  const latestImport = visit.form ? null : await loadLatestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
-  if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
+  if (step === 'progress' || latestImport?.status === 'RUNNING') return importProgress(visit, latestImport);
+  // `content` is the preview if a list was sent and could be read, and the code of a fault if it could not be read.
   const content = visit.form && (await loadPreview(visit));
   const isPreview = typeof content === 'object';
   return withHeader(
     { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: !isPreview },
     <>
-      {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
+      {latestImport?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
       {isPreview ? (
         content
       ) : (
@@ -50,7 +53,7 @@ export const importMembers: Page = async (visit, step) => {
   );
 };
 
-/** The order in which rows are shown. */
+/** The order in which the preview shows rows, by their outcome. LEFT means that the row names a former member. */
 const outcomes = ['UNCLEAR', 'CHANGED', 'NEW', 'LEFT', 'UNCHANGED'];
 
 /** Returns the preview of the list that was sent, or else the fault that kept it from being read. */
@@ -61,24 +64,25 @@ async function loadPreview(visit: MemberVisit) {
   // The API takes 2,000 members at once.
   const list = await loadList(visit, members, country, { mostRows: 2_000 });
   if (typeof list !== 'object') return list;
-  const compared = await compareMembers(visit, list);
+  const comparedRows = await compareMembers(visit, list);
   const unreadRows = list.rows.filter(({ value }) => !value).map((row) => ({ ...row, value: undefined }));
-  const withOutcome = (...wanted: Compared['outcome'][]) =>
-    compared.filter(({ value }) => wanted.includes(value.outcome));
-  const count = (outcome: Compared['outcome']) => withOutcome(outcome).length;
-  const toEnter = withOutcome('NEW', 'CHANGED').map(({ value }) => value.input);
-  const sortedRows = sortBy(compared, [({ value }) => outcomes.indexOf(value.outcome)]);
-  const isLong = toEnter.length > mostWithoutProgress;
+  const rowsWithOutcome = (...wanted: Compared['outcome'][]) =>
+    comparedRows.filter(({ value }) => wanted.includes(value.outcome));
+  const count = (outcome: Compared['outcome']) => rowsWithOutcome(outcome).length;
+  const membersToEnter = rowsWithOutcome('NEW', 'CHANGED').map(({ value }) => value.input);
+  const sortedRows = sortBy(comparedRows, [({ value }) => outcomes.indexOf(value.outcome)]);
+  const isLong = membersToEnter.length > maxRowsWithoutProgress;
   return (
     <ListPreview
       of={{ ...list, rows: [...sortedRows, ...unreadRows] }}
       columns={memberColumns(t)}
-      title={t('people.import.foundCount', { count: compared.length })}
+      title={t('people.import.foundCount', { count: comparedRows.length })}
       mutation="registerEnterprises"
-      then={isLong ? linkToProgress(visit, toEnter.length) : linkToCodesForAll(visit)}
+      then={isLong ? linkToProgress(visit, membersToEnter.length) : linkToCodesForAll(visit)}
       done={isLong ? t('people.import.progress.started') : undefined}
-      values={{ 'packed.members': JSON.stringify(toEnter), ...(isLong && { showsProgress: 'true' }) }}
-      submit={toEnter.length > 0 && t('people.import.submit', { count: toEnter.length })}
+      // The rows travel as JSON in one field, which is unpacked into the list `members` when the form is sent.
+      values={{ 'packed.members': JSON.stringify(membersToEnter), ...(isLong && { showsProgress: 'true' }) }}
+      submit={membersToEnter.length > 0 && t('people.import.submit', { count: membersToEnter.length })}
     >
       <p>
         {t('people.import.summary', { added: count('NEW'), changed: count('CHANGED'), unchanged: count('UNCHANGED') })}

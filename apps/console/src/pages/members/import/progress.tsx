@@ -19,13 +19,14 @@ const document = graphql(`
 
 type Import = ResultField<typeof document, 'memberImport'>;
 
-/** The page that follows the import of so many rows. */
+/** Returns the address of the progress page for an import with this number of rows. */
 export const linkToProgress = ({ linkTo }: MemberVisit, rows: number): string =>
   `${linkTo('members', 'import', 'progress')}?rows=${rows}`;
 
 /**
- * Loads the latest import that this server knows. If another server carries out the import, that may be an earlier one.
- * So it is left out if its number of rows differs from the one in the address.
+ * Loads the latest import that this server knows of. If several servers run, another one may carry out the viewer's
+ * import, and this server may know only an earlier one. So the result is null if the import's number of rows differs
+ * from the number in the address.
  */
 export async function loadLatestImport(visit: MemberVisit): Promise<Import | null> {
   const { memberImport } = await visit.query(document);

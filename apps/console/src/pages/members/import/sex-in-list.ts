@@ -11,7 +11,11 @@ export function sexReader(column: readonly string[]): (text: string) => Sex | un
   return (text) => (wordsOf(text) === 'm' ? meaningOfM : sexByWord.get(wordsOf(text)));
 }
 
-/** "M" means woman (mujer, mulher) if other cells have "H", and man otherwise. Beside "H" and "F", it is unclear. */
+/**
+ * Returns what the letter "M" means in a column. It usually means male. If other cells have "H" (hombre, homem), it
+ * means female (mujer, mulher). If the column has both "H" and "F", the meaning is unclear, and the result is
+ * undefined.
+ */
 function interpretLetterM(wordsInColumn: ReadonlySet<string>): Sex | undefined {
   const marksMenWithH = ['h', 'hombre', 'homem'].some((word) => wordsInColumn.has(word));
   if (!marksMenWithH) return 'MALE';
