@@ -5,7 +5,7 @@ type Collection = Readonly<Record<'deliveryAt' | 'pickUp' | 'deliveryAddress', s
   readonly places: readonly { readonly name: string }[];
 };
 
-/** When and where the goods of a round arrive and are collected. */
+/** The fields that say when and where the goods of a round arrive, and where members collect them. */
 export function CollectionFields({ of: collection }: { readonly of: Collection }) {
   const { t, format } = useVisit();
   const hasPlaces = collection.places.length > 0;

@@ -1,4 +1,4 @@
-// What waits for a second person in a round or an agreement.
+// Shows the proposals that wait for a second person's approval in an order round or a supply agreement.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice, present } from '../../components';
@@ -23,10 +23,10 @@ type Proposal = ResultOf<typeof waitingFields>;
 export function RoundDecisions({ proposals }: { readonly proposals: readonly Proposal[] }) {
   const { t, format, who } = useMemberVisit();
   const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some((person) => isViewer(who, person));
-  const forOthers = proposals.filter((proposal) => !waitsForViewer(proposal));
-  // The notice names the people for whom the first one waits.
-  const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);
-  const countKind = (kind: Proposal['kind']) => forOthers.filter((proposal) => proposal.kind === kind).length;
+  const proposalsForOthers = proposals.filter((proposal) => !waitsForViewer(proposal));
+  // The notice names the people who can approve the first of these proposals.
+  const names = format.either(proposalsForOthers[0]?.waitsFor.map(format.name) ?? []);
+  const countKind = (kind: Proposal['kind']) => proposalsForOthers.filter((proposal) => proposal.kind === kind).length;
   const title = format.list(
     present([
       // A `WORD` is a command from a member's signed paper.
@@ -38,7 +38,7 @@ export function RoundDecisions({ proposals }: { readonly proposals: readonly Pro
   return (
     <>
       <ProposalsToDecide all={proposals.filter(waitsForViewer)} />
-      {forOthers.length > 0 && (
+      {proposalsForOthers.length > 0 && (
         <Notice tone="wait" title={`${title}.`}>
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}
         </Notice>

@@ -19,7 +19,10 @@ interface WithFigures extends Pick<Round, 'basis' | 'orderedAt' | 'billedAt'> {
   } | null;
 }
 
-/** Returns what members will save. Nothing is promised without proven prices alone, or once the round is billed. */
+/**
+ * Returns what members are expected to save. Returns undefined once the round is billed, and if there is no proof of
+ * the prices that members would pay alone.
+ */
 function findExpectedSaving({ basis, billedAt, billing, order }: WithFigures): Money | null | undefined {
   if (!isProvenBasis(basis) || billedAt) return undefined;
   return billing ? billing.saving : order?.provenSavingOnGoods;

@@ -1,4 +1,6 @@
-// Registers the mutations that the forms of order rounds may send, with the checks and questions that run before each.
+// The mutations that the forms of order rounds may send. Before a form is sent, its `checks` complete or refuse it, and
+// its `questions` ask the person to confirm it. `replacesRecord` marks a form that saves a whole record. The server
+// then keeps what other people changed in that record while the form was open.
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';

@@ -1,4 +1,4 @@
-// All order rounds, and the next one of each supplier.
+// The page that lists all order rounds. Coordinators also see the next round of each supplier.
 import { graphql } from '../../api/graphql';
 import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
@@ -40,6 +40,7 @@ const document = graphql(`
   }
 `);
 
+/** Whether the viewer has a coordinator's rights, and is on the officers' pages rather than acting for a firm. */
 export const isCoordinator = (visit: MemberVisit): boolean => isStaff(visit) && hasCoordinatorsRights(visit);
 
 const tones = {
@@ -64,6 +65,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string, book
     async ({ first, after }) =>
       (await query(document, { first, after, agreementId: agreementId ?? null, phases })).orderRounds,
   );
+  // Reading a field that the API withheld from the viewer throws. `unlessWithheld` then returns undefined.
   const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((round) => round.orderTotal));
   return (
     <Table
@@ -138,12 +140,12 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
 }
 
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
-  const { next = [], hasAgreements } = isCoordinator(visit) ? await loadNextRounds(visit) : {};
+  const { next: nextRounds = [], hasAgreements } = isCoordinator(visit) ? await loadNextRounds(visit) : {};
   const books = await loadBooks(visit);
   const body = (
     <>
       <RoundsHeader stressesImport={!hasAgreements} books={books} />
-      <NextRounds all={next} />
+      <NextRounds all={nextRounds} />
       {await roundsTable(visit, undefined, books)}
     </>
   );

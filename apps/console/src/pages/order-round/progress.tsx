@@ -1,4 +1,4 @@
-// Where a round stands.
+// Shows the progress of an order round through its four steps: baskets, order, delivery and billing.
 import { Notice, Steps } from '../../components';
 import { useVisit } from '../../visit';
 import type { Round } from './fields.query';
@@ -18,17 +18,21 @@ export function Progress({ round }: { readonly round: Round }) {
         {cancelReason}
       </Notice>
     );
-  const day = (moment: string | null) => moment && format.shortDay(moment);
-  const orderBy = phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
-  const expected = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
+  const formatDay = (moment: string | null) => moment && format.shortDay(moment);
+  const orderDeadlineNote =
+    phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
+  const expectedDeliveryNote = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
   const steps = [
     {
       label: t('round.baskets'),
       note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: format.shortDayAndTime(closesAt) }),
     },
-    { label: t('round.order'), note: round.orderSkippedAt ? t('round.skip.done') : (day(orderedAt) ?? orderBy) },
-    { label: t('round.delivery'), note: !round.orderSkippedAt && (day(receivedAt) ?? expected) },
-    { label: t('round.billing'), note: day(billedAt) },
+    {
+      label: t('round.order'),
+      note: round.orderSkippedAt ? t('round.skip.done') : (formatDay(orderedAt) ?? orderDeadlineNote),
+    },
+    { label: t('round.delivery'), note: !round.orderSkippedAt && (formatDay(receivedAt) ?? expectedDeliveryNote) },
+    { label: t('round.billing'), note: formatDay(billedAt) },
   ];
   return <Steps steps={steps} current={phasesInOrder.indexOf(phase)} />;
 }

@@ -115,6 +115,7 @@ interface SheetProps {
   readonly articles: readonly Shares[];
 }
 
+/** The column with the article's name, and below it the total of its shares. */
 const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
   label: t('round.article'),
   value: (shares) => articleOf(shares).name,
@@ -153,7 +154,7 @@ function Sheet({
   );
 }
 
-/** Each place has a sheet of its own, which starts a page. */
+/** Prints one sheet for each place at which members collect their goods. A round without places has a single sheet. */
 function PrintedSheets({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   if (round.places.length === 0) return <Sheet title={round.title} articles={articles} where={round.pickUp} />;
@@ -178,7 +179,10 @@ export const requireQuantity: Check = (form) => {
 /** A page has about this many inputs at most. */
 const mostFields = 1500;
 
-/** The fields begin empty. So only what is typed is recorded, and two officers can weigh at the same time. */
+/**
+ * The form in which officers enter what they hand out. Its fields begin empty, and only what is typed is recorded. So
+ * two officers can weigh at the same time.
+ */
 function HandOutForm({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -202,7 +206,8 @@ function HandOutForm({ round, articles }: SheetProps) {
       ))}
     </div>
   );
-  const members = articles
+  // These hidden fields say which member each row of the input is about.
+  const memberIdFields = articles
     .flat()
     .map(({ memberPath, enterpriseId }) => [`${memberPath}.enterpriseId`, enterpriseId] as const);
   return (
@@ -218,7 +223,7 @@ function HandOutForm({ round, articles }: SheetProps) {
       }}
       buttons={
         <>
-          <Hidden values={Object.fromEntries(members)} />
+          <Hidden values={Object.fromEntries(memberIdFields)} />
           <SlipInput />
           <TreasurerWarning />
           <button class="primary">{t('round.handOut.submit')}</button>
@@ -228,7 +233,7 @@ function HandOutForm({ round, articles }: SheetProps) {
   );
 }
 
-/** Members get this page only in a round in which they see all baskets. */
+/** The page of the sheet. Members get it only if the round lets them see all baskets (`disclosure` is `OPEN`). */
 export const sheetPage: Page = async (visit, id = '') => {
   const { t, query, address } = visit;
   const round = (await query(roundDocument, { id })).orderRound;

@@ -15,10 +15,10 @@ export const isPositive = (value: string | null | undefined): boolean => Number(
 
 type Packed = Pick<Article, 'code' | 'name' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;
 
-/** Members order multiples of an article's step, and the supplier sells whole cases. */
+/** Whether a case, which the supplier sells only whole, is larger than the step in which members order the article. */
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
-/** Codes are for officers, who deal with the supplier. Members read names. */
+/** Returns the article's code for officers, who deal with the supplier. Members see only names, and get false. */
 export const shownCode = (visit: Visit, article: Pick<Article, 'code' | 'name'>) =>
   takesPart(visit) && isStaff(visit) && findOwnCode(article);
 

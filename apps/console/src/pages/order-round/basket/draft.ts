@@ -1,11 +1,14 @@
-// A draft is a basket that is being filled. It travels in the form, so that searching and paging lose nothing. See also
-// unsaved.ts.
+// A basket is what one member orders in a round, and a draft is a basket that is being filled. The whole draft is sent
+// with each form, so that searching and paging lose nothing. Between visits, unsaved.ts keeps the changes.
 import { Decimal } from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 
-/** The wanted quantity, and the most that the member would take, both as they were typed. */
+/**
+ * One line of a draft, as it was typed. `most` is the largest quantity that the member would take to help fill a case.
+ * An empty `most` means the same as `quantity`.
+ */
 export interface DraftLine {
   readonly quantity: string;
   readonly most: string;
@@ -71,13 +74,16 @@ export function applyStep(
   const stepsBefore = new Decimal(line.quantity).div(step);
   const stepsAfter = direction === 'more' ? stepsBefore.floor().plus(1) : stepsBefore.ceil().minus(1);
   const quantity = stepsAfter.times(step);
-  const keepsMost = line.most !== line.quantity && quantity.lt(line.most);
+  const isMostStillLarger = line.most !== line.quantity && quantity.lt(line.most);
 
-  const changed = new Map(draft);
+  const changedDraft = new Map(draft);
   if (quantity.lte(0)) {
-    changed.delete(code);
+    changedDraft.delete(code);
   } else {
-    changed.set(code, { quantity: format.typed(quantity.toFixed()), most: keepsMost ? format.typed(line.most) : '' });
+    changedDraft.set(code, {
+      quantity: format.typed(quantity.toFixed()),
+      most: isMostStillLarger ? format.typed(line.most) : '',
+    });
   }
-  return changed;
+  return changedDraft;
 }

@@ -1,5 +1,6 @@
-// Loads what the form of a basket shows: a page of articles, and the draft with its price. The form's buttons named
-// `ask` save nothing. They send the form back to its page to search, turn the page, or change or discard the draft.
+// Loads what the form of a basket shows: a page of articles, and the draft with its price. A basket is what one member
+// orders in a round, and the draft is the basket as it is typed so far. The form's buttons named `ask` save nothing.
+// They send the form back to its page to search, turn the page, or change or discard the draft.
 import { orThrow } from '@jointly/kernel';
 import { chunk, mapAsync } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
@@ -86,7 +87,7 @@ const codesPerQuery = 100;
 function readView(form = new FormData()) {
   const search = readText(form, 'q').trim();
   const section = readText(form, 'section');
-  // The form sends this key back as `searched`. If it differs then, the search is new and begins on the first page.
+  // The form sends this key back in the field `searched`. A different key means a new search, which begins on page one.
   const searchKey = JSON.stringify([search, section]);
   const isSameSearch = readText(form, 'searched') === searchKey;
   // A button that turns the page sends "page:" and the cursor.
@@ -110,17 +111,20 @@ async function loadArticles(
   // A draft that is too long keeps its lines, so that the member can choose which to remove.
   const draftCodes = [...draft.keys()].slice(0, 2 * mostLines);
   const [firstCodes = [], ...furtherCodes] = chunk(draftCodes, codesPerQuery);
-  const first = await loadWithCodes(firstCodes);
-  const answers = [first, ...(await mapAsync(furtherCodes, loadWithCodes))];
-  return { ...first, chosen: answers.flatMap(({ chosen }) => chosen.nodes) };
+  const firstAnswer = await loadWithCodes(firstCodes);
+  const answers = [firstAnswer, ...(await mapAsync(furtherCodes, loadWithCodes))];
+  return { ...firstAnswer, chosen: answers.flatMap(({ chosen }) => chosen.nodes) };
 }
 
-/** Prices the draft. `errors` are by article code, and `problem` is the one that is shown above the form. */
+/**
+ * Asks the API for the price of the draft. `errors` has a message for each faulty line, by its article's code.
+ * `problem` is the message that is shown above the form.
+ */
 async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: Draft) {
   const errors = new Map<string, string>();
   const lines: { article: string; quantity: string; most: string }[] = [];
-  for (const [article, typed] of draft) {
-    const line = readLine(typed, format);
+  for (const [article, typedLine] of draft) {
+    const line = readLine(typedLine, format);
     if ('code' in line) errors.set(article, t.refusal(line));
     else lines.push({ article, ...line });
   }
@@ -144,46 +148,63 @@ interface Baskets {
   readonly saved: readonly SavedLine[];
   /** The member's basket in the last round. */
   readonly last?: readonly SavedLine[] | undefined;
-  /** Whether the draft begins as the last basket, and not as the saved one. */
+  /** Whether the draft begins as a copy of the last round's basket, instead of the saved basket. */
   readonly isAgain?: boolean;
 }
 
 /** Returns the draft that the form has sent. Without a form, it returns the draft as the person left it. */
-function chooseDraft(visit: MemberVisit, basket: BasketId, { saved, last = [], isAgain }: Baskets, form?: FormData) {
-  const savedDraft = toDraft(saved, visit.format);
+function chooseDraft(
+  visit: MemberVisit,
+  basket: BasketId,
+  { saved: savedLines, last: lastBasketLines = [], isAgain }: Baskets,
+  form?: FormData,
+) {
+  const savedDraft = toDraft(savedLines, visit.format);
   if (form) return readText(form, 'ask') === 'discard' ? savedDraft : readDraft(form);
-  return findUnsaved(visit, basket, savedDraft) ?? (isAgain ? toDraft(last, visit.format) : savedDraft);
+  return findUnsaved(visit, basket, savedDraft) ?? (isAgain ? toDraft(lastBasketLines, visit.format) : savedDraft);
 }
 
 /** Loads all that the form shows. If the form was sent, it also applies its button and keeps the unsaved changes. */
 export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets: Baskets) {
   const { roundId: id } = basket;
-  const { saved, last = [] } = baskets;
-  const usualQuantities = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
-  // Only the basket's form has this field. The page has other forms too.
+  const { saved: savedLines, last: lastBasketLines = [] } = baskets;
+  const usualQuantities = new Map(
+    [...lastBasketLines, ...savedLines].map(({ article, quantity }) => [article.code, quantity]),
+  );
+  // The page has several forms. Only the basket's form has the field `searched`.
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const sent = chooseDraft(visit, basket, baskets, form);
+  const incomingDraft = chooseDraft(visit, basket, baskets, form);
   const view = readView(form);
-  const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(visit, id, sent, view);
+  const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(
+    visit,
+    id,
+    incomingDraft,
+    view,
+  );
 
   // The round may have taken a newer price list since the draft was begun, so articles may be gone.
-  const stillListed = new Map([...sent].filter(([code]) => chosen.some((article) => article.code === code)));
+  const draftOfListedArticles = new Map(
+    [...incomingDraft].filter(([code]) => chosen.some((article) => article.code === code)),
+  );
   const findStep = (code: string) => [...articles.nodes, ...chosen].find((article) => article.code === code)?.step;
-  const draft = form ? applyStep(stillListed, readText(form, 'ask'), findStep, visit.format) : stillListed;
+  const draft = form
+    ? applyStep(draftOfListedArticles, readText(form, 'ask'), findStep, visit.format)
+    : draftOfListedArticles;
 
   const isOnPage = (code: string) => articles.nodes.some((article) => article.code === code);
   const chosenOnOtherPages = chosen.filter(({ code }) => draft.has(code) && !isOnPage(code));
-  const changes = findChanges(draft, toDraft(saved, visit.format), visit.format);
+  const changes = findChanges(draft, toDraft(savedLines, visit.format), visit.format);
   if (form) keepChanges(visit, basket, changes);
 
-  // A form keeps the round's version with which it began, until a refusal has told the person of newer prices.
+  // The version says which prices the person has seen. A form keeps the version with which it began, so that saving is
+  // refused if the prices have changed since. After a refusal, the form gets the current version.
   const versionInForm = form && !visit.refused ? readText(form, 'version') : '';
   return {
     draft,
     version: versionInForm || String(version),
     isUnsaved: changes.length > 0,
     usualQuantities,
-    isNew: saved.length === 0,
+    isNew: savedLines.length === 0,
     view,
     articles,
     sections,

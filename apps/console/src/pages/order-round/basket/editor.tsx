@@ -1,4 +1,5 @@
-// The form in which a member fills its basket, or an officer enters one from a paper or a phone call.
+// The form in which a member fills its basket, or an officer enters one from a paper or a phone call. A basket is what
+// one member orders in a round. Buttons named `ask` save nothing, and only show the form again with what was typed.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
 import {
@@ -31,12 +32,18 @@ import { ToFill } from './to-fill';
 
 type Props = { readonly editing: Editing };
 
-/** Up to this many steps, a member is not asked about a quantity that is far from its usual one. */
+/**
+ * The form asks a member to confirm a quantity that is far from its usual one. It does not ask if the quantity is at
+ * most this many times the article's step, which is the amount that the "+" button adds.
+ */
 const usualSteps = 20;
 
 type LineProps = Props & { readonly article: Article; readonly row: number };
 
-/** Shows the list price, how much lower it is than a proven price alone, and the prices of larger quantities. */
+/**
+ * Shows the list price, the saving, and the prices of larger quantities. The saving is measured against `priceAlone`,
+ * which is what the member would pay without the round. It is shown only if that price is proven.
+ */
 function Prices({ editing: { proof }, article }: Omit<LineProps, 'row'>) {
   const visit = useVisit();
   const { t, format } = visit;
@@ -78,16 +85,16 @@ function Line({ editing, article, row }: LineProps) {
   const { code, name, step, unit } = article;
   const line = draft.get(code);
   const path = `lines.${row}`;
-  const quoted = quote?.lines.find((quotedLine) => quotedLine.article.code === code);
+  const priceOfLine = quote?.lines.find((quotedLine) => quotedLine.article.code === code);
   return (
     <Product
       id={code}
       title={name}
       name={`${path}.quantity`}
       quantity={line?.quantity ?? ''}
-      figure={quoted?.quantity}
+      figure={priceOfLine?.quantity}
       step={step}
-      amount={quoted && format.money(quoted.amount)}
+      amount={priceOfLine && format.money(priceOfLine.amount)}
       error={errors.get(code)}
     >
       {/* With `else.`, a quantity that the person has emptied is sent as 0. */}
@@ -113,15 +120,15 @@ function Line({ editing, article, row }: LineProps) {
 }
 
 /**
- * The search of a long list. The Enter key presses the first button of a form, which must not be an article's "−".
- * So a short list, which has no search, gets a hidden button that updates the form.
+ * Shows the search fields if the list is long. A short list gets only a hidden button that updates the form. The Enter
+ * key presses the first button of a form, which would otherwise be the "−" of the first article.
  */
 function Search({ editing: { view, sections, articles } }: Props) {
   const { t } = useVisit();
-  const isLong = articles.pageInfo.hasNextPage || view.after || view.search || view.section;
+  const isLongList = articles.pageInfo.hasNextPage || view.after || view.search || view.section;
   const options = sections.map(({ name }) => ({ id: name, name }));
   const button = { id: updateButtonId, name: 'ask', value: 'update' };
-  if (!isLong)
+  if (!isLongList)
     return (
       <button {...button} class="hide" tabIndex={-1}>
         {t('round.basket.update')}
@@ -200,7 +207,10 @@ export const refuseEmptyBasket: Check = (form) =>
 
 const phoneMutation = 'recordPhoneOrder';
 
-/** The officers' second button sends the same lines as an order by phone, unless a paper is attached. */
+/**
+ * Turns the form into an order by phone if an officer pressed the button `byPhone` and attached no paper. The field
+ * `do` names the mutation, and the `notice.` fields set the message that is shown afterwards.
+ */
 export const sendAsPhoneOrder: Check = (form, { t }) => {
   if (!form.has('byPhone') || hasPaper(form)) return form;
   form.set('notice.done', t('round.phone.saved'));

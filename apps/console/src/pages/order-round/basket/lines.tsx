@@ -10,13 +10,16 @@ import { articleColumn, quantityColumn } from '../article-lines';
 interface LinesProps {
   readonly lines: Basket['lines'];
   readonly title?: string;
-  /** Shows the shop prices, with which a member can check its saving, and marks those that are not proven. */
+  /**
+   * If this is set, the table has a column with the shop prices, against which a member can check its saving. The value
+   * says which of these prices are proven. The others are marked as estimates.
+   */
   readonly shopPrices?: Proof | undefined;
   readonly isBare?: boolean;
 }
 
 /** The table of a basket's lines. It shows what the member wants and, after the order, what it gets. */
-export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
+export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
@@ -27,8 +30,8 @@ export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
   };
   return (
     <Table
-      {...look}
-      name={look.title ?? t('round.basket.title')}
+      {...tableProps}
+      name={tableProps.title ?? t('round.basket.title')}
       rows={lines}
       pageSize={Infinity}
       columns={{

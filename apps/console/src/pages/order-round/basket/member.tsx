@@ -1,4 +1,5 @@
-// A round as a member sees it: the form of its basket, and later what it gets and pays.
+// The page of an order round for a member. While the round is open, the member fills its basket, which is its part of
+// the joint order. Later the page shows what the member gets and pays.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
@@ -39,18 +40,19 @@ function basketForm(visit: MemberVisit, round: MemberRound, values: object) {
   } as const;
 }
 
+/** Shows the member's basket of the last round, with buttons to order the same again or to begin with it. */
 function SameAsLastTime({ round }: Props) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const last = round.lastBasket;
-  if (!last?.lines.length) return null;
+  const lastBasket = round.lastBasket;
+  if (!lastBasket?.lines.length) return null;
   const lineFields: Record<string, string> = {};
-  for (const [row, { article, quantity, most }] of last.lines.entries()) {
+  for (const [row, { article, quantity, most }] of lastBasket.lines.entries()) {
     lineFields[`lines.${row}.article`] = article.code;
     lineFields[`lines.${row}.quantity`] = format.typed(quantity);
     lineFields[`lines.${row}.most`] = format.typed(most);
   }
-  const describeWanted = ({ quantity, most, article: { unit } }: (typeof last.lines)[number]) =>
+  const describeWanted = ({ quantity, most, article: { unit } }: (typeof lastBasket.lines)[number]) =>
     joinWithDots(
       format.quantity({ value: quantity, unit }),
       most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
@@ -59,12 +61,13 @@ function SameAsLastTime({ round }: Props) {
     <Card
       title={t('round.last.title')}
       note={
-        last.missingArticleNames.length > 0 && t('round.last.missing', { names: format.list(last.missingArticleNames) })
+        lastBasket.missingArticleNames.length > 0 &&
+        t('round.last.missing', { names: format.list(lastBasket.missingArticleNames) })
       }
     >
       <Facts
-        of={last.lines.map((line) => [line.article.name, describeWanted(line)])}
-        total={[t('round.basket.youPayAtMost'), last.limitWithTax]}
+        of={lastBasket.lines.map((line) => [line.article.name, describeWanted(line)])}
+        total={[t('round.basket.youPayAtMost'), lastBasket.limitWithTax]}
       />
       <Row>
         <Form
@@ -123,8 +126,8 @@ function Bill({ round: { id, results }, bill, changes }: BillProps) {
   const visit = useMemberVisit();
   const { t, linkTo, firm } = visit;
   const { total, ...parts } = bill;
-  const changed = listBillChanges(visit, changes);
-  const toPay = add(total, ...changed.map(([, amount]) => amount));
+  const billChanges = listBillChanges(visit, changes);
+  const toPay = add(total, ...billChanges.map(([, amount]) => amount));
   return (
     <>
       <Stats>
@@ -132,7 +135,7 @@ function Bill({ round: { id, results }, bill, changes }: BillProps) {
         <ActionSavings of={results} label={t('common.youSaved')} href={firm && linkTo('benefits', firm.id, id)} />
       </Stats>
       <Card>
-        <Facts of={[...describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax']), ...changed]} />
+        <Facts of={[...describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax']), ...billChanges]} />
         <Row>
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
             {t('round.basket.viewInvoice')}
@@ -160,6 +163,7 @@ function BasketCost({ round, changes }: Props) {
     return isExplainedAbove ? null : <Notice>{t('round.basket.none')}</Notice>;
   }
   const { limitWithTax, provenSavingOnGoods: saving, goods, isPaidAhead, credit, waived } = basket;
+  // `waived` is the part of the basket's highest cost that the member need not pay in advance.
   const toPayAhead = waived ? subtract(limitWithTax, waived) : limitWithTax;
   return (
     <>
@@ -213,7 +217,10 @@ function Summary({ round, changes }: Props) {
   );
 }
 
-/** `part` is "basket" to change the basket, and "again" to begin with the last one. */
+/**
+ * The member's page. The last part of the address can be "basket" to change the saved basket, or "again" to begin with
+ * the basket of the last round.
+ */
 export const memberPage: Page = async (visit, id = '', part) => {
   const { t, linkTo, firm, format } = visit;
   const round = firm && (await visit.query(memberDocument, { id, enterpriseId: firm.id })).orderRound;
@@ -227,9 +234,10 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const baskets = { saved: basket?.lines ?? [], last: lastBasket?.lines, isAgain: part === 'again' };
   const basketId = { roundId: id, enterpriseId: firm.id };
   const hasUnsaved = findUnsaved(visit, basketId, toDraft(baskets.saved, format)) !== undefined;
-  const isBegun = hasUnsaved || visit.form?.has('searched');
+  // Only the basket's form has the field `searched`, so that field shows that the member is working on the basket.
+  const hasBegunEditing = hasUnsaved || visit.form?.has('searched');
   const asksForForm = part === 'basket' || part === 'again';
-  const isEditing = mayChange && (isNew || isBegun || asksForForm);
+  const isEditing = mayChange && (isNew || hasBegunEditing || asksForForm);
   const editing = isEditing ? await loadEditing(visit, basketId, baskets) : undefined;
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })

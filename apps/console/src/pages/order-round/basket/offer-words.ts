@@ -20,14 +20,14 @@ function listDetails(visit: Visit, article: Article) {
   ];
 }
 
-/** Describes the details of `article` that differ from those of `compared`. The list price is not among them. */
+/** Describes the details in which `article` differs from `otherVersion`. The list price is not among them. */
 export function describeDifferences(
   visit: Visit,
   article: Article | null,
-  compared: Article | null,
+  otherVersion: Article | null,
 ): string | undefined {
-  if (!article || !compared) return undefined;
-  const comparedDetails = listDetails(visit, compared);
-  const differing = listDetails(visit, article).filter((detail, index) => detail !== comparedDetails[index]);
-  return joinWithDots(...differing) || undefined;
+  if (!article || !otherVersion) return undefined;
+  const otherDetails = listDetails(visit, otherVersion);
+  const differingDetails = listDetails(visit, article).filter((detail, index) => detail !== otherDetails[index]);
+  return joinWithDots(...differingDetails) || undefined;
 }

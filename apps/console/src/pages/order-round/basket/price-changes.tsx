@@ -1,5 +1,5 @@
-// A round can take a newer price list before it is ordered. This card shows what that did to a basket, and asks the
-// member whether it accepts the lines that became dearer or were replaced.
+// A round can take a newer price list before it is ordered. This card shows how the new prices changed a member's
+// basket. It asks whether the member accepts the lines that became dearer or were replaced.
 import { Card, Checkbox, Form, Hidden, Input, Row, Table, type Column } from '../../../components';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type Visit } from '../../../visit';
@@ -19,17 +19,17 @@ const tones = {
 } as const;
 
 /** The columns for an article's old price, its new price, and what that means for a line of a basket. */
-export function changeColumns<Shown extends Change>(visit: Visit) {
+export function changeColumns<ChangeRow extends Change>(visit: Visit) {
   const { t } = visit;
-  const priceColumn = (name: 'before' | 'after', oppositeSide: 'before' | 'after'): Column<Shown> => ({
-    label: t(name === 'before' ? 'round.changes.before' : 'round.changes.after'),
+  const priceColumn = (side: 'before' | 'after', oppositeSide: 'before' | 'after'): Column<ChangeRow> => ({
+    label: t(side === 'before' ? 'round.changes.before' : 'round.changes.after'),
     value: (change) => {
-      const article = change[name];
+      const article = change[side];
       return article && getListPrice(article);
     },
-    note: (change) => describeDifferences(visit, change[name], change[oppositeSide]),
+    note: (change) => describeDifferences(visit, change[side], change[oppositeSide]),
   });
-  const outcome: Column<Shown> = {
+  const outcome: Column<ChangeRow> = {
     label: t('round.changes.kind'),
     value: (change) => t(`round.newPrices.outcome.${change.outcome}`),
     tone: (change) => tones[change.outcome],
@@ -51,23 +51,28 @@ interface Props {
 interface AnswerProps {
   readonly values: Readonly<Record<string, string>>;
   /** The changed lines that wait for the member's yes. */
-  readonly waiting: readonly LineChange[];
+  readonly linesToAnswer: readonly LineChange[];
 }
 
-const Choices = ({ waiting }: Pick<AnswerProps, 'waiting'>) =>
-  waiting.map(({ before, after }) => (
+const Choices = ({ linesToAnswer }: Pick<AnswerProps, 'linesToAnswer'>) =>
+  linesToAnswer.map(({ before, after }) => (
     <Checkbox name="accepts" value={before.code} checked>
       {(after ?? before).name}
     </Checkbox>
   ));
 
-function OwnAnswer({ values, waiting }: AnswerProps) {
+/** The forms with which the member itself accepts or declines the changed lines. */
+function OwnAnswer({ values, linesToAnswer }: AnswerProps) {
   const { t, linkTo } = useMemberVisit();
   const form = { mutation: 'answerNewPrices', then: linkTo('rounds', values['roundId'] ?? '') } as const;
   return (
     <>
-      <Form {...form} values={values} submit={t('round.newPrices.yes', { count: waiting.length })}>
-        {waiting.length > 1 ? <Choices waiting={waiting} /> : <Hidden values={{ accepts: waiting[0]?.before.code }} />}
+      <Form {...form} values={values} submit={t('round.newPrices.yes', { count: linesToAnswer.length })}>
+        {linesToAnswer.length > 1 ? (
+          <Choices linesToAnswer={linesToAnswer} />
+        ) : (
+          <Hidden values={{ accepts: linesToAnswer[0]?.before.code }} />
+        )}
       </Form>
       <Row>
         <Form {...form} values={{ ...values, declines: 'true' }} submit={t('round.newPrices.no')} look="plain" />
@@ -76,7 +81,8 @@ function OwnAnswer({ values, waiting }: AnswerProps) {
   );
 }
 
-function AnswerOnPaper({ values, waiting }: AnswerProps) {
+/** The form in which an officer enters the member's answer from a signed paper. */
+function AnswerOnPaper({ values, linesToAnswer }: AnswerProps) {
   const { t, linkTo } = useMemberVisit();
   return (
     <Form
@@ -86,7 +92,7 @@ function AnswerOnPaper({ values, waiting }: AnswerProps) {
       then={linkTo('rounds', values['roundId'] ?? '', 'baskets')}
     >
       <p>{t('round.newPrices.onPaper')}</p>
-      <Choices waiting={waiting} />
+      <Choices linesToAnswer={linesToAnswer} />
       <Input name="evidence" label={t('round.paper.signed')} required />
     </Form>
   );
@@ -97,14 +103,17 @@ export function PriceChanges({ round, enterpriseId, isFromPaper, mayAnswer, isEd
   const { t, format } = visit;
   if (!round?.basket) return null;
   const changes = round.basket.priceChanges;
-  const waiting = changes.filter(({ awaitsAnswer }) => awaitsAnswer);
+  const linesToAnswer = changes.filter(({ awaitsAnswer }) => awaitsAnswer);
   // A line that changed for the worse is out of the basket, unless the member can still accept it.
   const isDropped = ({ outcome, awaitsAnswer }: LineChange) => tones[outcome] !== 'good' && !awaitsAnswer;
   const values = { roundId: round.id, enterpriseId, version: String(round.version) };
   const Answer = isFromPaper ? AnswerOnPaper : OwnAnswer;
   const title = t('round.newPrices.basket');
   return (
-    <Card title={title} note={waiting.length > 0 && t('round.newPrices.waiting', { count: waiting.length })}>
+    <Card
+      title={title}
+      note={linesToAnswer.length > 0 && t('round.newPrices.waiting', { count: linesToAnswer.length })}
+    >
       <Table
         name={title}
         isBare
@@ -124,8 +133,8 @@ export function PriceChanges({ round, enterpriseId, isFromPaper, mayAnswer, isEd
           ...changeColumns<LineChange>(visit),
         }}
       />
-      {waiting.length > 0 && mayAnswer && <Answer values={values} waiting={waiting} />}
-      {waiting.length > 0 && isEditing && <small>{t('round.newPrices.savingDrops')}</small>}
+      {linesToAnswer.length > 0 && mayAnswer && <Answer values={values} linesToAnswer={linesToAnswer} />}
+      {linesToAnswer.length > 0 && isEditing && <small>{t('round.newPrices.savingDrops')}</small>}
     </Card>
   );
 }

@@ -1,4 +1,5 @@
-// Tells members how much more of an article would fill a case. They see that only in rounds whose whole order they see.
+// Suppliers sell whole cases. This file tells members how much more of an article they would have to order together to
+// fill a case. The hint appears only in open rounds in which members may see the whole order.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { graphql } from '../../../api/graphql';
@@ -33,7 +34,7 @@ export async function loadToFill({ query }: MemberVisit, { id, phase, disclosure
 
 export function ToFill({ article: { code } }: { readonly article: Pick<Article, 'code'> }) {
   const { t, format } = useVisit();
-  const missing = useContext(ToFillContext).get(code);
-  if (missing === undefined || !isPositive(missing)) return null;
-  return <small>{t('round.basket.toFill', { quantity: format.number(missing) })}</small>;
+  const missingQuantity = useContext(ToFillContext).get(code);
+  if (missingQuantity === undefined || !isPositive(missingQuantity)) return null;
+  return <small>{t('round.basket.toFill', { quantity: format.number(missingQuantity) })}</small>;
 }

@@ -1,5 +1,6 @@
-// Changes to a basket that are not saved yet. They stay in the server's memory for the person who typed them, so a
-// shared phone holds nothing. Only the changed lines are kept, so that they fit what a colleague has saved since.
+// Keeps the changes to a basket that are not saved yet. They stay in the server's memory for the person who typed them,
+// so nothing is left on a shared phone. Only the changed lines are kept. They can therefore be applied to the basket
+// even if a colleague has saved it in the meantime.
 import { Decimal } from 'decimal.js';
 import { uniq } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
@@ -29,7 +30,7 @@ const unsavedChanges = new LRUCache<string, readonly Change[]>({
 const cacheKey = ({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId): string =>
   JSON.stringify([linkAs(undefined, 'rounds', roundId), enterpriseId, who.me?.person?.id]);
 
-/** "2.50" is the same as "2.5". A line that can't be read differs from every line. */
+/** Whether two lines have the same quantities, so that "2.50" equals "2.5". An unreadable line equals no other line. */
 function isSameLine(typed: DraftLine | undefined, saved: DraftLine | undefined, format: Formatter): boolean {
   if (!typed || !saved) return typed === saved;
   const typedLine = readLine(typed, format);
@@ -61,7 +62,7 @@ export function findUnsaved(visit: MemberVisit, basket: BasketId, saved: Draft):
   return findChanges(draft, saved, visit.format).length > 0 ? draft : undefined;
 }
 
-/** Forgets the unsaved changes when the basket is sent. After a refusal, the form is shown and keeps them anew. */
+/** Forgets the unsaved changes when the basket is sent. If the API refuses it, showing the form stores them again. */
 export const forgetUnsaved: Check = (form, visit) => {
   keepChanges(visit, { roundId: readText(form, 'roundId'), enterpriseId: readText(form, 'enterpriseId') }, []);
   return form;

@@ -1,6 +1,6 @@
-// Some figures of a round need a second officer: the price of goods that an officer entered, and any article of which
-// members take more than arrived. The treasurer accepts them with the billing. If the treasurer entered them, another
-// officer accepts them first.
+// Two kinds of figures in a round must be accepted by a second officer: a price that an officer entered, and a quantity
+// of which members took more than arrived. The treasurer normally accepts them when billing the round. If the treasurer
+// entered a figure, another officer has to accept it first.
 import { uniqBy } from 'es-toolkit';
 import { Card, Form, Hidden, Notice, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
@@ -61,11 +61,16 @@ export const AcceptedKeys = ({ figures }: { readonly figures: readonly Figure[] 
   </>
 );
 
-/** Whether a figure has to be accepted before the billing. Its `persons` are the officers who can accept it. */
+/**
+ * Whether any figure has to be accepted before the billing. A figure's `persons` are the officers who can accept it.
+ */
 export const waitsForAcceptance = ({ figuresToAccept }: StaffRound): boolean =>
   figuresToAccept?.some(({ persons }) => persons.length > 0);
 
-/** Shows the figures that no treasurer can accept with the billing: as a form, or as a notice of who accepts them. */
+/**
+ * Shows the figures that must be accepted before the billing. A viewer who can accept some of them gets a form. Other
+ * viewers get a notice that names the officers who can.
+ */
 export function FiguresToAccept({ round }: StaffProps) {
   const { t, format, who } = useMemberVisit();
   if (!waitsForAcceptance(round)) return null;

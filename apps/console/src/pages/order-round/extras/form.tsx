@@ -104,11 +104,12 @@ function ArticleFields({ round, extras, initial, isCorrection }: FieldsProps) {
   );
 }
 
+/** The field for the quantity that arrived. A round that skipped its order has no delivery, and so no such field. */
 function Received({ round, value }: StaffProps & { readonly value?: string | null }) {
   const { t } = useMemberVisit();
   if (round.orderSkippedAt) return null;
-  const words = { label: t('round.extras.received'), hint: t('round.extras.receivedHint') };
-  return <Input name="received" {...words} value={value} expected={null} size={6} />;
+  const fieldTexts = { label: t('round.extras.received'), hint: t('round.extras.receivedHint') };
+  return <Input name="received" {...fieldTexts} value={value} expected={null} size={6} />;
 }
 
 export function ExtraForm({ round, extras, initial, members }: FieldsProps & { readonly members: Options }) {
@@ -140,7 +141,7 @@ export function ExtraCorrectionForm({
   extra,
 }: Omit<FieldsProps, 'initial'> & { readonly extra: Extra }) {
   const { t, linkTo } = useMemberVisit();
-  const back = linkTo('rounds', round.id, 'extras');
+  const extrasLink = linkTo('rounds', round.id, 'extras');
   return (
     <Card>
       <Form
@@ -148,8 +149,8 @@ export function ExtraCorrectionForm({
         values={{ roundId: round.id, corrects: extra.code }}
         submit={t('mend.saveCorrection')}
         done={t('round.extras.corrected')}
-        then={back}
-        cancel={back}
+        then={extrasLink}
+        cancel={extrasLink}
       >
         <ArticleFields round={round} extras={extras} initial={extra} isCorrection />
         <Received round={round} value={extra.received} />

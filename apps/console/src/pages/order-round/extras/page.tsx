@@ -17,9 +17,10 @@ import { describePrice, describeTakers } from './words';
 /**
  * The parameters of this page's address:
  * - `correct` has the code of an extra to correct.
- * - `again` has the code of an extra of this round, and `earlier` the name of one of an earlier round, to record again.
+ * - `again` has the code of an extra of this round, to record it again.
+ * - `earlier` has the name of an extra of an earlier round, to record it in this round.
  * - `leftovers` has the code of an article whose leftovers are sold at a lower price.
- * - `show` is "delivered" for the form for goods of the delivery, or "slips" for the slips to sign.
+ * - `show` is "delivered" to record an extra that came with the delivery, or "slips" to print the slips to sign.
  */
 type Choice = 'correct' | 'again' | 'earlier' | 'leftovers' | 'show';
 
@@ -53,7 +54,7 @@ function Extras({ round, extras }: StaffProps & { readonly extras: readonly Extr
   const visit = useMemberVisit();
   const { t } = visit;
   if (extras.length === 0) return null;
-  const links = ({ code, name }: Extra) => (
+  const renderLinks = ({ code, name }: Extra) => (
     <FormsInCell>
       <a href={linkToExtra(visit, round.id, 'again', code)} aria-label={`${t('round.extras.again')}: ${name}`}>
         {t('round.extras.again')}
@@ -70,7 +71,7 @@ function Extras({ round, extras }: StaffProps & { readonly extras: readonly Extr
       columns={{
         article: extraColumn(visit),
         takers: { label: t('round.taken'), cell: (extra) => <Takers round={round} extra={extra} />, place: 'full' },
-        correct: maySend(round, 'recordRoundHandOut') && { label: t('mend.correct'), cell: links, place: 'end' },
+        correct: maySend(round, 'recordRoundHandOut') && { label: t('mend.correct'), cell: renderLinks, place: 'end' },
       }}
     />
   );
@@ -78,11 +79,11 @@ function Extras({ round, extras }: StaffProps & { readonly extras: readonly Extr
 
 function EarlierExtras({ round, extras }: StaffProps & { readonly extras: readonly Extra[] }) {
   const visit = useMemberVisit();
-  const again = visit.t('round.extras.again');
+  const againLabel = visit.t('round.extras.again');
   if (extras.length === 0) return null;
   const link = ({ name }: Extra) => (
-    <a href={linkToExtra(visit, round.id, 'earlier', name)} aria-label={`${again}: ${name}`}>
-      {again}
+    <a href={linkToExtra(visit, round.id, 'earlier', name)} aria-label={`${againLabel}: ${name}`}>
+      {againLabel}
     </a>
   );
   return (
@@ -91,7 +92,7 @@ function EarlierExtras({ round, extras }: StaffProps & { readonly extras: readon
       title={visit.t('round.extras.earlier')}
       rows={extras}
       hasSearch={extras.length > 12}
-      columns={{ article: extraColumn(visit), again: { label: again, cell: link, place: 'end' } }}
+      columns={{ article: extraColumn(visit), again: { label: againLabel, cell: link, place: 'end' } }}
     />
   );
 }
@@ -100,10 +101,10 @@ function EarlierExtras({ round, extras }: StaffProps & { readonly extras: readon
 function findInitialValues(
   { address }: MemberVisit,
   extras: readonly Extra[],
-  earlier: readonly Extra[],
+  previousExtras: readonly Extra[],
 ): Partial<Extra> {
   const readChoice = (choice: Choice) => address.searchParams.get(choice);
-  const earlierExtra = earlier.find(({ name }) => name === readChoice('earlier'));
+  const earlierExtra = previousExtras.find(({ name }) => name === readChoice('earlier'));
   if (earlierExtra) {
     // A code with a plus names another extra of the earlier round, and means nothing in this one.
     const basedOn = earlierExtra.basedOn?.startsWith('+') ? null : earlierExtra.basedOn;
@@ -123,30 +124,30 @@ export const extrasPage: RoundPage = async (visit, round) => {
   if (address.searchParams.get('show') === 'slips')
     return subpage(visit, round, { title: t('round.taking.list') }, <SlipsToSign round={round} />);
   const { extras, earlierExtras } = orderRound;
-  // Only a person who may record extras gets the members, and with them the forms.
+  // `members` is false if the viewer may not record extras. The page then has no forms.
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
-  const corrected = members && extras.find(({ code }) => code === address.searchParams.get('correct'));
-  if (corrected) {
+  const extraToCorrect = members && extras.find(({ code }) => code === address.searchParams.get('correct'));
+  if (extraToCorrect) {
     const header = {
-      title: `${t('mend.correct')}: ${corrected.name}`,
+      title: `${t('mend.correct')}: ${extraToCorrect.name}`,
       note: t('round.extras.correct'),
       isNarrow: true,
     };
-    return subpage(visit, round, header, <ExtraCorrectionForm round={round} extras={extras} extra={corrected} />);
+    return subpage(visit, round, header, <ExtraCorrectionForm round={round} extras={extras} extra={extraToCorrect} />);
   }
-  const initial = findInitialValues(visit, extras, earlierExtras);
-  const form = members && <ExtraForm round={round} extras={extras} initial={initial} members={members} />;
-  const earlier = earlierExtras.filter(({ name }) => !extras.some((extra) => extra.name === name));
+  const initialValues = findInitialValues(visit, extras, earlierExtras);
+  const form = members && <ExtraForm round={round} extras={extras} initial={initialValues} members={members} />;
+  const previousExtras = earlierExtras.filter(({ name }) => !extras.some((extra) => extra.name === name));
   return tabPage(
     visit,
     round,
     <>
       {/* A form that the address has filled in stands at the top. */}
-      {initial.source && form}
+      {initialValues.source && form}
       <WaitingTakings round={round} slips={linkToExtra(visit, round.id, 'show', 'slips')} />
       <Extras round={round} extras={extras} />
-      {!initial.source && form}
-      {members && <EarlierExtras round={round} extras={earlier} />}
+      {!initialValues.source && form}
+      {members && <EarlierExtras round={round} extras={previousExtras} />}
       {round.depositArticles.length === 0 && (
         <Row>
           <LinkButton href={linkTo('rounds', round.id, 'empties')}>{t('round.empties.title')}</LinkButton>

@@ -1,4 +1,5 @@
-// A taking is goods that a member took beyond its basket, and is asked to confirm in place of signing a slip.
+// A taking is the goods that a member took in addition to its basket, without signing a slip. The member is asked to
+// confirm them instead.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 

@@ -1,5 +1,5 @@
-// A taking is goods that a member took beyond its basket, and is asked to confirm in place of signing a slip. They are
-// not billed until it does. This file has the member's card, the officers' list, and the slips to print.
+// A taking is the goods that a member took in addition to its basket, without signing a slip. The goods are not billed
+// until the member confirms them. This file has the member's card, the officers' list, and the slips to print.
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Facts, FoldedForm, Form, Input, Notice, PrintSheet, Row, Table } from '../../../components';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
@@ -48,15 +48,15 @@ function TakenGoods({ taking }: { readonly taking: Taking }) {
   );
 }
 
-/** A member without a phone confirms on paper what others confirm with a button. */
+/** Prints a slip for each waiting taking, so that a member without a phone can confirm it on paper. */
 export function SlipsToSign({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const waiting = round.takingsToConfirm?.filter(({ isDeclined }) => !isDeclined) ?? [];
-  if (waiting.length === 0) return <EmptyState icon="check" title={t('round.taking.noneWaits')} />;
+  const waitingTakings = round.takingsToConfirm?.filter(({ isDeclined }) => !isDeclined) ?? [];
+  if (waitingTakings.length === 0) return <EmptyState icon="check" title={t('round.taking.noneWaits')} />;
   return (
     <>
-      {waiting.map((taking) => (
+      {waitingTakings.map((taking) => (
         <PrintSheet
           from={nameOfBook(visit)}
           title={format.name(taking.enterprise)}
@@ -105,6 +105,7 @@ export const OwnTakings = ({ round: { id, takingsToConfirm } }: Props) => (
   </>
 );
 
+/** The officers' forms for one taking: confirm it with the member's signed slip, or withdraw it. */
 function SlipOrWithdrawal({ round, taking }: StaffProps & { readonly taking: Taking }) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -168,7 +169,7 @@ export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: 
   );
 }
 
-/** Tells whoever bills that some goods are not in this billing. */
+/** Tells the person who bills the round that the unconfirmed takings are left out of the bills. */
 export function UnconfirmedNotice({ round: { id, takingsToConfirm } }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   if (!takingsToConfirm?.length) return null;

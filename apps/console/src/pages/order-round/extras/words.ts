@@ -1,4 +1,4 @@
-// How the pages write goods at a price of their own.
+// Describes extras and the members that take them. An extra is an article that an officer entered with its own price.
 import { priced } from '../../../parts/money/amounts';
 import { joinWithDots } from '../../../texts/join';
 import type { Visit } from '../../../visit';
