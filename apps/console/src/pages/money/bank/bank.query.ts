@@ -1,4 +1,5 @@
-// Asks the API what the payments of a bank's list are for.
+// A treasurer uploads a bank's list of payments. This file asks the API which party and which open bills match each
+// payment.
 import { withFeeRows, type BankRow } from '@jointly/bank-statements';
 import type { ListRow } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
@@ -80,12 +81,13 @@ const document = graphql(
   [entryFields],
 );
 
-/** A payment with its place among all payments of the list. */
+/** A payment with the party and the bills that match it. `index` is its position among all payments of the list. */
 export type Match = ResultRow<typeof document, 'bankRows'> & { readonly index: number };
 
 /**
- * Gives each row of the list what the API has matched with it. The API reads the list in the same way as the console,
- * so it returns one match for each row that has a payment, in the same order.
+ * Returns the rows of the list, each with the API's match as its `value`. The API reads the list in the same way as the
+ * console, so it returns one match for each row that has a payment, in the same order. A fee that the bank charged with
+ * a payment is a row of its own.
  */
 export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow<BankRow>[], variables: object) {
   const matches = (await query(document, variables).catch(unlessUnreadable))?.bankRows ?? [];
@@ -104,8 +106,8 @@ export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow
 }
 
 /**
- * The members and suppliers that a payment can be from or for, by name. The value is a query string with the fields
- * that name the party in the input of a payment. If two have the same name, the second is listed with its id.
+ * Loads the members and suppliers that can be the party of a payment. Each key is a name, and each value is a query
+ * string such as "party.kind=MEMBER&party.id=…". If two parties have the same name, the second key includes the id.
  */
 export async function partiesByName(visit: MemberVisit): Promise<Readonly<Record<string, string>>> {
   const fieldsByName: Record<string, string> = {};

@@ -12,14 +12,14 @@ import { loadComparison, readAccountAndBalance } from './comparison.query';
 import { Payments } from './payments';
 
 /**
- * The bank's list, uploaded or pasted. It is read again with each form, so nothing is stored until its rows are
- * entered.
+ * The page that imports a bank's list of payments, which is uploaded or pasted. It previews the payments, and compares
+ * the list with the cash book. Each form sends the list again, so nothing is stored until its rows are entered.
  */
 export async function bank(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
   const { currency } = orThrow(who.association, 'the association');
-  const known = { currency, decimals: currencyDigits(currency) };
-  const list = await loadList(visit, bankList, known, { book: book.consortium });
+  const currencyOfList = { currency, decimals: currencyDigits(currency) };
+  const list = await loadList(visit, bankList, currencyOfList, { book: book.consortium });
   const header = { back: book.back, title: t('money.bank.title') };
   // Without a readable list, the page asks for one. A string says why the list that was sent can't be read.
   if (typeof list !== 'object')
@@ -32,15 +32,17 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         fault={list}
       />,
     );
-  const { typed, problem, ...accountAndBalance } = readAccountAndBalance(visit, book);
+  const { typed: typedBalance, problem: balanceProblem, ...accountAndBalance } = readAccountAndBalance(visit, book);
   const variables = { ...list.content, ...accountAndBalance, choices: list.choices, book: book.consortium };
   const rows = await loadMatches(visit, list.rows, variables);
-  const compared = rows.some(({ value }) => value) && (await loadComparison(visit, variables));
+  const comparison = rows.some(({ value }) => value) && (await loadComparison(visit, variables));
   return withHeader(
     header,
     <>
-      <Payments book={book} balance={typed} list={{ ...list, rows }} parties={await partiesByName(visit)} />
-      {compared && <Comparison book={book} values={list.carried} of={compared} typed={typed} problem={problem} />}
+      <Payments book={book} balance={typedBalance} list={{ ...list, rows }} parties={await partiesByName(visit)} />
+      {comparison && (
+        <Comparison book={book} values={list.carried} of={comparison} typed={typedBalance} problem={balanceProblem} />
+      )}
     </>,
   );
 }

@@ -80,7 +80,10 @@ const document = graphql(
 
 export type Compared = ResultField<typeof document, 'bankComparison'>;
 
-/** The account and the closing balance that the person gave, and why a typed balance can't be used. */
+/**
+ * Reads the account and the closing balance from the form. `typed` is the text of the balance as the person typed it.
+ * If that text can't be read as an amount, `problem` says why.
+ */
 export function readAccountAndBalance(visit: MemberVisit, { currency }: Book) {
   const { t, format } = visit;
   const form = orThrow(visit.form, "the form with the bank's list");
@@ -92,5 +95,6 @@ export function readAccountAndBalance(visit: MemberVisit, { currency }: Book) {
   return { account, closingBalance: balanceOrRefusal || null, typed, problem: undefined };
 }
 
+/** Loads the comparison of the list with the cash book. Returns undefined if the API can't read the list. */
 export const loadComparison = async ({ query }: MemberVisit, variables: object) =>
   (await query(document, variables).catch(unlessUnreadable))?.bankComparison;

@@ -1,4 +1,5 @@
-// A bank list's closing balance beside the cash book's, and the rows that explain a difference.
+// Shows the closing balance of a bank's list beside the balance of the cash book, and the rows that explain a
+// difference.
 import { Card, Facts, Field, FieldGroup, Hidden, Notice, Row as Buttons, Table, Alert } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { Compared } from './comparison.query';
@@ -11,10 +12,11 @@ import { isZero } from '../../../parts/money/amounts';
 interface ComparisonProps {
   readonly book: Book;
   readonly of: Compared;
-  /** The list, and how to read it. */
+  /** The hidden fields that send the bank's list again, with the person's choices on how to read it. */
   readonly values: Readonly<Record<string, string | undefined>>;
-  /** The closing balance as the person typed it, and what is wrong with it. */
+  /** The closing balance as the person typed it. */
   readonly typed: string;
+  /** Why the typed balance can't be read; undefined if it can. */
   readonly problem: string | undefined;
 }
 

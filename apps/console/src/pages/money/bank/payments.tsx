@@ -1,4 +1,4 @@
-// The preview of a bank's list, whose form enters the payments of the page that is shown.
+// The preview of a bank's list of payments. Its form enters the payments that are on the current page of the preview.
 import { countBy, sortBy, uniq } from 'es-toolkit';
 import type { BankSummary } from '@jointly/bank-statements';
 import { editedRows } from '@jointly/tables';
@@ -18,7 +18,13 @@ import type { Match } from './bank.query';
 import { isReady, paymentColumns } from './row';
 
 /**
- * The order of the rows. Money that went out and matches nothing is usually a charge of the bank, and needs no party.
+ * The groups of rows, in the order in which the preview shows them:
+ * - CHOOSE: open items fit the payment, but not clearly, so the person has to choose.
+ * - UNKNOWN: money came in, and nothing matches it.
+ * - SURE: the payment clearly matches open items.
+ * - FEE: the bank charged a fee.
+ * - OUT: other money went out, and nothing matches it.
+ * - ENTERED: the payment is recorded already.
  */
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
@@ -32,15 +38,16 @@ interface Props {
   /** The closing balance that the person typed. It can decide whether a row is recorded already. */
   readonly balance: string;
   readonly list: LoadedList<Match, BankSummary>;
-  /** What the form sends for each party that somebody can type, by its name. */
+  /** The names that a person can type as a party, each with the form fields that identify that party. */
   readonly parties: Readonly<Record<string, string>>;
 }
 
-/** A name that is not in the list. The API refuses it. */
+/** The fields that are sent for a typed name that no party has. The API refuses them. */
 const unknownParty = 'party.kind=MEMBER&party.id=unknown';
 
 /**
- * A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`.
+ * Replaces each typed name in the form by the fields that identify its party. A row has the typed name in its field
+ * `who`. The hidden field `parties` has the fields of all parties by their names, as JSON.
  */
 export const resolveTypedParties: Check = (form) => {
   if (!form.has('parties')) return form;
@@ -49,7 +56,7 @@ export const resolveTypedParties: Check = (form) => {
   return toForm(
     [...form].map(([field, value]) => {
       if (!field.endsWith('.who')) return [field, value];
-      // The row's choice has the same name, without "who".
+      // The party goes into the field that chooses the row: "each.payments.3.who" becomes "each.payments.3.".
       return [field.replace(/who$/, ''), lookUpParty(value as string)];
     }),
   );
@@ -57,10 +64,13 @@ export const resolveTypedParties: Check = (form) => {
 
 type Row = TakenRow<Match>;
 
-/** A row that needs a choice lists all categories and is four times as large as another, so fewer fit on a page. */
+/**
+ * Returns how many rows a page has. A row that needs a choice lists all categories, so its HTML is four times as long
+ * as that of another row. Pages are shorter if there are many such rows.
+ */
 function choosePageSize(rows: readonly Row[]): number {
-  const withChoice = rows.filter(({ value }) => value.certainty !== 'SURE' && value.certainty !== 'ENTERED');
-  return withChoice.length > 30 ? 50 : 200;
+  const rowsNeedingChoice = rows.filter(({ value }) => value.certainty !== 'SURE' && value.certainty !== 'ENTERED');
+  return rowsNeedingChoice.length > 30 ? 50 : 200;
 }
 
 /** The money that came in, less the money that went out. */
@@ -75,29 +85,29 @@ function calculateNetTotal(rows: readonly Row[]): string {
 
 /** Lists the numbers of the rows that the person left out or emptied. The text is cut after 990 characters. */
 function describeLeftOutRows({ rows }: Props['list']): string {
-  const leftOut = editedRows(rows.filter(({ value }) => !value));
-  const rowNumbers = uniq(leftOut.map(({ row }) => row));
+  const leftOutRows = editedRows(rows.filter(({ value }) => !value));
+  const rowNumbers = uniq(leftOutRows.map(({ row }) => row));
   return rowNumbers.join(', ').replace(/(?<=^.{990}).+/, '…');
 }
 
 /** Returns the end of the key of the button's text. */
-function chooseButtonText(readyCount: number, canChoose: boolean) {
+function chooseButtonText(readyCount: number, hasRowsToChoose: boolean) {
   if (readyCount === 0) return 'Chosen';
-  return canChoose ? 'MatchedAndChosen' : 'Matched';
+  return hasRowsToChoose ? 'MatchedAndChosen' : 'Matched';
 }
 
 export function Payments({ book, balance, list, parties }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const taken = takenRows(list);
-  const counts = countBy(taken, ({ value }) => classifyMatch(value));
-  const pageSize = choosePageSize(taken);
-  const isOnePage = taken.length <= pageSize;
+  const rowsToImport = takenRows(list);
+  const countByGroup = countBy(rowsToImport, ({ value }) => classifyMatch(value));
+  const pageSize = choosePageSize(rowsToImport);
+  const isOnePage = rowsToImport.length <= pageSize;
   // The button counts the rows that need no choice, unless they are on several pages.
-  const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
-  const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
-  const total = calculateNetTotal(ready);
-  const submit = chooseButtonText(ready.length, canChoose);
+  const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
+  const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
+  const total = calculateNetTotal(readyRows);
+  const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
   const rowsByGroup = sortBy(list.rows, [({ value }) => (value ? groups.indexOf(classifyMatch(value)) : 0)]);
   return (
     <ListPreview
@@ -109,23 +119,29 @@ export function Payments({ book, balance, list, parties }: Props) {
         closingBalance: balance,
         parties: JSON.stringify(parties),
         leftOutRows: describeLeftOutRows(list),
+        // A field `same.x` names another field, whose value the server copies into `x`. So the list is sent only once.
         ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
       }}
       columns={paymentColumns(visit, book)}
       pageSize={pageSize}
       asksInRows
-      title={t('money.bank.matchedCount', { sure: counts.SURE ?? 0, count: taken.length })}
-      submit={(ready.length > 0 || canChoose) && t(`money.bank.submit${submit}`, { count: ready.length })}
+      title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: rowsToImport.length })}
+      submit={
+        (readyRows.length > 0 || hasRowsToChoose) &&
+        t(`money.bank.submit${buttonKeyEnding}`, { count: readyRows.length })
+      }
     >
       <p>
         {joinWithCommas(
-          ...groups.map((group) => counts[group] > 0 && t(`money.bank.groups.${group}`, { count: counts[group] })),
+          ...groups.map(
+            (group) => countByGroup[group] > 0 && t(`money.bank.groups.${group}`, { count: countByGroup[group] }),
+          ),
         )}
       </p>
       <TillField name="through" value={list.summary?.isOfMessages ? 'MOBILE' : 'BANK'} />
       <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
       <p>
-        {ready.length > 0 && (
+        {readyRows.length > 0 && (
           <>
             {t('money.bank.total')} <b>{format.exact({ amount: total, currency: book.currency })}</b>.
           </>

@@ -1,7 +1,9 @@
-// A payment of a bank's list in the preview. `splitIntoRequests` makes a payment from these fields of its row:
-// - `with`: the payment without its party.
-// - the field without a name: the chosen party, and the item that is paid.
-// - `who`: the name of another party, if somebody typed one.
+// One row in the preview of a bank's list. The row shows a payment, and lets the person choose what it is for.
+// The server makes the payment's input from these fields, here for row 3 (see `splitIntoRequests`):
+// - `each.payments.3.with` has the day, the amount and the other details of the payment, as a query string.
+// - `each.payments.3.` has the chosen party and the items that are paid, as a query string.
+// - `each.payments.3.who` has the name of another party, if somebody typed one.
+// - `same.each.payments.3.through` makes the server copy the form's field `through` into the row.
 // A row without a party is not entered.
 import { ifSet, orThrow } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
@@ -18,7 +20,7 @@ import type { Match } from './bank.query';
 
 type Row = TakenRow<Match>;
 
-/** A payment can't settle an item in another currency. */
+/** Whether the payment is not recorded yet, and both it and its items are in the association's currency. */
 const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match): boolean =>
   certainty !== 'ENTERED' &&
   [amount, ...items.map(({ open }) => open)].every(({ currency }) => currency === who.association?.currency);
@@ -41,7 +43,7 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
     text: {
       label: t('common.details'),
       value: ({ value }) => value.text,
-      // The bank's number is stored behind the text.
+      // The reference is the text followed by the bank's own number for the payment. The note shows only that number.
       note: ({ value }) => value.reference.slice(value.text.length).trim(),
     },
     day: { label: t('common.date'), value: ({ value }) => ({ at: format.noonOf(value.day) }), place: 'brief' },
@@ -55,7 +57,7 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
   };
 }
 
-/** The party that a row is from or for, or a choice of parties. */
+/** The cell in which the person chooses the party and the items of a payment, or a category. */
 function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const visit = useMemberVisit();
   const { t, form } = visit;
@@ -68,11 +70,11 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   // A choice stays when the preview is updated, unless the row has changed.
   const isUnchanged = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksForName;
   const readEarlierValues = (field: string) => (isUnchanged ? (form.getAll(field) as string[]) : undefined);
-  const chosen = readEarlierValues(name) ?? [proposeChoice(visit, book, row)];
+  const chosenValues = readEarlierValues(name) ?? [proposeChoice(visit, book, row)];
   const options = listPartyOptions(visit, book, match);
   const isYesOrNo = match.certainty === 'SURE' || (match.categoryAccount && options.length === 1);
   // A category that is also among the options is ticked there, and not selected again in the list of categories.
-  const chosenCategories = chosen.filter((value) => !options.some((option) => option.value === value));
+  const chosenCategories = chosenValues.filter((value) => !options.some((option) => option.value === value));
   return (
     <>
       <input type="hidden" name={`${name}with`} value={payment} />
@@ -85,7 +87,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
             name={name}
             type={isYesOrNo ? 'checkbox' : 'radio'}
             option={option}
-            isChecked={chosen.includes(option.value)}
+            isChecked={chosenValues.includes(option.value)}
           />
         ))}
         {asksForName && (
@@ -98,7 +100,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
           />
         )}
         {match.certainty !== 'SURE' && (
-          <CategorySelect name={name} book={book} match={match} chosen={chosenCategories} />
+          <CategorySelect name={name} book={book} match={match} chosenValues={chosenCategories} />
         )}
       </fieldset>
     </>
@@ -128,17 +130,17 @@ interface CategorySelectProps {
   readonly name: string;
   readonly book: Book;
   readonly match: Match;
-  readonly chosen: readonly (string | undefined)[];
+  readonly chosenValues: readonly (string | undefined)[];
 }
 
-function CategorySelect({ name, book, match, chosen }: CategorySelectProps) {
+function CategorySelect({ name, book, match, chosenValues }: CategorySelectProps) {
   const visit = useMemberVisit();
   const prompt = visit.t(match.direction === 'IN' ? 'money.bank.asIncome' : 'money.bank.asExpense');
   const options = [{ value: '', label: prompt }, ...listCategoryOptions(visit, book, match)];
   return (
     <select name={name} aria-label={prompt}>
       {options.map(({ value, label }) => (
-        <option value={value} selected={value !== '' && chosen.includes(value)}>
+        <option value={value} selected={value !== '' && chosenValues.includes(value)}>
           {label}
         </option>
       ))}
@@ -146,11 +148,14 @@ function CategorySelect({ name, book, match, chosen }: CategorySelectProps) {
   );
 }
 
-/** The account of the category that was last used for such a row, unless it is hidden. */
+/** Returns the account of the category that was last used for a similar row, unless that category is hidden. */
 const findLastCategory = (book: Book, { categoryAccount }: Match) =>
   book.categories.find(({ account, isHidden }) => account === categoryAccount && !isHidden)?.account;
 
-/** Chooses a row's first value. The last category is not chosen if the row is in doubt or may pay an open item. */
+/**
+ * Returns the choice that a row has at first. A sure match or a fee is chosen. Any other row gets the category that was
+ * last used for a similar row, unless the row is in doubt or has the same amount as an open item.
+ */
 function proposeChoice(visit: MemberVisit, book: Book, row: Row): string | undefined {
   const { isFee, items, amount, repeats } = row.value;
   const categoryAccount = findLastCategory(book, row.value);
@@ -180,45 +185,50 @@ function encodePayment({ value, original }: Row, { format }: MemberVisit, book: 
 type Item = Match['items'][number];
 
 /**
- * What a payment may be for. An item on the association's own account has no party, and is known by its joint action.
+ * Lists the choices for a payment: its matching items, an advance payment of its party, and the last used category. An
+ * item on the association's own account has no party, so its choice is named after its joint action.
  */
 function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) {
   const { items, party, certainty } = match;
-  const toOption = (item: Item, further: readonly Item[] = []) => ({
-    value: encodePartyAndItems(book, match, [item, ...further]),
+  const toOption = (item: Item, furtherItems: readonly Item[] = []) => ({
+    value: encodePartyAndItems(book, match, [item, ...furtherItems]),
     party: item.party ?? item.action?.title ?? item.reason,
     note:
-      further.length > 0
+      furtherItems.length > 0
         ? t('money.bank.paysBills', { count: items.length })
         : joinWithCommas(format.exact(item.open), billFor({ t, format }, item)),
   });
   if (certainty === 'SURE') return [toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1))];
-  const advance = party
+  const advanceOptions = party
     ? [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.advancePayment') }]
     : [];
   const account = findLastCategory(book, match);
-  const lastUsed = account
+  const lastCategoryOptions = account
     ? [{ value: encodeOwnEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]
     : [];
-  return [...items.map((item) => toOption(item)), ...advance, ...lastUsed];
+  return [...items.map((item) => toOption(item)), ...advanceOptions, ...lastCategoryOptions];
 }
 
-/** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
+/** Encodes the party and the items that the payment settles as a query string. Without an item, it is an advance. */
 function encodePartyAndItems(book: Book, match: Match, items: readonly Item[]): string {
-  const [item, ...further] = items;
+  const [item, ...furtherItems] = items;
   return new URLSearchParams({
     ...toPartyFields(book, item ? item.party : match.party, match.direction),
     ...ifSet({ obligationId: item?.id }),
-    ...Object.fromEntries(further.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
+    ...Object.fromEntries(furtherItems.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
   }).toString();
 }
 
-/** The fields that make a row the book's own entry: in a category or, with `transferWith`, a transfer. */
+/**
+ * Encodes a row as an entry of the book itself, which has no other party. By default, `account` is a category of income
+ * or expenses. If `field` is "transferWith", the row is a transfer and `account` is its other account.
+ */
 const encodeOwnEntry = (book: Book, account: string, field = 'account'): string =>
   new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [field]: account }).toString();
 
 /**
- * A row that is no party's payment, such as a fee of the bank, is the book's own expense or income, or a refund of one.
+ * Lists the choices for a row that is no party's payment, such as a fee of the bank. The row can be an income or an
+ * expense of the book, a transfer, or the refund of an income or an expense.
  */
 function listCategoryOptions(visit: MemberVisit, book: Book, { direction }: Match) {
   const { t } = visit;

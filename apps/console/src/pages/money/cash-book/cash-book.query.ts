@@ -1,4 +1,5 @@
-// Loads a book's cash book for the period and the account that the address names.
+// Loads the cash book, which lists each movement of money in the bank, in cash and in mobile money. These three
+// accounts are called tills. The page's address can name a period and one till.
 import { Temporal } from 'temporal-polyfill';
 import { currencyDigits } from '@jointly/kernel';
 import { loadAll } from '../../../api/all';
@@ -125,37 +126,43 @@ async function loadBalances({ query }: MemberVisit, book: Book, before: string |
 /** No entry can have an earlier date. */
 const beforeAllEntries = '1900-01-01T00:00:00.000Z';
 
-/** Without days in the address, the period is the month of the latest line. */
+/** Loads the lines, balances and totals of a period. By default, the period is the month of the latest line. */
 export async function loadCashBook(visit: MemberVisit, book: Book) {
   const { query, format, address } = visit;
   const inBook = { book: book.consortium ?? null };
-  const [onHand, { cashBook }] = await Promise.all([loadBalances(visit, book, null), query(latestDocument, inBook)]);
-  const latest = cashBook?.nodes[0];
-  const day = Temporal.PlainDate.from(format.field(latest?.datedAt ?? format.now));
-  const usual = { from: day.with({ day: 1 }).toString(), until: day.with({ day: day.daysInMonth }).toString() };
-  const { start, end } = readPeriod(visit, usual);
+  const [currentBalances, { cashBook }] = await Promise.all([
+    loadBalances(visit, book, null),
+    query(latestDocument, inBook),
+  ]);
+  const latestLine = cashBook?.nodes[0];
+  const latestDay = Temporal.PlainDate.from(format.field(latestLine?.datedAt ?? format.now));
+  const defaultPeriod = {
+    from: latestDay.with({ day: 1 }).toString(),
+    until: latestDay.with({ day: latestDay.daysInMonth }).toString(),
+  };
+  const { start, end } = readPeriod(visit, defaultPeriod);
   const account = tills.find((till) => till === address.searchParams.get('show')) ?? null;
   const loadLines = async ({ first, after }: { first: number; after: string | null }) =>
     (await query(document, { ...inBook, account, start, end, first, after })).cashBook;
-  // The table searches rows that it has, so a search loads the whole period.
+  // The table searches only the rows that are loaded, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
-  const [lines, opening, closing, { cashBookTotals: totals }] = await Promise.all([
+  const [lines, openingBalances, closingBalances, { cashBookTotals: totals }] = await Promise.all([
     isSearch ? loadAll((after) => loadLines({ first: 100, after })) : loadLongList(visit, loadLines),
     loadBalances(visit, book, start ?? beforeAllEntries),
-    end ? loadBalances(visit, book, end) : onHand,
+    end ? loadBalances(visit, book, end) : currentBalances,
     query(totalsDocument, { ...inBook, account, start, end }),
   ]);
   return {
-    onHand,
-    isEmpty: !latest,
+    onHand: currentBalances,
+    isEmpty: !latestLine,
     /** The period that is shown if the address names none. */
-    usual,
+    usual: defaultPeriod,
     start,
     end,
     accounts: account ? [account] : tills,
     lines,
-    opening,
-    closing,
+    opening: openingBalances,
+    closing: closingBalances,
     totals,
   };
 }

@@ -1,4 +1,5 @@
-// The first tab of a book: the money on hand, and each movement with the balance after it.
+// The cash book, which is the first tab of a book. It shows the money on hand, and each movement with the balance after
+// it. A till is one of the three accounts that hold money: the bank, the cash box and mobile money.
 import { minBy } from 'es-toolkit';
 import { withoutRepeats, type LongList } from '../../../api/all';
 import type { Batches } from '../../../downloads/sheet';
@@ -21,8 +22,8 @@ import { tills } from '../till';
 
 export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
-  const [data, latest] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
-  const waiting = await withWhoApproves(visit, book.id, latest);
+  const [data, latestWaitingEntries] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
+  const waitingEntries = await withWhoApproves(visit, book.id, latestWaitingEntries);
   const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
   const openingButton = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
@@ -36,7 +37,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         </Notice>
       )}
       <OnHand balances={data.onHand} />
-      {waiting.length > 0 && <WaitingEntries book={book} rows={waiting} />}
+      {waitingEntries.length > 0 && <WaitingEntries book={book} rows={waitingEntries} />}
       {!data.isEmpty && <PeriodForm usual={data.usual} />}
       {!data.isEmpty && data.totals && <Totals totals={data.totals} />}
       <Table
@@ -79,7 +80,7 @@ function OnHand({ balances }: { readonly balances: Balances }) {
 
 type CashBook = Awaited<ReturnType<typeof loadCashBook>>;
 
-/** Together, these figures lead from the first balance of the period to the last. */
+/** Shows the totals that explain the change from the opening balance of the period to its closing balance. */
 function Totals({ totals }: { readonly totals: NonNullable<CashBook['totals']> }) {
   const { t } = useVisit();
   const { moneyIn, moneyOut, openingBalances, corrections } = totals;
@@ -96,15 +97,15 @@ function Totals({ totals }: { readonly totals: NonNullable<CashBook['totals']> }
 /** A search loads an array with all lines of the period. Otherwise the lines come in pages. */
 const getLoadedLines = (lines: CashBook['lines']) => ('nodes' in lines ? lines.nodes : lines);
 
-/** An account without money and without a line gets no column, unless that would leave none. */
+/** Lists the accounts that get a column: those with a balance or a movement. If there are none, it lists all. */
 function accountsInUse({ accounts, lines, opening, closing }: CashBook) {
   const movements = getLoadedLines(lines).flatMap((line) => line.movements);
-  const used = accounts.filter(
+  const usedAccounts = accounts.filter(
     (till) =>
       [opening, closing].some((balances) => !isZero(balances[till])) ||
       movements.some(({ account }) => account === till),
   );
-  return used.length > 0 ? used : accounts;
+  return usedAccounts.length > 0 ? usedAccounts : accounts;
 }
 
 const idOfLine = (line: Line) => line.item?.id ?? line;
@@ -119,7 +120,7 @@ const toRow = (line: Line): Row => ({
  * Builds the rows of a download, which is sent in batches. An entry that is posted meanwhile may belong before the
  * lines that are sent already, and the API's later balances would include it. So the balances are added up here.
  */
-function carryBalances({ nodes, later }: LongList<Line>, openingRow: Row, closingRow: Row) {
+function carryBalances({ nodes, later: laterBatches }: LongList<Line>, openingRow: Row, closingRow: Row) {
   const balances = { ...openingRow.balances };
   const addMovement = ({ account, amount }: Line['movements'][number]) => {
     balances[account] = sumValues([balances[account], amount]) as Money;
@@ -128,13 +129,15 @@ function carryBalances({ nodes, later }: LongList<Line>, openingRow: Row, closin
   const toRows = (lines: readonly Line[]) =>
     lines.map((line) => toRow({ ...line, movements: line.movements.map(addMovement) }));
   async function* laterRows(): Batches<Row> {
-    for await (const lines of later ?? []) yield toRows(lines);
+    for await (const lines of laterBatches ?? []) yield toRows(lines);
     yield [{ ...closingRow, balances }];
   }
   return { nodes: [openingRow, ...toRows(nodes)], later: laterRows() };
 }
 
-/** The first page begins with the opening balances, and the last one ends with the closing balances. */
+/**
+ * Builds the table's rows. The first page begins with the opening balances, and the last ends with the closing ones.
+ */
 function buildRows({ t, format, address }: MemberVisit, data: CashBook): Row[] | LongList<Row> {
   const { lines, start, end, opening, closing } = data;
   const nodes = getLoadedLines(lines).map(toRow);
@@ -144,10 +147,10 @@ function buildRows({ t, format, address }: MemberVisit, data: CashBook): Row[] |
   if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
   // Only a download has `later` batches.
   if (lines.later) return { ...lines, ...carryBalances(withoutRepeats(lines, idOfLine), openingRow, closingRow) };
-  const isFirst = !address.searchParams.get('after');
-  const isLast = !lines.pageInfo.hasNextPage;
+  const isFirstPage = !address.searchParams.get('after');
+  const isLastPage = !lines.pageInfo.hasNextPage;
   return {
     pageInfo: lines.pageInfo,
-    nodes: [...(isFirst ? [openingRow] : []), ...nodes, ...(isLast ? [closingRow] : [])],
+    nodes: [...(isFirstPage ? [openingRow] : []), ...nodes, ...(isLastPage ? [closingRow] : [])],
   };
 }

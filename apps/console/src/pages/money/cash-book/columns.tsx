@@ -14,7 +14,7 @@ import type { TableColumns, Column, FileCells } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 import { tills } from '../till';
 
-/** A line of the cash book or, with a `title`, the opening or closing balances. */
+/** A row of the table. It has either a `line` of the cash book, or a `title` for the opening or closing balances. */
 export interface Row {
   readonly line?: Line;
   readonly title?: string;
@@ -26,8 +26,8 @@ export interface Row {
 /** What came in less what went out. It is zero for a transfer between two of the accounts shown. */
 const computeNet = ({ line }: Row) => line && (sumValues(line.movements.map(({ amount }) => amount)) as Money);
 
-/** What a transfer moved between two of the accounts shown. Undefined for other lines. */
-const findMoved = ({ line }: Row) => line?.movements[1]?.amount;
+/** Returns the amount of a transfer between two of the shown accounts. Only such a line has a second movement. */
+const findTransferredAmount = ({ line }: Row) => line?.movements[1]?.amount;
 
 export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
@@ -52,7 +52,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
     },
     amount: {
       label: t('common.amount'),
-      value: (row) => (findMoved(row) ? undefined : computeNet(row)),
+      value: (row) => (findTransferredAmount(row) ? undefined : computeNet(row)),
       cell: (row) => showAmount(visit, row),
       place: 'key',
     },
@@ -66,15 +66,16 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
   };
 }
 
+/** The cells that the download of the cash book has in addition to the table's columns. */
 export const cashBookCells = (visit: MemberVisit, book: Book): FileCells<Row> => ({
   ...Object.fromEntries(tills.map((till) => [till, (row: Row) => row.balances[till]])),
   purpose: (row) => describePurpose(visit, book, row),
   recorded: ({ line }) => line && { at: line.at },
-  // A column of its own, so that the amounts still add up to the change of the balances.
-  moved: findMoved,
+  // A transfer between two accounts has its own column, so that the other amounts add up to the change of balances.
+  moved: findTransferredAmount,
 });
 
-/** The bill that a payment names or else its kind, with its reference and its reason. */
+/** Describes what a line is for: the bill that it pays or else its kind, followed by its reference and its reason. */
 function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string | undefined {
   if (!line?.item) return undefined;
   const { item } = line;
@@ -89,17 +90,17 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
 
 /** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */
 function showAmount({ format }: MemberVisit, row: Row) {
-  const net = computeNet(row);
-  if (!net) return undefined;
-  if (isZero(net)) {
+  const netAmount = computeNet(row);
+  if (!netAmount) return undefined;
+  if (isZero(netAmount)) {
     const lastMovement = orThrow(row.line?.movements.at(-1), 'the last movement of the line');
     return format.exact(lastMovement.amount);
   }
-  const size = format.exact(withoutSign(net));
-  return <bdi>{(isAboveZero(net) ? '+' : '−') + size}</bdi>;
+  const unsignedAmount = format.exact(withoutSign(netAmount));
+  return <bdi>{(isAboveZero(netAmount) ? '+' : '−') + unsignedAmount}</bdi>;
 }
 
-/** The paper that was entered with the line or, without one, its receipt. */
+/** Links to the document that was attached to the entry. Without one, it links to the printable receipt, if any. */
 function linkToPaper({ t, linkTo }: MemberVisit, { line }: Row) {
   const item = line?.item;
   if (item?.evidence?.path) return <a href={item.evidence.path}>{t('money.cashBook.paper')}</a>;

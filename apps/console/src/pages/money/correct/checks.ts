@@ -1,8 +1,10 @@
-// Completes the form of a correction with what the person left as it was.
+// These functions complete the form of a correction before it is sent. A correction replaces a recorded entry as a
+// whole. The form carries values of that entry in hidden fields `recorded…`, so that what the person did not change is
+// kept.
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 
-/** The form has only the day. If that is the same, the entry keeps its time of day. */
+/** Keeps the recorded time of day if the person did not change the day. The form itself asks only for the day. */
 export const keepRecordedMoment: Check = (form, { format }) => {
   // The hidden field has the name of the day's field and the recorded moment, such as "paidAt 2026-03-02T09:30:00Z".
   const [name, moment = ''] = readText(form, 'recordedDay').split(' ');
@@ -16,13 +18,14 @@ export const keepRecordedMoment: Check = (form, { format }) => {
 export const writePaper = (paper: { readonly uri: string | null; readonly sha256: string } | null | undefined) =>
   paper?.uri ? `${paper.sha256} ${paper.uri}` : undefined;
 
-/** Without a new attachment, the correction has that of the wrong entry. */
+/** Keeps the attachment of the recorded entry, unless the person attached a new file. */
 export const keepRecordedPaper: Check = (form) => {
-  const [sha256, ...uri] = readText(form, 'recordedPaper').split(' ');
+  const [sha256, ...uriParts] = readText(form, 'recordedPaper').split(' ');
+  // The form that corrects a payment has its fields below `payments.0`.
   const name = form.has('payments.0.replaces') ? 'payments.0.evidence' : 'evidence';
   const hasNewPaper = form.getAll(name).some((file) => typeof file !== 'string' && file.size > 0);
   if (!sha256 || hasNewPaper) return form;
-  return withFields(form, { [name]: undefined, [`${name}.sha256`]: sha256, [`${name}.uri`]: uri.join(' ') });
+  return withFields(form, { [name]: undefined, [`${name}.sha256`]: sha256, [`${name}.uri`]: uriParts.join(' ') });
 };
 
 /** The id of a party says what kind it is. */
@@ -31,14 +34,17 @@ function getPartyKind(id: string) {
   return id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
 }
 
-/** If the correction moves a payment to another party, this removes the first party's bills and its payer. */
+/**
+ * If the correction moves a payment to another party, this sets the kind of the new party. It also removes the bills
+ * and the payer, which belong to the recorded party.
+ */
 export const fitPaymentToParty: Check = (form) => {
   const recordedId = readText(form, 'recordedPartyId');
   const id = readText(form, 'payments.0.party.id');
   if (!recordedId || id === recordedId) return form;
-  const fieldsOfFirstParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));
+  const fieldsOfRecordedParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));
   return withFields(form, {
-    ...Object.fromEntries(fieldsOfFirstParty.map((name) => [name, undefined])),
+    ...Object.fromEntries(fieldsOfRecordedParty.map((name) => [name, undefined])),
     'payments.0.party.kind': getPartyKind(id),
   });
 };

@@ -59,5 +59,8 @@ export interface CorrectedProps {
   readonly item: Extract<ResultOf<typeof correctedDocument>['node'], { __typename: 'AccountItem' }>;
 }
 
-/** The day that was entered, even if the entry counts on the first day after a closed year. */
+/**
+ * Returns the date that was entered for an item. If that date was in a closed year, `belongsAt` has it, and `datedAt`
+ * is the first open day, on which the item counts.
+ */
 export const ownDate = ({ belongsAt, datedAt }: CorrectedProps['item']): string => belongsAt ?? datedAt;

@@ -8,8 +8,8 @@ import { useMemberVisit, VisitContext } from '../../../visit';
 import { writePaper } from './checks';
 
 /**
- * Lists the figures that an entry's amount raises (1) or lowers (-1), given a reader of the entry's fields. For rent
- * that was paid in cash, it returns [['Rent', 1], ['Cash', -1]].
+ * A function that lists the figures that an entry's amount raises (1) or lowers (-1). It reads the entry's fields with
+ * `readField`. For rent that was paid in cash, it returns [['Rent', 1], ['Cash', -1]].
  */
 type Affects = (readField: (name: string) => string) => readonly (readonly [label: string, sign: number])[];
 
@@ -26,22 +26,24 @@ interface Recorded {
 }
 
 interface CorrectionProps extends Recorded, Pick<MutationFormProps, 'mutation' | 'values' | 'children'> {
+  /** The address to which the form leads after it is saved or cancelled. */
   readonly then: string;
-  /** Null if the entry has none, and absent if it can have none. */
+  /** The entry's attachment. It is null if the entry has none, and absent if this kind of entry can't have one. */
   readonly paper?: { readonly uri: string | null; readonly sha256: string; readonly path: string | null } | null;
 }
 
 const previewButtonId = 'preview';
 
-/** If the browser runs scripts, a change of a field with these attributes updates the list of what will change. */
+/** Attributes for a field. If the browser runs scripts, a change of that field presses the preview button. */
 export const previewed = { 'data-now': previewButtonId };
 
 export function CorrectionForm({ mutation, values, then, paper, children, ...recorded }: CorrectionProps) {
   const visit = useMemberVisit();
   const { t, form } = visit;
   const { prefix = '', amount, day } = recorded;
-  // The fields of a preview keep what was typed, as those of a refused form do.
-  const refused = form?.has('ask') ? { form, reasons: [] } : visit.refused;
+  // The button `ask` saves nothing, and only shows the page again as a preview. Fields keep what was typed only if the
+  // visit has a `refused` form, so a preview counts as a refusal without reasons.
+  const returnedForm = form?.has('ask') ? { form, reasons: [] } : visit.refused;
   const buttons = (
     <Row>
       <button class="primary">{t('money.correct.submit')}</button>
@@ -54,7 +56,7 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
     </Row>
   );
   return (
-    <VisitContext.Provider value={{ ...visit, refused }}>
+    <VisitContext.Provider value={{ ...visit, refused: returnedForm }}>
       <MutationForm
         class="form"
         mutation={mutation}
@@ -85,13 +87,16 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
           />
         )}
         <Hidden values={{ recordedDay: day && `${day.field} ${day.moment}`, recordedPaper: writePaper(paper) }} />
-        {refused && <WhatChanges form={refused.form} {...recorded} />}
+        {returnedForm && <WhatChanges form={returnedForm.form} {...recorded} />}
       </MutationForm>
     </VisitContext.Provider>
   );
 }
 
-/** The differences between the recorded entry and the typed one, by their labels. */
+/**
+ * Calculates how the correction changes each figure, as pairs of a label and a difference. If rent in cash is corrected
+ * from 100 to 120, it returns [['Rent', '20'], ['Cash', '-20']].
+ */
 function listDifferences({ amount, choices = {}, affects }: Recorded, typedAmount: string, form: FormData) {
   const differences = new Map<string, string>();
   const add = (label: string, sign: number, figure: string) => {
@@ -112,8 +117,11 @@ function WhatChanges({ form, ...recorded }: Recorded & { readonly form: FormData
   const typedAmount = format.read(readText(form, `${prefix}amount.amount`), amount);
   if (typeof typedAmount !== 'string' || !typedAmount) return null;
   const lines = listDifferences(recorded, typedAmount, form).map(([label, difference]): [string, string] => {
-    const size = format.money({ ...amount, amount: difference.replace('-', '') });
-    return [label, t(difference.startsWith('-') ? 'money.correct.less' : 'money.correct.more', { amount: size })];
+    const unsignedAmount = format.money({ ...amount, amount: difference.replace('-', '') });
+    return [
+      label,
+      t(difference.startsWith('-') ? 'money.correct.less' : 'money.correct.more', { amount: unsignedAmount }),
+    ];
   });
   if (day) {
     const typedDay = format.moment(readText(form, `${day.field}.start`), 'start');

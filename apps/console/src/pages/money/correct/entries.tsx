@@ -7,23 +7,26 @@ import { TillField } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
 
+/** The form that corrects an income or an expense of the book itself. */
 export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedProps) {
   const { t } = visit;
   const { id: replaces, categoryAccount, party, dueAt, through } = item;
   const account = categoryAccount ?? '';
-  // `through` is the till that the money went through. An unpaid bill has none.
-  // A bill in the party's favour is money that goes out, and a payment in its favour is money that came in.
-  const isIn = (item.inFavourOf === 'PARTY') === Boolean(through);
-  const isRefund = account.startsWith('expense') === isIn;
+  // `through` is the till that the money went through: bank, cash or mobile money. An unpaid bill has no till.
+  // Money comes in with a payment in the party's favour, and with an unpaid bill in the book's favour.
+  const isMoneyIn = (item.inFavourOf === 'PARTY') === Boolean(through);
+  const isRefund = account.startsWith('expense') === isMoneyIn;
   const unpaidValues = !through && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
-  // The category can change only within its side. The account begins with it: "expense" or "revenue".
+  // An expense stays an expense, and income stays income. So only accounts with the same beginning are offered. The two
+  // beginnings, "expense" and "revenue", have the same length.
   const side = account.slice(0, 'expense'.length);
   const categories = { [account]: book.nameCategory(account), ...listCategories(visit, book, side) };
+  // Lists the figures that the amount raises (1) or lowers (-1), for the preview of what the correction changes.
   const listAffected = (readField: (name: string) => string) => {
     const category = [categories[readField('account')] ?? '', isRefund ? -1 : 1] as const;
-    if (!through) return [category, [t(isIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1]] as const;
+    if (!through) return [category, [t(isMoneyIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1]] as const;
     const till = t.optional(`money.till.${readField('through')}`) ?? '';
-    return [category, [till, isIn ? 1 : -1]] as const;
+    return [category, [till, isMoneyIn ? 1 : -1]] as const;
   };
   return (
     <CorrectionForm
@@ -49,9 +52,11 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
   const from = item.fromAccount?.toUpperCase() ?? '';
   const to = item.toAccount?.toUpperCase() ?? '';
   // The API also takes accounts that the form for a new transfer does not offer.
-  const recorded = Object.fromEntries([from, to].map((account) => [account, t.optional(`code.${account}`) ?? account]));
-  const accounts: Readonly<Record<string, string>> = { ...recorded, ...listTransferAccounts(visit) };
-  // These are sources of money: they grow with a transfer from them.
+  const recordedAccounts = Object.fromEntries(
+    [from, to].map((account) => [account, t.optional(`code.${account}`) ?? account]),
+  );
+  const accounts: Readonly<Record<string, string>> = { ...recordedAccounts, ...listTransferAccounts(visit) };
+  // A transfer to an account normally raises it (1). These four are sources of money, which a transfer to them lowers.
   const getSign = (account: string) => (['RESERVE', 'LOAN', 'EQUITY', 'TAX'].includes(account) ? -1 : 1);
   return (
     <CorrectionForm
@@ -75,18 +80,18 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
 }
 
 export function correctWriteOff({ t, format }: MemberVisit, { book, item }: CorrectedProps) {
-  const stillOpen = t(item.inFavourOf === 'PARTY' ? 'money.tabs.receivables' : 'money.tabs.payables');
+  const openItemsLabel = t(item.inFavourOf === 'PARTY' ? 'money.tabs.receivables' : 'money.tabs.payables');
   return (
     <CorrectionForm
       mutation="writeOff"
       values={{ itemId: item.settles?.id, replaces: item.id, beforeDue: 'true' }}
       then={book.linkTo()}
       amount={item.amount}
-      // The write-off of next year's dues has their date, which nobody can enter yet.
+      // The write-off of next year's dues is dated in the future. Nobody can enter such a date, so it gets no field.
       day={ownDate(item) <= format.now ? { field: 'datedAt', moment: ownDate(item) } : undefined}
       affects={() => [
         [t('money.entryKinds.WRITE_OFF'), 1],
-        [stillOpen, -1],
+        [openItemsLabel, -1],
       ]}
     >
       <Input name="reason" value={item.reason} />
@@ -94,6 +99,7 @@ export function correctWriteOff({ t, format }: MemberVisit, { book, item }: Corr
   );
 }
 
+/** The form that corrects the amount of one line of a batch, which is a run of dues or an opening list. */
 export function correctBatchLine({ t, format, linkTo }: MemberVisit, { item }: CorrectedProps) {
   const { batch, batchLine } = item;
   if (!batch || !batchLine) return undefined;

@@ -24,16 +24,18 @@ export async function correctionPage(visit: MemberVisit, id: string): Promise<Pa
   const { node: item } = await visit.query(correctedDocument, { id });
   if (item?.__typename !== 'AccountItem') return undefined;
   const book = await loadBook(visit, item.book?.id);
-  const correction = findCorrection(item);
-  if (!correction || !mayChangeAccount(visit, book, item.party)) return undefined;
+  const formName = findCorrection(item);
+  if (!formName || !mayChangeAccount(visit, book, item.party)) return undefined;
   const { name, kind } = getItemWords(visit, book, item);
-  const recorded = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
+  const entryDescription = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
   const header = { back: [linkTo('money', 'items', id), name] as const, title: t('money.correct.title') };
   if (!mayCorrect(visit, book, item)) {
     // Either the entry does not count, or another correction waits for approval.
     const reason = t(findFlaw(item)?.key ?? 'money.correct.waits');
     return namingOwner(book, formPage(header, <Notice tone="wait">{reason}</Notice>));
   }
-  const form = await forms[correction](visit, { book, item });
-  return form && namingOwner(book, formPage({ ...header, note: `${recorded}. ${t('money.correct.help')}` }, form));
+  const form = await forms[formName](visit, { book, item });
+  return (
+    form && namingOwner(book, formPage({ ...header, note: `${entryDescription}. ${t('money.correct.help')}` }, form))
+  );
 }

@@ -1,4 +1,4 @@
-// Which items have "Correct" on their rows.
+// Decides which items of a book can be corrected, and renders the button "Correct" for their rows.
 import { LinkButton } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -6,13 +6,16 @@ import { findFlaw } from '../items/item-words';
 import type { Item } from '../items/items.query';
 
 /**
- * Nobody may change the account of their own enterprise. The exception is a consortium's own account in its book, which
- * its officers keep.
+ * Whether the viewer may change a party's account. Nobody may change the account of their own enterprise. The exception
+ * is the account that a consortium has in its own book, which the consortium's officers keep.
  */
 export const mayChangeAccount = ({ who }: MemberVisit, book: Book, party: { readonly id: string } | null): boolean =>
   book.mayRecord && !who.me?.enterprises.some(({ id }) => id === party?.id && id !== book.ownerId);
 
-/** The form that corrects an item. Undefined for loans, reversals, differences, and what a joint action has posted. */
+/**
+ * Returns the name of the form that corrects an item. Returns undefined for loans, reversals, and items that a joint
+ * action has posted. It also does so for the difference between a payment and its bill, whose id ends with "_diff".
+ */
 export function findCorrection({ kind, action, batch, categoryAccount, undoes, id }: Item) {
   if (undoes || id.endsWith('_diff')) return undefined;
   if (kind === 'WRITE_OFF') return 'writeOff';
@@ -25,6 +28,10 @@ export function findCorrection({ kind, action, batch, categoryAccount, undoes, i
   return kind === 'TRANSFER' ? 'transfer' : undefined;
 }
 
+/**
+ * Whether the viewer may correct the item now. An item that is unapproved, rejected, withdrawn or reversed has a "flaw"
+ * and can't be corrected. Nor can an item with a correction that is `ENTERED`, which means that it waits for approval.
+ */
 export const mayCorrect = (visit: MemberVisit, book: Book, item: Item): boolean =>
   mayChangeAccount(visit, book, item.party) &&
   !findFlaw(item) &&

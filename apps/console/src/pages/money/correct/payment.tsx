@@ -12,19 +12,20 @@ import { mayChangeAccount } from './offer';
 /** `enterPayments` takes a list, and this form fills in its first payment. */
 const prefix = 'payments.0.';
 
-/** The parties to which the payment can move, after its own. A payment in another currency stays with its bill. */
+/**
+ * Loads the parties that the form offers: first the recorded party, and then those to which the payment can be moved. A
+ * payment in another currency can't be moved.
+ */
 async function loadParties(visit: MemberVisit, { book, item }: CorrectedProps, recordedParty: Named): Promise<Named[]> {
   if (item.foreignAmount) return [recordedParty];
   const isForSupplier = item.party ? item.party.__typename === 'Supplier' : item.inFavourOf === 'ASSOCIATION';
   const parties = await (isForSupplier ? loadActiveSuppliers(visit) : loadMembers(visit));
-  const others = parties.filter((party) => party.id !== recordedParty.id && party.name !== null);
-  return [recordedParty, ...others.filter((party) => mayChangeAccount(visit, book, party))];
+  const otherParties = parties.filter((party) => party.id !== recordedParty.id && party.name !== null);
+  return [recordedParty, ...otherParties.filter((party) => mayChangeAccount(visit, book, party))];
 }
 
-/**
- * The fields that the correction keeps: the payment's bills, its payer, and the joint action that it is an advance for.
- */
-function listPurposes({ settles, furtherBills, payer, payingBook, action }: CorrectedProps['item']) {
+/** Returns the fields that a correction keeps: the payment's bills, its payer, and the joint action of an advance. */
+function getKeptFields({ settles, furtherBills, payer, payingBook, action }: CorrectedProps['item']) {
   return {
     obligationId: settles?.id,
     ...Object.fromEntries(furtherBills.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
@@ -39,19 +40,20 @@ function listPurposes({ settles, furtherBills, payer, payingBook, action }: Corr
 export async function correctPayment(visit: MemberVisit, props: CorrectedProps) {
   const { t, format } = visit;
   const { book, item } = props;
-  const isIn = item.inFavourOf === 'PARTY';
-  const payment = toPaymentValues(book, item.party, isIn ? 'IN' : 'OUT', listPurposes(item));
-  const { [`${prefix}party.id`]: partyId = '', ...hidden } = payment;
+  const isMoneyIn = item.inFavourOf === 'PARTY';
+  const payment = toPaymentValues(book, item.party, isMoneyIn ? 'IN' : 'OUT', getKeptFields(item));
+  const { [`${prefix}party.id`]: partyId = '', ...hiddenValues } = payment;
   const parties = await loadParties(visit, props, item.party ?? { id: partyId, name: t('money.correct.noParty') });
   const getPartyName = (id: string) => format.name(parties.find((party) => party.id === id));
-  // A payment that went through no till is tax that was withheld.
+  // `through` is the till: bank, cash or mobile money. A payment without a till is tax that was withheld.
   const { foreignAmount, through } = item;
+  // Lists the figures that the amount raises (1) or lowers (-1), for the preview of what the correction changes.
   const listAffected = (readField: (name: string) => string) => {
     const till = t.optional(`money.till.${readField(`${prefix}through`)}`) ?? t('code.TAX');
     const name = getPartyName(readField(`${prefix}party.id`));
-    const paidByOrTo = t(isIn ? 'money.correct.paidBy' : 'money.correct.paidTo', { name });
+    const paidByOrTo = t(isMoneyIn ? 'money.correct.paidBy' : 'money.correct.paidTo', { name });
     return [
-      [till, isIn ? 1 : -1],
+      [till, isMoneyIn ? 1 : -1],
       [paidByOrTo, 1],
     ] as const;
   };
@@ -92,7 +94,7 @@ export async function correctPayment(visit: MemberVisit, props: CorrectedProps) 
         <Hidden values={{ [`${prefix}through`]: 'TAX' }} />
       )}
       <Input name={`${prefix}reference`} label={t('money.referenceIfAny')} value={getReference(item)} size={24} />
-      <Hidden values={{ ...hidden, recordedPartyId: partyId, [`else.${prefix}reference`]: noReference }} />
+      <Hidden values={{ ...hiddenValues, recordedPartyId: partyId, [`else.${prefix}reference`]: noReference }} />
     </CorrectionForm>
   );
 }

@@ -42,8 +42,9 @@ export function CheckNotice(props: NoticeProps) {
 }
 
 /**
- * The day is never filled in, since only the officer's own records show when the money came. The member's receipt
- * becomes the evidence of the entry, so that the second officer sees it too.
+ * The form that records the payment as the member reported it. The officer has to type the day, since only the
+ * officer's own records show when the money came. The member's receipt becomes the evidence of the entry, so that the
+ * second officer sees it too.
  */
 function RecordAsReported({ book, item, then, notice }: NoticeProps) {
   const { t, format } = useVisit();

@@ -1,5 +1,6 @@
-// What a receipt and the page of an item say about another currency, and about the difference of a payment.
-// A difference is what a payment is more or less than its bill: a small rest, or a gain or loss from the exchange rate.
+// The lines that a receipt and the page of an item show about a payment's foreign amount and its difference. A payment
+// has a difference if it settles a bill with slightly more or less money than was billed. The difference is a small
+// rest, as when 99.98 settles a bill of 100.00, or a gain or loss from the exchange rate.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { Money } from '../../../texts/formatter';
@@ -22,15 +23,16 @@ interface WithDifference {
   readonly difference: ResultOf<typeof differenceFields> | null;
 }
 
+/** The keys of the labels, by the kind of the difference and by the side that gains from it. */
 const labels = {
   SMALL_DIFFERENCE: { PARTY: 'money.difference.letGo', ASSOCIATION: 'money.difference.kept' },
   EXCHANGE_DIFFERENCE: { PARTY: 'change.field.exchangeLoss', ASSOCIATION: 'change.field.exchangeGain' },
 } as const;
 
-/** The lines for `Facts`, which leaves out those without a value. */
+/** Returns pairs of a label and an amount for the component `Facts`, which leaves out pairs without an amount. */
 export function factsOfDifference({ t }: MemberVisit, { foreignAmount, difference }: WithDifference) {
   const foreignFact = [t('change.field.foreignAmount'), foreignAmount] as const;
-  // Nothing is left of a difference whose payment was reversed.
+  // If the payment was reversed, the amount of its difference is zero.
   if (!difference || isZero(difference.amount)) return [foreignFact];
   const label = t(labels[difference.kind as keyof typeof labels][difference.inFavourOf]);
   return [foreignFact, [label, difference.amount] as const];

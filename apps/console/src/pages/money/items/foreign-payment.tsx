@@ -1,13 +1,16 @@
-// Pays a supplier's bill in another currency, with both amounts from the bank's paper.
+// The form that records the payment of a supplier's bill in another currency. The person copies two amounts from the
+// bank's document: what was sent in the other currency, and what that cost in the book's currency.
 import { Input } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { withParameter, useVisit, useMemberVisit } from '../../../visit';
 import { BillForm, type ItemProps } from './item-forms';
 import { PaymentFields } from '../payments/pay';
 
-const name = 'payments.0.foreignAmount';
+const foreignAmountField = 'payments.0.foreignAmount';
 
-/** @param open what is open in the bill's currency; null if the bill was recorded in that of the book */
+/**
+ * `open` is the unpaid amount in the bill's own currency. It is null if the bill was recorded in the book's currency.
+ */
 export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: Money | null }) {
   const { t } = useVisit();
   const { currency } = props.book;
@@ -15,7 +18,7 @@ export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: 
     <BillForm {...props} note={t(open ? 'money.foreign.help' : 'money.foreign.wholeBill')}>
       {open ? (
         <Input
-          name={name}
+          name={foreignAmountField}
           label={t('money.foreign.sent', { currency: open.currency })}
           currency={open.currency}
           value={open}
@@ -24,8 +27,8 @@ export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: 
         />
       ) : (
         <>
-          <Input name={`${name}.currency`} size={4} required />
-          <Input name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
+          <Input name={`${foreignAmountField}.currency`} size={4} required />
+          <Input name={`${foreignAmountField}.amount`} label={t('change.field.foreignAmount')} size={14} required />
         </>
       )}
       <PaymentFields currency={currency} label={t('money.foreign.cost', { currency })} />
@@ -33,7 +36,7 @@ export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: 
   );
 }
 
-/** Changes between the form for a payment in the book's currency and the one for another. */
+/** The link that switches between the form for the book's currency and the form for another currency. */
 export function CurrencyOfPayment({ book, isForeign }: ItemProps & { readonly isForeign: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;

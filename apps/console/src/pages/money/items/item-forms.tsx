@@ -1,4 +1,5 @@
-// The forms on the page of an item. What they enter counts once a second person approves it.
+// The forms on the page of an item, such as a bill or a payment. Their entries count once a second person approves
+// them.
 import { Card, Field, FoldedForm, Form, Input, type WithChildren } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -22,7 +23,8 @@ interface BillFormProps extends ItemProps, WithChildren {
 /** The card that records the payment of an open item. */
 export function BillForm({ book, item, then, note, children }: BillFormProps) {
   const { t } = useVisit();
-  // The payment names the bill that it settles. A refund names none, and nor does the payment of a reversal.
+  // The payment names the bill that it settles. It names nothing if it refunds a credit, which is money that the party
+  // paid beyond its debts, or if the open item is a reversal.
   const obligationId = isCredit(item) || item.undoes ? undefined : item.id;
   return (
     <Card title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')} note={note}>
@@ -43,6 +45,7 @@ export function PayForm({ amount, ...props }: ItemProps & { readonly amount: str
   const visit = useMemberVisit();
   const { book, item } = props;
   const isPaidAhead = isCredit(item) && item.party?.__typename === 'Enterprise' && !book.consortium;
+  // If more than this amount is typed for money that comes in, the form asks the person to confirm it.
   const owed = { [item.party?.id ?? 'association']: [getItemWords(visit, book, item).name, amount] as const };
   return (
     <BillForm {...props} note={isPaidAhead && visit.t('money.paidAheadHelp')}>
@@ -55,7 +58,7 @@ export function WriteOffForm({ item, then }: ItemProps) {
   const { t, format } = useVisit();
   const { id, open, dueAt, dispute, inFavourOf } = item;
   if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
-  const isEarly = dueAt !== null && Date.parse(dueAt) > Date.parse(format.now);
+  const isNotDueYet = dueAt !== null && Date.parse(dueAt) > Date.parse(format.now);
   const amount = format.money(open);
   return (
     <FoldedForm
@@ -63,12 +66,13 @@ export function WriteOffForm({ item, then }: ItemProps) {
       title={t('money.writeOff.title')}
       submit={t('money.writeOff.submit', { amount })}
       look="danger"
-      values={{ itemId: id, beforeDue: isEarly ? 'true' : undefined }}
+      values={{ itemId: id, beforeDue: isNotDueYet ? 'true' : undefined }}
       then={then}
       done={t('money.writeOff.done', { amount })}
     >
       <p>
-        {isEarly && t('money.writeOff.notYet', { day: format.lastDay(dueAt) })} {t(`money.writeOff.help.${inFavourOf}`)}
+        {isNotDueYet && t('money.writeOff.notYet', { day: format.lastDay(dueAt) })}{' '}
+        {t(`money.writeOff.help.${inFavourOf}`)}
       </p>
       <Input name="reason" />
       <AccountingDate />
@@ -77,8 +81,8 @@ export function WriteOffForm({ item, then }: ItemProps) {
 }
 
 /**
- * The reversal of a mistake gets the date of the wrong entry, as if that had never been made. The field `cause` has
- * that date, or `LATER` if the entry was right and is undone by something that happened later.
+ * Gives the reversal of a mistake the date of the wrong entry, as if that entry had never been made. The form's field
+ * `cause` has the entry's date for a mistake. It has `LATER` if the entry was right and a later event undoes it.
  */
 export const dateMistakeLikeItsEntry: Check = (form) => {
   const cause = readText(form, 'cause');
@@ -89,7 +93,7 @@ export const dateMistakeLikeItsEntry: Check = (form) => {
   return form;
 };
 
-/** Whether the item has settled what a party owes, which is open again after the reversal. */
+/** Whether the item has settled debts of a party, which are open again once the item is reversed. */
 const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null && inFavourOf === 'PARTY';
 
 export function ReverseForm({ book, item }: ItemProps) {

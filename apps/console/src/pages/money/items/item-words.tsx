@@ -1,4 +1,5 @@
-// What lists and pages say about an item: who it concerns, what it is for, and where it stands.
+// The texts and badges with which lists and pages describe an item, such as a bill or a payment. They say whom the item
+// concerns, what it is for, and what its status is.
 import { countDaysOverdue } from '../../../parts/money/days-overdue';
 import { Badge } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
@@ -10,24 +11,21 @@ import { entryName } from '../../../parts/money/entry-name';
 import type { Item } from './items.query';
 import { isZero } from '../../../parts/money/amounts';
 
-/**
- * Whether an open item is money that a party paid beyond its debts. Its refund names no item, unlike the payment of a
- * debt.
- */
+/** Whether an open item is a credit, which is money that a party paid beyond its debts. */
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
-/** In a consortium's book, an item without a party that is owed to the book is a debt of the association. */
+/** Whether the association owes this item to a consortium. Such an item is a charge without a party or a category. */
 const isOfAssociation = (book: Book, { party, kind, categoryAccount }: Item): boolean =>
   !party && !categoryAccount && Boolean(book.consortium) && kind === 'CHARGE';
 
-/** The member or supplier; undefined for an item on the book's own account. */
+/** Returns the name of the item's party, or undefined for an item on the book's own account. */
 export function getPartyName({ format, who }: MemberVisit, book: Book, item: Item): string | undefined {
   if (item.party) return format.name(item.party);
   return isOfAssociation(book, item) ? who.association?.name : undefined;
 }
 
-/** A consortium's bills for capital and its payouts differ only in their ids. */
-function nameOfShareItem({ t }: MemberVisit, { id, action }: Item): string | undefined {
+/** Names a consortium's bill for capital, its dividend or its redemption of shares. Only the id tells them apart. */
+function nameOfCapitalItem({ t }: MemberVisit, { id, action }: Item): string | undefined {
   const [, kind] = /^(charge|dividend|redemption)_/.exec(id) ?? [];
   return kind && action?.__typename === 'Consortium' ? t('consortium.own.item', { kind }) : undefined;
 }
@@ -42,9 +40,9 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
   const kind = entryName(visit.t, { kind: item.kind, item });
   const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
-  // Lists of payments show the reason themselves.
+  // Only an unpaid income or expense has its reason here. Lists of payments add the reason of other items themselves.
   const note = category && item.dueAt ? item.reason : item.note;
-  const purpose = joinWithCommas(nameOfShareItem(visit, item), billFor(visit, item), item.dueAt && category, note);
+  const purpose = joinWithCommas(nameOfCapitalItem(visit, item), billFor(visit, item), item.dueAt && category, note);
   if (party) return { name: party, details: purpose, purpose, kind };
   if (item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED')
     return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
@@ -70,7 +68,10 @@ export function DueBadge({ of: item }: { readonly of: Pick<Item, 'dueAt' | 'stan
   return <Badge tone={item.standing === 'OVERDUE' ? 'bad' : undefined}>{words}</Badge>;
 }
 
-/** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */
+/**
+ * Finds the reason why an entry does not count in the books, as the key of a text and the tone of its badge. Returns
+ * undefined if the entry counts. An entry that was reversed has an amount of zero.
+ */
 export function findFlaw({ status, isWithdrawn, amount, waitsForMember }: Item) {
   if (isWithdrawn) return { key: 'ownEntries.status', tone: undefined } as const;
   if (waitsForMember) return { key: 'money.status.waitingForMember', tone: 'wait' } as const;

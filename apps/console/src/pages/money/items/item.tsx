@@ -1,4 +1,5 @@
-// One bill, payment or correction, with what can be done about it.
+// The page of one item of a book: a bill, a payment or a correction. It shows the item's details and the forms for it.
+// An item with the status `ENTERED` waits for a second person's approval, and a `POSTED` item is approved.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -82,10 +83,12 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'AccountItem') return undefined;
   const book = await loadBook(visit, node.book?.id);
-  // `item` is the node, with a note on what it is if it has no party.
+  // In the association's book, a cost or a grant without a party gets a note that says what it is. `item` is the node
+  // with that note.
   const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
-  const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
+  const waitingEntries = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = getItemWords(visit, book, item);
+  // A flaw is the reason why the item does not count, for example because it was rejected or reversed.
   const flaw = findFlaw(item);
   const isOpen = isAboveZero(item.open);
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
@@ -102,7 +105,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       isNarrow: true,
     },
     <>
-      {waiting.map((entry) => (
+      {waitingEntries.map((entry) => (
         <Notice tone="wait">
           {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
         </Notice>
@@ -122,14 +125,14 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
       {isChangeable && !hasWaitingCorrection && (
-        <OfferedForms {...props} waiting={waiting} foreignOpen={node.foreignOpen} line={node.batchLine} />
+        <OfferedForms {...props} waiting={waitingEntries} foreignOpen={node.foreignOpen} line={node.batchLine} />
       )}
     </>,
   );
   return namingOwner(book, page);
 }
 
-/** `Facts` leaves out the lines that have no value. */
+/** Shows the details of the item. `Facts` leaves out the lines that have no value. */
 function showFacts(visit: MemberVisit, item: ItemDetails) {
   const { t, format } = visit;
   const isOpen = isAboveZero(item.open);

@@ -142,13 +142,17 @@ const partiesDocument = graphql(`
   }
 `);
 
-/** An item without a party has a note that says what it is. */
+/**
+ * An item of a book. `withCostNotes` adds the `note`, which says what an item without a party is. `waitsForMember` is
+ * loaded separately, and says that a member has to approve the item because no officer can.
+ */
 export type Item = ResultOf<typeof itemFields> & { readonly note?: string; readonly waitsForMember?: boolean };
 export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'after' | 'partyId'>;
 
 /**
- * Loads the items that the address asks for: one page, all for a download, or all of the parties that a search finds.
- * If the list could not be sorted or the search found too many parties, `limit` is the key of a text that says so.
+ * Loads the items that the address asks for: one page, all items for a download, or all items of the parties that a
+ * search finds. If the list could not be sorted or the search found too many parties, `limit` is the key of a text that
+ * says so.
  */
 export async function loadItems(visit: MemberVisit, book: Book, selection: Selection) {
   const search = visit.address.searchParams.get('q')?.trim();
@@ -158,11 +162,14 @@ export async function loadItems(visit: MemberVisit, book: Book, selection: Selec
   return { rows: { ...rows, nodes: await withNotes(visit, book, rows.nodes) }, limit };
 }
 
-/** A consortium's book gets no notes, since an item without a party there can also be owed by the association. */
+/**
+ * Adds a note to the costs and grants without a party. A consortium's book gets no notes, since an item without a party
+ * can there also be a debt of the association.
+ */
 const withNotes = async (visit: MemberVisit, book: Book, items: readonly Item[]): Promise<readonly Item[]> =>
   book.consortium ? items : withCostNotes(visit, items);
 
-/** Begins a list that is too long to be loaded whole, in the order that `selection` names. */
+/** Loads the first page of a long list. Its further pages are loaded while the caller reads them. */
 export async function beginItems(visit: MemberVisit, book: Book, selection: Selection): Promise<LongList<Item>> {
   return beginList(async (after) => {
     const { accountItems: page } = await visit.query(document, { ...selection, book: book.id, first: 100, after });
@@ -171,12 +178,13 @@ export async function beginItems(visit: MemberVisit, book: Book, selection: Sele
 }
 
 /**
- * The API refuses to sort more than a few thousand items. Such a list, and a download, is in the order of recording.
+ * Loads one page of items, or all items for a download. The API refuses to sort more than a few thousand items. After
+ * such a refusal, and for a download, the items are loaded in the order in which they were recorded.
  */
 async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection) {
-  const load = (order: Selection) =>
+  const load = (sorting: Selection) =>
     loadPage(visit, async ({ first, after }) => {
-      const variables = { ...selection, ...order, book: book.id, first, after };
+      const variables = { ...selection, ...sorting, book: book.id, first, after };
       return (await visit.query(document, variables)).accountItems;
     });
   if (isDownload(visit)) return { rows: await load({ orderBy: null, descending: null }), limit: undefined };
@@ -188,6 +196,7 @@ async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection
   }
 }
 
+/** Loads all items of the first ten enterprises and the first ten suppliers that match the search. */
 async function searchItems({ query }: MemberVisit, book: Book, selection: Selection, search: string) {
   const { enterprises, suppliers } = await query(partiesDocument, { search });
   const parties = [enterprises, suppliers].flatMap((list) => list?.nodes ?? []);

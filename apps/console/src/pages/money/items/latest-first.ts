@@ -1,4 +1,5 @@
-// The items of a book for a file: the latest date first, and those of one moment in the order of their recording.
+// Lists the items of a book for a download. The latest date comes first. Items with the same date are in the order in
+// which they were recorded.
 import { chunk } from 'es-toolkit';
 import { readBatches, type LongList } from '../../../api/all';
 import type { Batches } from '../../../downloads/sheet';
@@ -9,8 +10,8 @@ import { beginItems, type Item, type Selection } from './items.query';
 const rowsInBatch = 100;
 
 /**
- * The API lists items with the same `datedAt` in the opposite order, so each such group is reversed. A group can reach
- * over several batches, and is held back until it is complete.
+ * Reverses each group of items with the same `datedAt`, because the API lists the last recorded item of a group first.
+ * A group can reach over several batches, so it is held back until it is complete.
  */
 async function* reverseEachMoment(batches: Batches<Item>): AsyncGenerator<Item[], void> {
   let group: Item[] = [];
@@ -28,9 +29,10 @@ async function* reverseEachMoment(batches: Batches<Item>): AsyncGenerator<Item[]
   yield* chunk(group.toReversed(), rowsInBatch);
 }
 
+/** Loads the first batch of items as `nodes`. The other batches are loaded while the caller reads `later`. */
 export async function beginLatestFirst(visit: MemberVisit, book: Book, filter: Selection): Promise<LongList<Item>> {
   const list = await beginItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
-  const later = reverseEachMoment(readBatches(list));
-  const firstBatch = await later.next();
-  return { ...list, nodes: firstBatch.value ?? [], later };
+  const sortedBatches = reverseEachMoment(readBatches(list));
+  const firstBatch = await sortedBatches.next();
+  return { ...list, nodes: firstBatch.value ?? [], later: sortedBatches };
 }

@@ -1,5 +1,6 @@
-// Decides which forms the page of an item offers. Nothing is offered twice: a payment only for what no waiting entry
-// covers, and a correction only if no entry waits.
+// Decides which forms the page of an item offers. It takes account of entries that wait for approval, so that nothing
+// is entered twice. If a bill of 100 has a waiting payment of 60, the form proposes to pay the "uncovered" 40. The item
+// can be corrected only if no entry waits.
 import { Card, Notice } from '../../../components';
 import { less } from '../../../parts/money/amounts';
 import type { Money } from '../../../texts/formatter';
@@ -20,48 +21,49 @@ interface OfferedFormsProps extends ItemProps {
   readonly foreignOpen: Money | null;
 }
 
-export function OfferedForms({ waiting, foreignOpen, line, ...props }: OfferedFormsProps) {
+export function OfferedForms({ waiting: waitingEntries, foreignOpen, line: batchLine, ...props }: OfferedFormsProps) {
   const visit = useMemberVisit();
   const { book, item } = props;
-  const uncovered = calculateUncovered(item, waiting);
-  const hasUncovered = Number(uncovered) > 0;
-  const mayChange = waiting.length === 0 && mayChangeAccount(visit, book, item.party);
+  const uncoveredAmount = calculateUncovered(item, waitingEntries);
+  const hasUncovered = Number(uncoveredAmount) > 0;
+  const mayChange = waitingEntries.length === 0 && mayChangeAccount(visit, book, item.party);
   const canBeWrittenOff = hasUncovered && !isReservedCredit(item) && !item.undoes;
   return (
     <>
-      {hasUncovered && <PaymentForms {...props} uncovered={uncovered} foreignOpen={foreignOpen} />}
-      {mayChange && <CorrectionForms {...props} line={line} canBeWrittenOff={canBeWrittenOff} />}
+      {hasUncovered && <PaymentForms {...props} uncoveredAmount={uncoveredAmount} foreignOpen={foreignOpen} />}
+      {mayChange && <CorrectionForms {...props} line={batchLine} canBeWrittenOff={canBeWrittenOff} />}
     </>
   );
 }
 
 /** What stays open of the item if all waiting entries are approved. */
-function calculateUncovered(item: Item, waiting: readonly Waiting[]): string {
-  let open = item.open.amount;
-  for (const { amount, foreignAmount } of waiting) {
+function calculateUncovered(item: Item, waitingEntries: readonly Waiting[]): string {
+  let remainingAmount = item.open.amount;
+  for (const { amount, foreignAmount } of waitingEntries) {
     // A payment in another currency is taken to cover all that is open.
-    const covered = foreignAmount ? open : amount.amount;
-    open = less(open, covered);
+    const coveredAmount = foreignAmount ? remainingAmount : amount.amount;
+    remainingAmount = less(remainingAmount, coveredAmount);
   }
-  return open;
+  return remainingAmount;
 }
 
-/** Money that a party paid ahead can't be refunded while it is reserved for a joint action. */
+/** Whether the item is money that a party paid ahead and that is reserved for a joint action. It can't be refunded. */
 const isReservedCredit = (item: Item): boolean => item.isReserved && isCredit(item);
 
-type PaymentFormsProps = ItemProps & Pick<OfferedFormsProps, 'foreignOpen'> & { readonly uncovered: string };
+type PaymentFormsProps = ItemProps & Pick<OfferedFormsProps, 'foreignOpen'> & { readonly uncoveredAmount: string };
 
-function PaymentForms({ uncovered, foreignOpen, ...props }: PaymentFormsProps) {
+function PaymentForms({ uncoveredAmount, foreignOpen, ...props }: PaymentFormsProps) {
   const { t, address } = useMemberVisit();
   const { item } = props;
   if (isReservedCredit(item)) return <Notice>{t('money.reservedFor', { action: item.action?.title ?? '' })}</Notice>;
-  if (item.kind !== 'INVOICE') return <PayForm {...props} amount={uncovered} />;
-  // A supplier's invoice can be paid in another currency. The address says so, or else the invoice's own currency.
+  if (item.kind !== 'INVOICE') return <PayForm {...props} amount={uncoveredAmount} />;
+  // A supplier's invoice can be paid in another currency. The parameter `paid` in the address chooses the form. Without
+  // it, an invoice in another currency gets the form for that currency.
   const chosenCurrency = address.searchParams.get('paid') ?? (foreignOpen ? 'foreign' : 'own');
   const isForeign = chosenCurrency === 'foreign';
   return (
     <>
-      {isForeign ? <ForeignPayForm {...props} open={foreignOpen} /> : <PayForm {...props} amount={uncovered} />}
+      {isForeign ? <ForeignPayForm {...props} open={foreignOpen} /> : <PayForm {...props} amount={uncoveredAmount} />}
       <CurrencyOfPayment {...props} isForeign={isForeign} />
     </>
   );
@@ -82,16 +84,16 @@ function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action 
 
 type CorrectionFormsProps = ItemProps & Pick<OfferedFormsProps, 'line'> & { readonly canBeWrittenOff: boolean };
 
-function CorrectionForms({ line, canBeWrittenOff, ...props }: CorrectionFormsProps) {
+function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: CorrectionFormsProps) {
   const visit = useMemberVisit();
   const { book, item } = props;
   const canBeReversed = isReversible(item);
-  if (!canBeWrittenOff && !canBeReversed && !line) return null;
+  if (!canBeWrittenOff && !canBeReversed && !batchLine) return null;
   return (
     <Card>
-      {(canBeReversed || line) && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />}
+      {(canBeReversed || batchLine) && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />}
       {canBeWrittenOff && <WriteOffForm {...props} />}
-      {line && <WithdrawLineForm {...props} partyId={line.party?.id} />}
+      {batchLine && <WithdrawLineForm {...props} partyId={batchLine.party?.id} />}
       {canBeReversed && <ReverseForm {...props} />}
     </Card>
   );

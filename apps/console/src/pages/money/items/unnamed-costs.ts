@@ -40,8 +40,9 @@ interface Item {
   readonly action: { readonly id: string } | null;
 }
 
-/** An item of the kind `ADVANCED` is a cost, and a `CHARGE` is a grant that is still to come in. */
-const isUnnamed = ({ party, action, kind }: Item) => !party && action && (kind === 'ADVANCED' || kind === 'CHARGE');
+/** Whether the item is a joint action's cost (`ADVANCED`) or expected grant (`CHARGE`) that has no party. */
+const isCostOrGrantWithoutParty = ({ party, action, kind }: Item) =>
+  !party && action && (kind === 'ADVANCED' || kind === 'CHARGE');
 
 /** Loads the purposes of a shared asset's latest 100 running costs, and the grantors of a joint action's grants. */
 async function loadDescriptions({ query, t }: MemberVisit, actionId: string) {
@@ -61,10 +62,10 @@ async function loadDescriptions({ query, t }: MemberVisit, actionId: string) {
  */
 export async function withCostNotes<Listed extends Item>(visit: MemberVisit, items: readonly Listed[]) {
   const { t } = visit;
-  const actionIds = uniq(items.filter(isUnnamed).flatMap(({ action }) => action?.id ?? []));
+  const actionIds = uniq(items.filter(isCostOrGrantWithoutParty).flatMap(({ action }) => action?.id ?? []));
   const descriptions = await flatMapAsync(actionIds, (actionId) => loadDescriptions(visit, actionId));
   return items.map((item) => {
-    if (!isUnnamed(item)) return item;
+    if (!isCostOrGrantWithoutParty(item)) return item;
     // A cost or a grant has the same id as its item.
     const text = descriptions.find(({ id }) => id === item.id)?.text;
     if (item.kind !== 'CHARGE') return { ...item, note: joinWithCommas(text, t('money.noPayee')) };

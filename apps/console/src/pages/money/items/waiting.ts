@@ -1,4 +1,4 @@
-// What was entered and waits for a second person, so that nobody enters it again.
+// Finds the entries that wait for a second person's approval. Pages show them, so that nobody enters them again.
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
@@ -41,7 +41,7 @@ const document = graphql(`
 
 export type Waiting = ResultRow<typeof document, 'waiting'>;
 
-/** A bank statement can leave thousands waiting. Lists look at this many pages of them. */
+/** An imported bank statement can leave thousands of entries waiting. Lists load at most this many pages of them. */
 const mostPages = 10;
 
 /** Loads all entries that wait on the account of one party or, without a party, the first thousand of the book. */
@@ -55,13 +55,13 @@ export function loadWaiting({ query }: MemberVisit, book: string, partyId: strin
 }
 
 /**
- * The entries that settle or reverse this item. Most of them name it. The others are payments of the same party in the
- * direction that settles it, and of exactly its open amount.
+ * Returns the waiting entries that would settle or reverse this item. Most entries name their item. A payment that
+ * names none is included if it has the item's party, the opposite direction, and exactly the item's open amount.
  */
-export const waitingFor = (item: Item, waiting: readonly Waiting[]): Waiting[] =>
-  waiting.filter(({ undoes, settles, furtherBills, kind, party, amount, inFavourOf }) => {
-    const named = undoes ?? settles;
-    if (named) return named.id === item.id || furtherBills.some(({ id }) => id === item.id);
+export const waitingFor = (item: Item, waitingEntries: readonly Waiting[]): Waiting[] =>
+  waitingEntries.filter(({ undoes, settles, furtherBills, kind, party, amount, inFavourOf }) => {
+    const namedItem = undoes ?? settles;
+    if (namedItem) return namedItem.id === item.id || furtherBills.some(({ id }) => id === item.id);
     if (!kind.startsWith('PAYMENT') || party?.id !== item.party?.id || inFavourOf === item.inFavourOf) return false;
     return amount.amount === item.open.amount;
   });

@@ -14,13 +14,16 @@ const document = graphql(`
   }
 `);
 
-/** The answer is costly, so lists have it for the latest 20 entries that wait. An entry's own page always has it. */
+/**
+ * Adds `waitsForMember` to those items that are among the latest 20 entries that wait for approval. The field is costly
+ * for the API, so lists don't load it for all items.
+ */
 export async function withWhoApproves(
   visit: MemberVisit,
   book: string,
   items: readonly Item[],
 ): Promise<readonly Item[]> {
   if (isDownload(visit) || !items.some(({ status }) => status === 'ENTERED')) return items;
-  const latest = (await visit.query(document, { book })).accountItems?.nodes ?? [];
-  return items.map((item) => ({ ...item, ...latest.find(({ id }) => id === item.id) }));
+  const latestWaitingEntries = (await visit.query(document, { book })).accountItems?.nodes ?? [];
+  return items.map((item) => ({ ...item, ...latestWaitingEntries.find(({ id }) => id === item.id) }));
 }

@@ -1,4 +1,4 @@
-// Who owes or is owed how much on a day, and for how long.
+// The ageing report. It lists what each party owes or is owed on a day, split by how long the amounts are overdue.
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
@@ -56,17 +56,18 @@ type Debt = ResultRow<typeof document, 'debtsByAge'>;
 
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
-/** In whose favour the items of each side are. */
+/** The two lists of open items, each with the value that `inFavourOf` has for its items. */
 export const sides = { receivables: 'ASSOCIATION', payables: 'PARTY' } as const;
 export type Side = keyof typeof sides;
 
-/** @param until the day, such as "2026-12-31"; absent for today */
+/** Links to the ageing report for a day such as "2026-12-31". Without `until`, the report is for today. */
 export const linkToAgeing = (book: Book, side: Side, until?: string): string =>
   withQuery(book.linkTo('ageing'), { show: side, until });
 
 export async function ageing(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format, query, address } = visit;
-  // The page's own links name the day. A download without one has all open bills, which programs rely on.
+  // The page defaults to today, and puts that day into its address so that its links name it. A download without a day
+  // has all open bills, which other programs rely on.
   if (!isDownload(visit) && !address.searchParams.get('until'))
     address.searchParams.set('until', format.field(format.now));
   const { end } = readPeriod(visit);
@@ -101,7 +102,7 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
 }
 
 function buildColumns({ t, format }: MemberVisit, book: Book): TableColumns<Debt> {
-  const byAge = ages.map((age): [string, Column<Debt>] => [
+  const ageColumns = ages.map((age): [string, Column<Debt>] => [
     age,
     {
       label: t(`money.ages.${age}`),
@@ -117,7 +118,7 @@ function buildColumns({ t, format }: MemberVisit, book: Book): TableColumns<Debt
       value: ({ party }) => (party ? format.name(party) : t('money.ageing.others')),
       href: ({ party }) => party && book.linkToStatement(party.id),
     },
-    ...Object.fromEntries(byAge),
+    ...Object.fromEntries(ageColumns),
     total: { label: t('table.total'), value: 'total', total: true, place: 'key' },
   };
 }

@@ -1,4 +1,5 @@
-// One file with what is to receive and to pay. Programs read it, so its address and its four columns stay as they are.
+// The download of all open items: name, amount to receive, amount to pay, and due day. Other programs read this file,
+// so its address and its four columns must not change.
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';

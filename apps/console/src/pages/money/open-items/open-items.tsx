@@ -1,4 +1,5 @@
-// The tabs "To receive" and "To pay".
+// The tabs "To receive" and "To pay" of a book. Each lists the open items of one side. Advances and next year's bills
+// are not in the total. If the list fits on one page, they stand apart in a second table.
 import { graphql } from '../../../api/graphql';
 import {
   Badge,
@@ -53,13 +54,13 @@ type Row = Item & {
 
 export async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
-  const { rows, limit, isWhole, summary } = await loadRows(visit, book, side);
-  const apart = isWhole && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
-  const nodes = rows.nodes.filter((row) => !apart.includes(row));
+  const { rows, limit, hasAllRows, summary } = await loadRows(visit, book, side);
+  const rowsApart = hasAllRows && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
+  const nodes = rows.nodes.filter((row) => !rowsApart.includes(row));
   const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
-  const overdue = isWhole && addUpOpen(nodes.filter(({ standing }) => standing === 'OVERDUE'));
-  const count = isWhole ? nodes.length : rows.totalCount;
-  const isNarrowed = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
+  const overdueTotal = hasAllRows && addUpOpen(nodes.filter(({ standing }) => standing === 'OVERDUE'));
+  const count = hasAllRows ? nodes.length : rows.totalCount;
+  const isFilteredOrPaged = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
   const name = t(`money.tabs.${side}`);
   const body = (
     <>
@@ -72,12 +73,12 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
       {limit && <Notice>{t(limit)}</Notice>}
       <Table
         name={name}
-        title={count ? t(isWhole ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
+        title={count ? t(hasAllRows ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
         action={<LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>}
-        note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
-        rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
+        note={overdueTotal && t('money.overdueTotal', { amount: format.money(overdueTotal) })}
+        rows={nodes.length > 0 || isFilteredOrPaged ? { ...rows, nodes } : []}
         fileCells={fileCells(visit, book)}
-        columns={buildColumns(visit, book, isWhole ? addUpOpen(nodes) : undefined)}
+        columns={buildColumns(visit, book, hasAllRows ? addUpOpen(nodes) : undefined)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orderByColumn)}
         hasSearch
@@ -88,7 +89,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
           </EmptyState>
         }
       />
-      {apart.length > 0 && <NotInTotal book={book} side={side} rows={apart} />}
+      {rowsApart.length > 0 && <NotInTotal book={book} side={side} rows={rowsApart} />}
     </>
   );
   return { title: name, body };
@@ -99,7 +100,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   const sort = searchParams.get('sort') ?? '';
   const column = sort.replace(/^-/, '');
   const orderBy = Object.hasOwn(orderByColumn, column) ? orderByColumn[column] : undefined;
-  const [{ rows, limit }, waiting, { bookSummary: summary }] = await Promise.all([
+  const [{ rows, limit }, waitingEntries, { bookSummary: summary }] = await Promise.all([
     loadItems(visit, book, {
       open: true,
       inFavourOf: sides[side],
@@ -110,25 +111,25 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
     loadWaiting(visit, book.id),
     visit.query(summaryDocument, { book: book.id }),
   ]);
-  const advances = new Set(summary?.advances);
-  const findApart = ({ id, datedAt, isReserved }: Item): Row['apart'] => {
-    if (advances.has(id)) return isReserved ? 'reserved' : 'advance';
+  const advanceIds = new Set(summary?.advances);
+  const findReasonToListApart = ({ id, datedAt, isReserved }: Item): Row['apart'] => {
+    if (advanceIds.has(id)) return isReserved ? 'reserved' : 'advance';
     return summary && datedAt >= summary.yearEndsAt ? 'later' : undefined;
   };
   const toRow = (item: Item): Row => {
-    const apart = findApart(item);
-    if (waitingFor(item, waiting).length > 0) return { ...item, apart, state: 'waiting' };
+    const apart = findReasonToListApart(item);
+    if (waitingFor(item, waitingEntries).length > 0) return { ...item, apart, state: 'waiting' };
     if (item.paymentNotice?.status === 'OPEN') return { ...item, apart, state: 'reported' };
     return { ...item, apart, state: apart ?? (isCredit(item) ? 'refund' : undefined) };
   };
-  // Whether this page has all rows, so that totals can be shown.
-  const isWhole = !rows.pageInfo.hasNextPage && !searchParams.has('after');
-  // One page of many keeps the API's order, which holds across pages.
-  const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
-  return { rows: { ...rows, nodes: nodes.map(toRow) }, limit, isWhole, summary };
+  // Totals can be shown only if this page has all rows.
+  const hasAllRows = !rows.pageInfo.hasNextPage && !searchParams.has('after');
+  // A page that is one of several keeps the API's order, so that the order is the same across the pages.
+  const nodes = isDownload(visit) || (hasAllRows && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
+  return { rows: { ...rows, nodes: nodes.map(toRow) }, limit, hasAllRows, summary };
 }
 
-/** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
+/** Sorts overdue items first, then by due day, and then by name. Items without a due day come last. */
 export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
   // A key that sorts as text. "z" comes after every date.
   const toSortKey = ({ standing, dueAt }: Item) =>
@@ -150,7 +151,7 @@ function StatusBadge({ row }: { readonly row: Row }) {
 
 const offersPayment = ({ state }: Row): boolean => state !== 'waiting' && state !== 'advance' && state !== 'reserved';
 
-/** @param total the sum below the open amounts, or true if the table is to add them up */
+/** Builds the columns. `total` is the sum to show below the open amounts, or true to let the table add them up. */
 function buildColumns(visit: MemberVisit, book: Book, total: Money | true | undefined): TableColumns<Row> {
   const { t, linkTo } = visit;
   const linkToItem = ({ id }: Row) => linkTo('money', 'items', id);
@@ -166,7 +167,7 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
       cell: (row) => <StatusBadge row={row} />,
       place: 'brief',
     },
-    // What is left of a payment was never billed.
+    // A credit is the unused rest of a payment, so it has no billed or paid amount.
     billed: {
       label: t('money.columns.billed'),
       value: (row) => (isCredit(row) ? null : row.amount),
@@ -211,7 +212,7 @@ function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
   };
 }
 
-/** Next year's bills below "To receive", and advances below "To pay". */
+/** The table of items that are not in the total: next year's bills below "To receive", and advances below "To pay". */
 function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readonly Row[] }) {
   const visit = useMemberVisit();
   const { t } = visit;

@@ -1,4 +1,4 @@
-// The latest cash payments as a file. Programs download it at the address of the form.
+// The download of the latest 100 cash payments. Other programs fetch it at the address of the form for cash payments.
 import { readBatches } from '../../../api/all';
 import { Table } from '../../../components';
 import type { MemberVisit } from '../../../visit';
@@ -6,7 +6,7 @@ import type { Book } from '../book';
 import { beginItems, loadItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
-/** A cash payment that release f4bd5063 recorded is known only by its reference, "Cash". */
+/** Whether the item is a cash payment. Release f4bd5063 marked such payments only by the reference "Cash". */
 const isCash = ({ paidAt, reference, kind, through }: Item) =>
   paidAt && (reference === 'Cash' || (kind === 'PAYMENT_IN' && through === 'CASH'));
 

@@ -1,4 +1,4 @@
-// Records what a member paid. The money goes to the bill that is due first.
+// The page that records a member's payment. The payment settles the member's bill that is due first.
 import type { JSX } from 'preact';
 import { graphql } from '../../../api/graphql';
 import { Card, Field, Form, Input } from '../../../components';
@@ -30,11 +30,14 @@ const document = graphql(`
   }
 `);
 
-/** A former member still pays what it owes, and so does an enterprise that used a machine without being a member. */
+/**
+ * Loads the enterprises that can be chosen as the payer, each with what it owes once the waiting entries are approved.
+ * Former members can still have debts, and so can enterprises that used a machine without being members.
+ */
 async function loadPayers(visit: MemberVisit, search: string | null) {
   const load = async (membership: 'MEMBER' | 'FORMER' | 'NONE') =>
     (await visit.query(document, { search, membership })).enterprises;
-  const [waiting, members, formerMembers, nonMembers] = await Promise.all([
+  const [waitingEntries, members, formerMembers, nonMembers] = await Promise.all([
     loadWaiting(visit, 'association'),
     load('MEMBER'),
     load('FORMER'),
@@ -48,7 +51,7 @@ async function loadPayers(visit: MemberVisit, search: string | null) {
     payers: payers.map(({ id, name, owed }) => ({
       id,
       name: visit.format.name(name),
-      owes: owedAfterWaiting(id, owed?.open.amount ?? '0', waiting),
+      owes: owedAfterWaiting(id, owed?.open.amount ?? '0', waitingEntries),
     })),
   };
 }
@@ -65,13 +68,13 @@ export async function cash(visit: MemberVisit, book: Book) {
       Number(amount) > 0 && t('money.cash.owes', { amount: format.exact({ amount, currency }) }),
     ),
   }));
-  const elsewhere = t.rich<JSX.Element>('money.cash.elsewhere', {
+  const linksForOtherPayments = t.rich<JSX.Element>('money.cash.elsewhere', {
     bank: (words) => <a href={book.linkTo('bank')}>{words}</a>,
     pay: (words) => <a href={book.linkTo('pay')}>{words}</a>,
   });
   return withHeader(
     { back: book.back, title: t('money.cash.title'), note: t('money.cash.help'), isNarrow: true },
-    <Card footer={<small>{elsewhere}</small>}>
+    <Card footer={<small>{linksForOtherPayments}</small>}>
       {(hasMore || search) && (
         <form class="inline" role="search">
           <Field

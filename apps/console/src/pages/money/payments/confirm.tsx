@@ -61,23 +61,23 @@ const document = graphql(
 
 type Payment = ResultRow<typeof document, 'proposals'>;
 
-/** The new value of a field, as its code. Undefined if the entry has no such field. */
+/** Returns the value that was entered in a field, untranslated, such as "OUT". Undefined if there is no such field. */
 const getCode = ({ changes }: Payment, field: string) => getNewValue(changes ?? [], field)[0]?.text;
 
 const hasField = ({ changes }: Payment, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
 
-/** The API lists every entry on an account as a payment. This is what the entry really is. */
+/** Returns the real kind of an entry. The kind of its proposal is always `PAYMENT`, even for a write-off. */
 const getKind = (payment: Payment) =>
   getCode(payment, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
 
-/** Payments, income and expenses are on the bank statement or in the cash box. */
+/** Whether the entry is a payment, an income or an expense, which show on the bank statement or in the cash box. */
 const movesMoney = (payment: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(payment));
 
 const isPaidOut = (payment: Payment): boolean => movesMoney(payment) && getCode(payment, 'direction') === 'OUT';
 
 const isPaidIn = (payment: Payment): boolean => getKind(payment) === 'PAYMENT' && !isPaidOut(payment);
 
-/** Whether the entry is a write-off, a loan or an advance. The last two name a joint action, unlike a refund. */
+/** Whether the entry is a write-off, a loan or an advance. Loans and advances are payouts that name a joint action. */
 const givesCredit = (payment: Payment): boolean =>
   getKind(payment) === 'WRITE_OFF' || (isPaidOut(payment) && hasField(payment, 'action'));
 
@@ -85,15 +85,13 @@ const givesCredit = (payment: Payment): boolean =>
 const signedAmount = (payment: Payment): Money | null =>
   payment.amount && isPaidOut(payment) ? { ...payment.amount, amount: `-${payment.amount.amount}` } : payment.amount;
 
-/**
- * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
- * place for money: a transfer from it adds money that was not recorded before, and the reserve grows as well.
- */
+/** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
 function describeTransfer({ t, format }: MemberVisit, payment: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
     const account = getCode(payment, side);
     if (!account || !payment.amount) return undefined;
-    // The reserve, loans and equity are sources of money: they grow with a transfer from them.
+    // A transfer normally lowers `from` and raises `to`. The reserve, loans and equity are sources of money, and change
+    // the other way: a transfer from a loan to the bank raises both the loan and the bank.
     const increases = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
     const name = t.optional(`code.${account}`);
     return `${increases ? '+' : '−'}${format.exact(payment.amount)} ${name}`;
@@ -104,22 +102,24 @@ function describeTransfer({ t, format }: MemberVisit, payment: Payment): string 
 /** The API lists this many proposals at once. */
 const mostListed = 200;
 
-/** The API returns only what the viewer may decide on, so payments of the viewer's own firm are not among them. */
+/**
+ * The page. It lists only the entries that the viewer may approve, so payments of the viewer's own firm are missing.
+ */
 export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo } = visit;
   const proposals = (await visit.query(document)).proposals ?? [];
   const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
   // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
-  const paid = payments.filter((payment) => movesMoney(payment) && !payment.doubts?.replaces);
-  const total = sumValues(paid.map(signedAmount)) as Money | undefined;
+  const newPayments = payments.filter((payment) => movesMoney(payment) && !payment.doubts?.replaces);
+  const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
-  const standsIn = !keepsBooks(visit) && !payments.some((payment) => hasField(payment, 'book'));
+  const standsInForOfficer = !keepsBooks(visit) && !payments.some((payment) => hasField(payment, 'book'));
   const title = t('money.confirm.title');
   return withHeader(
     {
       back: [linkTo('money'), t('money.title')],
       title,
-      note: t(standsIn ? 'money.confirm.standInHelp' : 'money.confirm.help'),
+      note: t(standsInForOfficer ? 'money.confirm.standInHelp' : 'money.confirm.help'),
     },
     <>
       {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
@@ -146,7 +146,10 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-/** An entry without a party is the book's own. Only a payment into a consortium's book is from the association. */
+/**
+ * Returns the name of the entry's member or supplier. An entry without one is named after the owner of its book. The
+ * exception is a payment into a consortium's book, which comes from the association.
+ */
 function getPartyName({ format, who }: MemberVisit, payment: Payment): string {
   const party = payment.enterprise ?? payment.supplier;
   const bookName = !party && !isPaidIn(payment) && getCode(payment, 'book');
@@ -193,7 +196,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   };
 }
 
-/** The warnings stand here, since this column has the whole width of a phone. */
+/** Shows the warnings and the entered fields. Warnings are in this column because it has the whole width on a phone. */
 function Details({ payment }: { readonly payment: Payment }) {
   const { t, format } = useVisit();
   const { reference, doubts } = payment;
@@ -214,7 +217,10 @@ function Details({ payment }: { readonly payment: Payment }) {
   );
 }
 
-/** What a member owes the association and how much more it paid, to notice an amount that was mistyped. */
+/**
+ * Compares a member's payment with what the member owes the association, so that a mistyped amount is noticed.
+ * `overpaid` is the payment less the debt. Returns undefined if the entry can't be compared.
+ */
 function compareWithOwed(payment: Payment) {
   const open = unlessWithheld(() => payment.enterprise?.owed?.open);
   const isToAssociation = isPaidIn(payment) && !hasField(payment, 'book');
@@ -224,7 +230,7 @@ function compareWithOwed(payment: Payment) {
   return { open, overpaid: subtract(payment.amount, open) };
 }
 
-/** Only routine entries are ticked beforehand. A warning, a write-off or a reversal needs a look. */
+/** Whether the entry is ticked for approval at first. An entry with a warning, a write-off and a reversal are not. */
 const isRoutine = (payment: Payment): boolean =>
   !['WRITE_OFF', 'REVERSAL'].includes(getKind(payment)) &&
   !hasField(payment, 'aboveLimit') &&

@@ -1,4 +1,6 @@
-// Asks before money is recorded a second time or cash goes below zero, and warns the person who approves.
+// Doubts are signs that an entry may be a mistake. `repeats` is a recorded entry that looks the same, and `missing` is
+// the amount by which the cash or the mobile money would go below zero. This file asks the person who makes an entry to
+// confirm such doubts. It also has the notice that links to the related entry.
 import { createHash } from 'node:crypto';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
@@ -80,7 +82,7 @@ const document = graphql(
 );
 
 /**
- * For a query's `catch`. It returns undefined if the API can't read the input, such as a list with an open question.
+ * A handler for a query's `catch`. It returns undefined if the API can't read the input, and rethrows any other error.
  */
 export const unlessUnreadable = (error: unknown): undefined => {
   if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
@@ -133,7 +135,8 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, entry: EntryInF
   const { prefix = '', direction } = entry;
   const read = (name: string) => readText(form, prefix + name) || null;
   const amount = format.read(read('amount.amount') ?? '', { currency: read('amount.currency') ?? '' });
-  // The API says what is wrong with an unclear amount. The rows of a bank's list are compared in its preview.
+  // An unreadable amount needs no question, since the API refuses it. The form of a bank's list has no single amount,
+  // and its preview shows the doubts instead.
   if (typeof amount !== 'string' || !amount) return [];
   const attachment = findAttachment(form, `${prefix}evidence`);
   // A correction that keeps the day has the recorded moment in place of a typed day.
@@ -166,8 +169,8 @@ export const askAboutPayment: Ask = (form, visit) => {
 };
 
 export const askAboutTransfer: Ask = (form, visit) => {
-  // The API is told only where the money comes from. If a transfer into cash or mobile money is corrected, it would
-  // take that money for gone.
+  // The query is told only which account the money leaves. For the correction of a transfer into cash or mobile money,
+  // it would subtract the old transfer without adding the new one, and warn wrongly.
   const isIntoCashOrMobile = ['CASH', 'MOBILE'].includes(readText(form, 'to'));
   if (form.has('replaces') && isIntoCashOrMobile) return [];
   return askAboutEntry(form, visit, { direction: 'OUT' });
@@ -176,6 +179,6 @@ export const askAboutTransfer: Ask = (form, visit) => {
 export const askAboutIncomeOrExpense: Ask = (form, visit) => {
   const isExpense = readText(form, 'account').startsWith('expense');
   const isRefund = form.has('isRefund');
-  const isIn = isExpense ? isRefund : !isRefund;
-  return askAboutEntry(form, visit, { direction: isIn ? 'IN' : 'OUT' });
+  const isMoneyIn = isExpense ? isRefund : !isRefund;
+  return askAboutEntry(form, visit, { direction: isMoneyIn ? 'IN' : 'OUT' });
 };

@@ -5,7 +5,7 @@ import type { Book } from '../book';
 import { formPage } from '../../../parts/page-content';
 import { PaymentFields } from './pay';
 
-/** A consortium lends one of its members a part of a loan that it took itself. */
+/** The form with which a consortium lends one of its members a part of a loan that the consortium has taken. */
 export async function lend(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const members = await membersByName(visit);

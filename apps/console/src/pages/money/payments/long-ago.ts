@@ -8,14 +8,14 @@ import { shift } from '../../../texts/moments';
 const longAgo = days(300);
 
 /**
- * Makes the question for the date field with this name. The question is not tied to that field, so that it hides no
- * other question about the date.
+ * Returns a function that asks the person to confirm a date more than 300 days ago in the field with this name. The
+ * question is not shown beside that field, where it would hide other questions about the date.
  */
 export const askAboutYear =
   (name: string): Ask =>
   (form, { format }) => {
     const paidAt = format.moment(readText(form, `${name}.start`), 'start');
-    // The API says what is wrong with an unclear day.
+    // An unreadable day needs no question, since the API refuses it.
     if (typeof paidAt !== 'string' || paidAt >= shift(format.now, -longAgo)) return [];
     return [question('DATE_LONG_AGO', paidAt, { day: format.dayAndYear(paidAt) })];
   };

@@ -12,21 +12,21 @@ interface Entry {
 }
 
 /**
- * What a party will owe once a second person has approved the payments and reversals that wait. So nobody enters a
- * payment twice without a question.
+ * Returns what a party will owe once its waiting payments and reversals are approved, but at least zero. If a party
+ * owes 100 and a payment of 60 waits for approval, the result is 40.
  */
-export function owedAfterWaiting(partyId: string, owed: string, waiting: readonly Entry[]): string {
-  let after = owed;
-  for (const { kind, party, amount, undoes } of waiting) {
+export function owedAfterWaiting(partyId: string, owed: string, waitingEntries: readonly Entry[]): string {
+  let remainingDebt = owed;
+  for (const { kind, party, amount, undoes } of waitingEntries) {
     if (party?.id !== partyId) continue;
-    if (kind === 'PAYMENT_IN') after = less(after, amount.amount);
-    if (undoes?.kind === 'PAYMENT_IN') after = plus(after, amount.amount);
+    if (kind === 'PAYMENT_IN') remainingDebt = less(remainingDebt, amount.amount);
+    if (undoes?.kind === 'PAYMENT_IN') remainingDebt = plus(remainingDebt, amount.amount);
   }
   // `less(owed, owed)` is zero with the decimals of the currency.
-  return Number(after) > 0 ? after : less(owed, owed);
+  return Number(remainingDebt) > 0 ? remainingDebt : less(owed, owed);
 }
 
-/** The hidden field `owed` has this as JSON. */
+/** The name and the debt of each party. The form's hidden field `owed` has this as JSON. */
 type OwedByPartyId = Record<string, [name: string, amount: string]>;
 
 /** Asks whether the amount is right, if it is more than the member owes. */
@@ -36,12 +36,12 @@ export function askAboutAmount(form: FormData, { format }: Pick<Visit, 'format'>
   const owedByPartyId = parsedField(form.get('owed')) as OwedByPartyId;
   const owed = owedByPartyId[read('party.id')];
   if (!owed) return [];
-  const [partyName, open] = owed;
+  const [partyName, owedAmount] = owed;
   const currency = read('amount.currency');
   const amount = format.read(read('amount.amount'), { currency });
-  // The API says what is wrong with an unclear amount.
-  if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return [];
-  const excess = format.money({ amount: less(amount, open), currency });
+  // An unreadable amount needs no question, since the API refuses it.
+  if (typeof amount !== 'string' || !(Number(amount) > Number(owedAmount))) return [];
+  const excess = format.money({ amount: less(amount, owedAmount), currency });
   return [
     question(
       'MORE_THAN_OWED',

@@ -1,4 +1,4 @@
-// The one form for the book's own income and expenses: paid, not paid yet, or refunded.
+// The form for a book's own income and expenses, such as rent or bank fees. They can be paid, unpaid, or refunded.
 import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Ask } from '../../../forms/define-form';
@@ -11,7 +11,8 @@ import { withHeader } from '../../../parts/page-content';
 import { TillField } from '../till';
 
 /**
- * Asks if a shortfall or an overage is booked in the bank. The form proposes the bank, but such money is counted cash.
+ * Asks the person to confirm a shortfall or an overage in the bank account. Such differences normally come from
+ * counting cash, so the person may just have left the form's default account unchanged.
  */
 export const askAboutCountInBank: Ask = (form) =>
   /:(shortfall|overage)$/.test(readText(form, 'account')) && form.get('through') === 'BANK'
@@ -30,8 +31,8 @@ export const ownEntry =
     const title = t(`money.forms.${kind}.title`);
     const options = listCategories(visit, book, prefix);
     // Only the shortfall and the overage of a cash count name a single category.
-    const isCount = prefix?.includes(':');
-    const limit = book.mostForExpense && t('money.own.limit', { amount: format.money(book.mostForExpense) });
+    const isCashCount = prefix?.includes(':');
+    const limitHint = book.mostForExpense && t('money.own.limit', { amount: format.money(book.mostForExpense) });
     return withHeader(
       { back: book.back, title, note: t('money.forms.entry.help'), isNarrow: true },
       <Card footer={book.link('categories', 'money.categories.change')}>
@@ -44,10 +45,10 @@ export const ownEntry =
           done={t('money.forms.entry.done')}
         >
           <Input name="account" label={t('money.category')} options={options} blank="" value={prefix} required />
-          <Input name="amount" currency={book.currency} size={14} hint={limit} />
-          <Input name="reason" label={t(isCount ? 'money.reason' : 'money.own.purpose')} />
+          <Input name="amount" currency={book.currency} size={14} hint={limitHint} />
+          <Input name="reason" label={t(isCashCount ? 'money.reason' : 'money.own.purpose')} />
           <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
-          <TillField name="through" label={t('money.transfer.account')} value={isCount ? 'CASH' : 'BANK'} />
+          <TillField name="through" label={t('money.transfer.account')} value={isCashCount ? 'CASH' : 'BANK'} />
           <CheckboxWithFields name="isUnpaid" label={t('money.own.unpaid')}>
             <Input name="dueAt" day="end" label={t('money.own.dueAt')} hint={t('money.own.unpaidHelp')} />
             <Input name="supplierId" label={t('money.own.party')} options={await loadActiveSuppliers(visit)} blank="" />

@@ -7,8 +7,8 @@ import type { Item } from '../items/items.query';
 import { TillField, type tills } from '../till';
 
 /**
- * The party in the input of a payment. An item without one is a cost of the book itself or, if the money comes in, it
- * is on the association's account.
+ * Returns the fields that name the party in a payment's input. If an item has no party, money that goes out is a cost
+ * of the book itself, and money that comes in is booked on the association's account.
  */
 export function toPartyFields(book: Book, party: Item['party'], direction: string) {
   if (!party) return { 'party.kind': 'BOOK', 'party.id': direction === 'OUT' ? book.id : 'association' };
@@ -27,7 +27,7 @@ export const toPaymentValues = (
     (_, name) => `payments.0.${name}`,
   );
 
-/** Cash has no reference, but the API requires one. */
+/** The placeholder for a payment without a reference, such as one in cash. The API requires a reference. */
 export const noReference = '–';
 
 interface PaymentFieldsProps {
@@ -42,7 +42,8 @@ interface PaymentFieldsProps {
 
 export function PaymentFields({ currency, amount, label, through = 'BANK', owed }: PaymentFieldsProps) {
   const { t, format } = useVisit();
-  // The typed amount is compared with the proposed one or, without that, with what the chosen party owes.
+  // The field asks for confirmation if the typed amount is far from the expected one. It expects `amount` if that is
+  // given. Otherwise it expects the debt of the party that is chosen in the field named by `by`.
   const expected = amount ?? (owed && { by: 'payments.0.party.id', of: mapValues(owed, ([, open]) => open) });
   return (
     <>
@@ -62,6 +63,7 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
       <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />
       <Hidden
         values={{
+          // The server uses the value of an `else.` field if the person left the field of that name empty.
           'else.payments.0.reference': noReference,
           owed: owed && JSON.stringify(owed),
         }}

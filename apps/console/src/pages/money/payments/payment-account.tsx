@@ -28,18 +28,18 @@ const fields = ['provider', 'number', 'holder'] as const;
 
 export async function paymentDetails(visit: MemberVisit, book: Book) {
   const { t, format, linkTo, who } = visit;
-  const proposed = (await visit.query(document)).association?.proposedPaymentAccount;
+  const proposal = (await visit.query(document)).association?.proposedPaymentAccount;
   const account = who.association?.paymentAccount;
-  const isForViewer = proposed?.waitsFor.some(({ id }) => id === who.me?.person?.id);
-  const approvers = proposed?.waitsFor.map(format.name) ?? [];
-  const action = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
+  const waitsForViewer = proposal?.waitsFor.some(({ id }) => id === who.me?.person?.id);
+  const approvers = proposal?.waitsFor.map(format.name) ?? [];
+  const formTitle = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
   return withHeader(
     { back: book.back, title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help'), isNarrow: true },
     <>
-      {proposed && isForViewer && <ProposalsToDecide all={[proposed]} />}
-      {proposed && !isForViewer && (
+      {proposal && waitsForViewer && <ProposalsToDecide all={[proposal]} />}
+      {proposal && !waitsForViewer && (
         <Card title={t('money.status.waiting')}>
-          <Changes of={proposed} />
+          <Changes of={proposal} />
           <Notice tone="wait">
             {approvers.length > 0 ? (
               t('money.paymentAccount.approvers', { names: format.either(approvers) })
@@ -54,11 +54,11 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
           <Facts of={fields.map((name) => [t(`money.accountFields.${name}`), account[name]])} />
         </Card>
       )}
-      <Card title={action}>
+      <Card title={formTitle}>
         <Form
           mutation="proposePaymentAccount"
           submit={t('common.sendForApproval')}
-          look={proposed ? 'plain' : 'primary'}
+          look={proposal ? 'plain' : 'primary'}
           done={t('money.paymentAccount.done')}
         >
           {fields.map((name) => (

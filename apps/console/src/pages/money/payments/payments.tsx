@@ -1,4 +1,4 @@
-// All payments and corrections of a book, also those that wait or were rejected.
+// The list of all payments and corrections of a book, including those that wait for approval or were rejected.
 import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
 import { findFormat } from '../../../downloads/download';
@@ -29,13 +29,14 @@ const filters = {
 } satisfies Record<string, Selection>;
 const filterNames = Object.keys(filters) as (keyof typeof filters)[];
 
+/** Whether the address has one of this list's filters, other than "all". */
 export const asksForPayments = ({ address }: MemberVisit): boolean =>
   filterNames.some((name) => name !== 'all' && name === address.searchParams.get('show'));
 
 export async function payments(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;
-  const show = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
-  const { rows, limit } = await loadPayments(visit, book, filters[show]);
+  const filterName = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
+  const { rows, limit } = await loadPayments(visit, book, filters[filterName]);
   const { nodes } = rows;
   const title = t('money.tabs.payments');
   return withHeader(
@@ -65,13 +66,13 @@ async function loadPayments(visit: MemberVisit, book: Book, filter: Selection) {
   const isSearch = Boolean(visit.address.searchParams.get('q')?.trim());
   if (findFormat(visit.address) && !isSearch) return { rows: await beginLatestFirst(visit, book, filter) };
   const { rows, limit } = await loadItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
-  // With a `limit`, the list stays in the order in which it was loaded.
+  // `limit` is set if the list was too long to sort or the search found too many names. It is then not sorted here.
   const items = await withWhoApproves(visit, book.id, rows.nodes);
   const nodes = limit ? items : items.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
   return { rows: { ...rows, nodes }, limit };
 }
 
-/** The entries that wait for a second person, so that whoever made one finds it beside the cash book. */
+/** The table of entries that wait for approval. It stands above the cash book, which does not have them yet. */
 export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -104,7 +105,7 @@ const signs = { in: '+', out: '−' };
 export const getReference = ({ reference }: Pick<Item, 'reference'>) =>
   reference === noReference ? undefined : reference;
 
-/** The reference and the reason, without a repeat: an expense from a bank's list has the bank's text as both. */
+/** Returns the reference and the reason of an item. If they are the same, as after a bank import, it returns one. */
 export const getTexts = (item: Pick<Item, 'reference' | 'reason'>) => uniq([getReference(item), item.reason]);
 
 function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item[]): TableColumns<Item> {
@@ -138,7 +139,10 @@ function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item
   };
 }
 
-/** Payments have a sign. What was reversed is struck out, if its reversal is in the list to give the amount. */
+/**
+ * Shows the amount, with a sign if it is a payment. A reversed item has an amount of zero. It shows the amount of its
+ * reversal, struck out, if that reversal is in the list.
+ */
 function showAmount({ format }: MemberVisit, item: Item, listedItems: readonly Item[]) {
   if (isZero(item.amount)) {
     const reversal = listedItems.find(({ undoes, status }) => undoes?.id === item.id && status === 'POSTED');
@@ -162,18 +166,23 @@ function showStatus({ t, linkTo }: MemberVisit, item: Item) {
   );
 }
 
-const isMoney = (account: string | null): boolean => /^(bank|cash|mobile)$/.test(account ?? '');
+const isMoneyAccount = (account: string | null): boolean => /^(bank|cash|mobile)$/.test(account ?? '');
 
-/** The way in which an item moves money, as the cash book counts it. Withheld tax and opening balances move none. */
+/**
+ * Returns whether the item brings money in or out, as the cash book counts it. Returns undefined for withheld tax,
+ * opening balances, and transfers between two accounts that hold money.
+ */
 function findDirection(item: Item): 'in' | 'out' | undefined {
   const { kind, through, fromAccount, toAccount } = item;
   if (!through) return undefined;
   if (kind !== 'TRANSFER') return findDirectionByKind(item);
-  if (isMoney(fromAccount)) return isMoney(toAccount) ? undefined : 'out';
-  return isMoney(toAccount) && fromAccount !== 'reserve' && fromAccount !== 'loss' ? 'in' : undefined;
+  if (isMoneyAccount(fromAccount)) return isMoneyAccount(toAccount) ? undefined : 'out';
+  return isMoneyAccount(toAccount) && fromAccount !== 'reserve' && fromAccount !== 'loss' ? 'in' : undefined;
 }
 
-/** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
+/**
+ * The cells of the download. "Money in" and "Money out" have only payments that count, so that they can be added up.
+ */
 export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
   const getCountedAmount = (item: Item, direction: 'in' | 'out') =>

@@ -1,4 +1,4 @@
-// Money that was moved between the book's own accounts.
+// The form that records a transfer between two of the book's own accounts, such as from the cash box to the bank.
 import { Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
