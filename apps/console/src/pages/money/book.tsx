@@ -46,7 +46,11 @@ const document = graphql(`
 
 export type Book = Awaited<ReturnType<typeof loadBook>>;
 
-/** @throws Withheld if the viewer may not see the book */
+/**
+ * Loads what all pages of a book need: its owner, its categories, the viewer's rights, and links to its pages.
+ * @param consortium the id of the consortium whose book it is; undefined for the association's book
+ * @throws Withheld if the viewer may not see the book
+ */
 export async function loadBook(visit: MemberVisit, consortium: string | undefined) {
   const { t } = visit;
   const id = consortium ?? 'association';
@@ -61,10 +65,10 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
   const back = [linkTo(), t('money.title')] as const;
   return {
     id,
-    /** Absent for the association's own book. */
+    /** The id of the consortium whose book it is. It is undefined for the association's own book. */
     consortium,
     name: title,
-    /** The consortium's own record among the enterprises. */
+    /** A consortium is also registered as an enterprise. This is the id of that enterprise. */
     ownerId: enterprise?.id,
     /** The largest expense that a consortium's officers may make now. */
     mostForExpense: spending?.mostForExpense,
@@ -73,8 +77,8 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     nameCategory: (account: string) =>
       categoryName(t, account, categories?.find((category) => category.account === account)?.name),
     /**
-     * A consortium's book is kept by its elected officers. The association's officers may record too while it has fewer
-     * than two of them, and after it is dissolved.
+     * Whether the viewer may record entries. A consortium's book is kept by its elected officers. The association's
+     * officers may record too while the consortium has fewer than two bookkeepers, and after it is dissolved.
      */
     mayRecord:
       bookkeeperIds.includes(visit.who.me?.person?.id) ||
@@ -83,7 +87,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     isFounding: Boolean(consortium) && bookkeeperIds.length === 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
     linkTo,
-    /** A link to one of its pages, with its text. */
+    /** Renders a link to one of the book's pages. */
     link: (page: string, text: Key) => <a href={linkTo(page)}>{t(text)}</a>,
     /** For a page's header: the way back to the book, or to one of its tabs. */
     back,
@@ -101,7 +105,10 @@ export interface InBook {
   readonly book: Book;
 }
 
-/** A page of a consortium's book names the consortium below its heading, and uses the texts for a consortium. */
+/**
+ * Wraps a page of a consortium's book, so that it names the consortium below its heading and uses the texts for a
+ * consortium. A page of the association's book is returned unchanged.
+ */
 export function namingOwner({ consortium: id, name: title }: Book, page: PageContent): PageContent {
   if (!id) return page;
   const body = (
@@ -128,7 +135,10 @@ const tabPaths = {
 };
 type Tab = keyof typeof tabPaths;
 
-/** A viewer whose permit is limited to a period gets two tabs. The others show what is open today. */
+/**
+ * Lists the tabs that the viewer gets. An auditor whose permit is limited to a period gets only two, because the other
+ * tabs show what is open today.
+ */
 const listTabs = (visit: MemberVisit): readonly Tab[] =>
   hasLimitedPermit(visit) ? ['cashBook', 'statement'] : (Object.keys(tabPaths) as Tab[]);
 
@@ -137,7 +147,7 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { consortium, name, currency, toApproveCount } = book;
-  // Few consortia charge dues, so theirs are under "More".
+  // Few consortia charge dues. So a consortium has a link to its dues under "More", and the tab only while it is open.
   const tabs = listTabs(visit)
     .filter((listedTab) => !consortium || listedTab !== 'dues' || listedTab === tab)
     .map((listedTab) => ({
@@ -163,7 +173,7 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   );
 }
 
-/** The daily work has buttons. "More" has rare entries, lists and settings that no tab leads to. */
+/** The buttons for the daily work, and the menu "More" with rare entries, lists and settings that no tab leads to. */
 function Actions({ book }: InBook) {
   const { t, linkTo } = useMemberVisit();
   const { consortium } = book;
@@ -191,7 +201,7 @@ function Actions({ book }: InBook) {
   );
 }
 
-/** A link with more parameters. Those without a value are left out. */
+/** Adds parameters to a link. Parameters without a value are left out. */
 export function withQuery(link: string, values: Readonly<Record<string, string | undefined>>): string {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(values)) {

@@ -29,7 +29,10 @@ import { statementPage } from './year/statement';
 type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageContent | undefined>;
 type BookPages = Readonly<Record<string, BookPage>>;
 
-/** The cash book. Programs download the open items at this address, and saved links filter the payments. */
+/**
+ * The first page of a book, which is normally the cash book. A download at this address has the open items, because
+ * other programs fetch them here. An address with a filter of payments shows the payments, for saved links.
+ */
 const firstPage: BookPage = (visit, book) => {
   if (isDownload(visit)) return openItemsFile(visit, book);
   return asksForPayments(visit) ? payments(visit, book) : cashBook(visit, book);
@@ -55,7 +58,7 @@ const forms: BookPages = {
   transfer,
   categories,
   entry: ownEntry('entry'),
-  // Saved links lead to the same form, with fewer categories.
+  // These four paths exist for saved links. They show the same form as `entry`, with fewer categories.
   surplus: ownEntry('surplus', 'revenue:overage'),
   shortfall: ownEntry('shortfall', 'expense:shortfall'),
   expense: ownEntry('expense', 'expense'),
@@ -70,7 +73,7 @@ const associationForms: BookPages = {
 
 /** The pages that the viewer may open in this book, by their paths. */
 function listPages(book: Book): BookPages {
-  // Saved links to a consortium's forms stay open to all who read its book.
+  // A consortium's forms open for everybody who may read its book, so that saved links keep working.
   if (book.consortium) return { ...lists, ...forms, lend };
   return book.mayRecord ? { ...lists, ...forms, ...associationForms } : lists;
 }

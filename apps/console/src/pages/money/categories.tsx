@@ -6,13 +6,14 @@ import { useVisit, type MemberVisit } from '../../visit';
 import type { Book } from './book';
 import { withHeader } from '../../parts/page-content';
 
-/** Leaves out the categories that are booked automatically: dues, joining fees and the differences of payments. */
-const listChosenByHand = (book: Book) =>
+/** Lists the categories that a person can choose. Dues, joining fees and differences are booked automatically. */
+const listSelectableCategories = (book: Book) =>
   book.categories.filter(({ account }) => !/:(dues|joining_fees|exchange|differences)$/.test(account));
 
 /**
- * The categories that people choose from, by their accounts.
- * @param prefix the beginning of their accounts. Without it, each name says whether it is income or an expense.
+ * Returns the options for a choice of categories: their labels by their accounts.
+ * @param prefix limits the options to accounts that begin with it, such as "expense". Without a prefix, each label says
+ * whether the category is income or an expense.
  */
 export function listCategories({ t }: MemberVisit, book: Book, prefix = ''): Record<string, string> {
   const getLabel = (account: string): string => {
@@ -20,7 +21,7 @@ export function listCategories({ t }: MemberVisit, book: Book, prefix = ''): Rec
     if (prefix) return name;
     return t(account.startsWith('expense') ? 'money.categories.expense' : 'money.categories.income', { name });
   };
-  const options = listChosenByHand(book)
+  const options = listSelectableCategories(book)
     // A hidden category is offered only if the prefix is its whole account.
     .filter(({ account, isHidden }) => account.startsWith(prefix) && (!isHidden || account === prefix))
     .map(({ account }) => ({ account, label: getLabel(account) }))
@@ -28,7 +29,9 @@ export function listCategories({ t }: MemberVisit, book: Book, prefix = ''): Rec
   return Object.fromEntries(options.map(({ account, label }) => [account, label]));
 }
 
-/** The name of an account has no digits or capitals, so a new one gets twelve random small letters. */
+/**
+ * Generates the account name for a new category. Such names allow no digits or capitals, so it has only small letters.
+ */
 function generateAccountName(): string {
   const letterCodes = randomBytes(12).map((byte) => 'a'.charCodeAt(0) + (byte % 26));
   return `own_${String.fromCharCode(...letterCodes)}`;
@@ -56,12 +59,13 @@ function CategoryForm({ book, category }: { readonly book: Book; readonly catego
 export function categories(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const newName = generateAccountName();
-  const sides = {
+  // The choice between expense and income also sends the account of the new category.
+  const accountOptions = {
     [`expense:${newName}`]: t('money.entryKinds.EXPENSE'),
     [`revenue:${newName}`]: t('money.entryKinds.INCOME'),
   };
   const listForms = (prefix: string) =>
-    listChosenByHand(book).map(
+    listSelectableCategories(book).map(
       (category) => category.account.startsWith(prefix) && <CategoryForm book={book} category={category} />,
     );
   return withHeader(
@@ -74,7 +78,7 @@ export function categories(visit: MemberVisit, book: Book) {
           values={{ book: book.consortium, isNew: 'true' }}
         >
           <Input name="name" required />
-          <Input name="account" label={t('common.type')} options={sides} type="radio" required />
+          <Input name="account" label={t('common.type')} options={accountOptions} type="radio" required />
         </Form>
       </Card>
       <Card title={t('year.parts.expenses')}>{listForms('expense')}</Card>

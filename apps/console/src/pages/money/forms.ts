@@ -1,5 +1,6 @@
-// The mutations that the money pages' forms may send. Before one is sent, its `checks` complete or refuse the form, and
-// its `questions` ask the person to confirm what looks like a mistake.
+// The mutations that the money pages' forms may send. Before a form is sent, its `checks` complete or refuse it, and
+// its `questions` ask the person to confirm what looks like a mistake. `replacesRecord` marks a form that saves a whole
+// record. The server then keeps what other people changed in that record while the form was open.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
@@ -13,6 +14,7 @@ import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
 import { requireNoteOnDoubts } from './year/close';
 
+/** These checks let a correction keep the time of day and the attachment of the entry that it corrects. */
 const keepRecorded = [keepRecordedMoment, keepRecordedPaper];
 
 export const moneyForms = [

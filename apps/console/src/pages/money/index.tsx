@@ -10,7 +10,10 @@ import { route, needsId } from '../../page';
 const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
   part === 'correct' ? correctionPage(visit, id) : itemPage(visit, id);
 
-/** `/money`: a member's account or, for people who keep them, the books. A consortium's are at `/money/<its id>`. */
+/**
+ * `/money` shows a member its own account, and shows a bookkeeper the association's book. The book of a consortium is
+ * at `/money/<id of the consortium>`.
+ */
 export const money = route(
   { confirm, items: needsId(itemOrCorrection), batches: needsId(batchPage) },
   (visit, part?: string, rest?: string) => {

@@ -10,7 +10,7 @@ interface TillProps {
   readonly value?: (typeof tills)[number];
 }
 
-/** Asks where money is kept. Without it, the API books a payment into the bank. */
+/** The field that chooses a till. If a form has no such field, the API books its payment into the bank account. */
 export function TillField({ name, label, value = 'BANK', ...attributes }: TillProps) {
   const { t } = useVisit();
   return (

@@ -1,4 +1,5 @@
-// A member's record for a lender, at /records/<member>.
+// The page at /records/<member>. It shows a member's payment record, which says how reliably the member paid its bills.
+// The member issues the record itself, and can hand it to a lender on paper or as a file.
 import { Card, Columns, EmptyState, Form, Input, LinkButton, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, type MemberVisit } from '../../../visit';
@@ -54,7 +55,7 @@ function OwnForms({ enterpriseId, record, consortia }: Props) {
 async function lenderPage(visit: MemberVisit, id: string): Promise<PageContent> {
   const { t, linkTo, query, who } = visit;
   const { paymentRecord: record, consortia } = await query(recordDocument, { id });
-  const isOwn = who.me?.enterprises.some((firm) => firm.id === id);
+  const isViewersEnterprise = who.me?.enterprises.some((firm) => firm.id === id);
   const title = t('record.lender.title');
   const actions = record && (
     <LinkButton href={linkTo('records', id, 'file')} look="primary" icon="download">
@@ -65,10 +66,10 @@ async function lenderPage(visit: MemberVisit, id: string): Promise<PageContent> 
     <>
       <div class="no-print stack">
         <PageHeader title={title} actions={actions} />
-        {!isOwn && !record && <EmptyState icon="paper" title={t('record.lender.notShown')} />}
+        {!isViewersEnterprise && !record && <EmptyState icon="paper" title={t('record.lender.notShown')} />}
       </div>
       {record && <LenderSheet record={record} />}
-      {isOwn && (
+      {isViewersEnterprise && (
         <div class="no-print">
           <OwnForms enterpriseId={id} record={record} consortia={consortia?.nodes ?? []} />
         </div>
@@ -78,6 +79,7 @@ async function lenderPage(visit: MemberVisit, id: string): Promise<PageContent> 
   return { title, body };
 }
 
+/** Returns the page of a member's payment record. At /records/<member>/file, it returns the record as a JSON file. */
 export async function lenderRecord(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
   if (part !== 'file') return lenderPage(visit, id);
   const { paymentRecordFile } = await visit.query(fileDocument, { id });

@@ -1,3 +1,4 @@
+// The queries of a member's payment record, with which the member shows a lender how reliably it paid its bills.
 import { graphql, type ResultField } from '../../../api/graphql';
 
 export const recordDocument = graphql(`

@@ -1,4 +1,4 @@
-// A member's record for a lender, as it is printed.
+// The printed sheet of a member's payment record, with which the member shows a lender how reliably it paid its bills.
 import { Columns, Facts, PrintSheet, Table } from '../../../components';
 import { verifierPath } from '../../../look/assets';
 import { reliabilityInWords } from '../../../parts/members/record-in-brief';
@@ -9,7 +9,8 @@ import type { PaymentRecord } from './lender.query';
 
 type Figures = PaymentRecord['figures'];
 
-const marks = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isExcused'] as const;
+/** The flags of a bill that the sheet names below the bill's due date. */
+const billFlags = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isExcused'] as const;
 
 function Bills({ bills, currency }: Figures) {
   const { t, format } = useVisit();
@@ -29,7 +30,7 @@ function Bills({ bills, currency }: Figures) {
         due: {
           label: t('invoices.due'),
           value: ({ dueAt }) => format.dayAndYear(lastMomentBefore(dueAt)),
-          note: (bill) => joinWithCommas(...marks.map((mark) => (bill[mark] ? t(`record.marks.${mark}`) : null))),
+          note: (bill) => joinWithCommas(...billFlags.map((flag) => (bill[flag] ? t(`record.marks.${flag}`) : null))),
         },
         payments: {
           label: t('record.lender.payments'),
@@ -57,6 +58,7 @@ function Totals(figures: Figures) {
   const visit = useVisit();
   const { t, format } = visit;
   const { currency, daysLate, reliability } = figures;
+  // `Facts` shows pairs of a label and a value, and leaves out a pair without a value.
   const toFact = (name: AmountName) =>
     [t(`record.totals.${name}`), figures[name] && { amount: figures[name], currency }] as const;
   return (
@@ -82,15 +84,15 @@ function Totals(figures: Figures) {
 export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
   const { t, format, address } = useVisit();
   const { association, member, registrationNumber, memberNumber, memberships, figures, sequence } = record;
-  const period = (start: string, end: string) => `${format.dayAndYear(start)} – ${format.dayAndYear(end)}`;
-  const spans = memberships.map(({ startsAt, endsAt }) =>
-    endsAt ? period(startsAt, endsAt) : t('record.lender.since', { day: format.dayAndYear(startsAt) }),
+  const formatPeriod = (start: string, end: string) => `${format.dayAndYear(start)} – ${format.dayAndYear(end)}`;
+  const membershipPeriods = memberships.map(({ startsAt, endsAt }) =>
+    endsAt ? formatPeriod(startsAt, endsAt) : t('record.lender.since', { day: format.dayAndYear(startsAt) }),
   );
   return (
     <PrintSheet
       from={association}
       title={t('record.lender.of', { member })}
-      details={period(figures.startsAt, figures.issuedAt)}
+      details={formatPeriod(figures.startsAt, figures.issuedAt)}
       footer={
         <small>
           {t('record.lender.howToCheck', { address: address.origin + verifierPath })} <code>{record.key}</code>{' '}
@@ -101,7 +103,7 @@ export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
       <Facts
         of={[
           [t('record.lender.number'), registrationNumber ?? memberNumber],
-          [t('record.lender.membership'), spans.join('; ')],
+          [t('record.lender.membership'), membershipPeriods.join('; ')],
         ]}
       />
       <Totals {...figures} />

@@ -1,4 +1,5 @@
-// A member's own page: what it has to pay, where, and what happened on its account.
+// A member's own money page. It shows which bills the member has to pay, where to pay them, and the history of the
+// member's account.
 import { days } from '@jointly/kernel';
 import { partition } from 'es-toolkit';
 import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
@@ -25,10 +26,11 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const bills = enterprise?.bills ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
   const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
-  // The API lists the latest entry first, and `withJoinedSteps` needs the earliest first.
+  // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
+  // earliest entry first, but the API and the table have the latest entry first.
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const consortiumList = consortia?.nodes ?? [];
-  const papers = (
+  const headerButtons = (
     <>
       {linksToBooks(visit, consortiumList)}
       <LinkButton href={linkAs(firm.id, 'invoices')}>{t('invoices.title')}</LinkButton>
@@ -36,7 +38,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
     </>
   );
   return withHeader(
-    { title: t('money.title'), note: firm.name, actions: papers, isNarrow: true },
+    { title: t('money.title'), note: firm.name, actions: headerButtons, isNarrow: true },
     <>
       {nodes
         .filter((entry) => isCreditWrittenOff(visit, entry))
@@ -66,15 +68,15 @@ const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }:
   isAboveZero(item?.amount) &&
   Date.parse(format.now) - Date.parse(at) < days(90);
 
-/** Dues are known by their title. A joining fee and an opening balance also say what they are. */
+/** Returns the name of a bill, which says what it is for. A joining fee and an opening balance also name their kind. */
 function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
   const kindName = (kind === 'JOINING_FEE' || kind === 'OPENING') && visit.t(`money.entryKinds.${kind}`);
   return joinWithCommas(kindName, billFor(visit, bill)) || visit.t('money.entryKinds.CHARGE');
 }
 
 /**
- * The sum, and below it the bills with the earliest due date first. All are owed to the association, or all to
- * consortia.
+ * Shows the total of the bills, and lists them with the earliest due date first. Either all of the bills are owed to
+ * the association, or all are owed to consortia.
  */
 function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
@@ -111,7 +113,7 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   );
 }
 
-/** A balance below zero is what the member still gets. */
+/** Says that the member has no open bills. A balance below zero is shown as money that the member is owed. */
 function NothingToPay({ balance }: { balance: Money | undefined }) {
   const { t, format } = useVisit();
   return (
@@ -146,7 +148,8 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
     balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },
     report: {
       label: t('money.reportProblem'),
-      // Only a debt has a due date. What lowers one, such as a credit note, is disputed with its bill.
+      // Only a debt can be disputed, and only a debt has a due date. A member that disagrees with a credit note
+      // disputes the bill that the credit note lowers.
       cell: ({ item }) =>
         item?.dueAt && !item.paidAt && <a href={linkAs(firm.id, 'disputes', item.id)}>{t('money.reportProblem')}</a>,
       place: 'end',

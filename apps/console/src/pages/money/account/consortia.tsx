@@ -1,4 +1,5 @@
-// A member's accounts in the books of consortia, and the way to these books for their officers.
+// A consortium keeps a book of accounts of its own. This file has the parts of a member's money page about such books:
+// the member's account in each book, and the links for the consortium's officers.
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Card, LinkButton } from '../../../components';
@@ -25,7 +26,10 @@ interface Consortium {
   readonly viewerRoles: readonly string[];
 }
 
-/** What the consortium owes the firm, with its statement of account. Null if they have had no dealings. */
+/**
+ * Returns a card that links to the firm's statement of account in a consortium's book, and says what the consortium
+ * owes the firm, if anything. Returns null if the account has no entries, or if the viewer may not see it.
+ */
 export async function loadConsortiumAccountCard(
   { t, format, query, linkAs }: MemberVisit,
   firm: Firm,

@@ -1,3 +1,4 @@
+// A payment notice is a member's report that it has paid a bill. An officer checks it before the payment is recorded.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 

@@ -26,7 +26,7 @@ export function ReportPayments({ bills }: { readonly bills: readonly Bill[] }) {
   );
 }
 
-/** The state of the member's report about one bill, with the forms that this state allows. */
+/** Shows the status of the member's report about one bill, with the forms that this status allows. */
 function ReportOfBill(bill: Bill) {
   const { t, format } = useVisit();
   const { id: itemId, name, paymentNotice: notice } = bill;
@@ -51,6 +51,9 @@ function ReportOfBill(bill: Bill) {
   );
 }
 
+/**
+ * The form that corrects an open report. The hidden field `recordedPaper` keeps the receipt unless a new one is sent.
+ */
 function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly notice: PaymentNotice }) {
   const { t } = useVisit();
   const { amount, paidAt, through, reference, evidence } = notice;

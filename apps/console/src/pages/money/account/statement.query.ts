@@ -1,4 +1,5 @@
-// Loads the account of a member or supplier for the book and the period that the address names.
+// Loads the statement of account of a member or supplier. The page's address names the period and the book. A book is
+// the set of accounts of the association or of one consortium.
 import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
@@ -125,7 +126,7 @@ const continuationDocument = graphql(
 
 type StatementLine = ResultOf<typeof pageFields>['nodes'][number];
 
-/** The first row has only the balance brought forward. */
+/** A row of the statement. The first row has only the balance brought forward. `what` is the name of the row. */
 export type Row = Partial<StatementLine> & Pick<StatementLine, 'datedAt' | 'balance'> & { readonly what: string };
 
 const issuerDocument = graphql(
@@ -144,14 +145,15 @@ const issuerDocument = graphql(
   [sealFields],
 );
 
-/** The consortium whose book it is; null for the association's own. */
+/** Returns the id of the consortium whose book the address names, or null for the association's own book. */
 export const readBookId = ({ address }: MemberVisit): string | null => address.searchParams.get('book') || null;
 
 export type Issuer = Awaited<ReturnType<typeof loadIssuer>>;
 
-/** The name of the book's owner, and the checkpoint that seals its statements. */
+/** Loads the name of the book's owner, and the checkpoint of the log that is printed on a statement as its seal. */
 export async function loadIssuer(visit: MemberVisit) {
   const book = readBookId(visit);
+  // The query requires an id. For the association's book it skips the owner, so "-" is only a placeholder.
   const { owner, checkpoint } = await visit.query(issuerDocument, { book: book ?? '-', isConsortium: book !== null });
   return { name: owner && 'title' in owner ? owner.title : visit.who.association?.name, checkpoint };
 }
@@ -159,14 +161,19 @@ export async function loadIssuer(visit: MemberVisit) {
 export type Statement = NonNullable<Awaited<ReturnType<typeof loadStatement>>>;
 
 /**
- * The balance brought forward, and the lines after it. Undefined if the viewer may not see the account.
- * @param page where to begin a page of 100 lines; absent for all lines
+ * Loads the party's name and the rows of its statement: the balance brought forward, and then the lines of the period.
+ * Returns undefined if the viewer may not see the account.
+ * @param page the cursor after which a page of 100 lines begins. Without a page, all lines are loaded.
  */
 export async function loadStatement(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
   const { t, format, who } = visit;
   const { start, end } = readPeriod(visit);
   const variables = { id, book: readBookId(visit), start, end };
-  const { node, memberStatement, before } = await visit.query(startDocument, {
+  const {
+    node,
+    memberStatement,
+    before: linesBeforePeriod,
+  } = await visit.query(startDocument, {
     ...variables,
     after: page?.after ?? null,
     hasStart: start !== null,
@@ -183,13 +190,14 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
     pageInfo = nextPage.pageInfo;
   }
   const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
-  const [first] = lines;
-  // The balance brought forward is the one before the first line or, without lines, the last one before the period.
-  const balance = first
-    ? subtract(first.balance, first.amount)
-    : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
+  const [firstLine] = lines;
+  // The balance brought forward is the balance before the first line. If the period has no lines, it is the last
+  // balance before the period.
+  const balance = firstLine
+    ? subtract(firstLine.balance, firstLine.amount)
+    : (linesBeforePeriod?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
   const isFirstPage = !page?.after;
-  const datedAt = isFirstPage && start ? start : (first?.datedAt ?? format.now);
+  const datedAt = isFirstPage && start ? start : (firstLine?.datedAt ?? format.now);
   const nodes: [Row, ...Row[]] = [
     { what: t('print.broughtForward'), balance, datedAt },
     ...lines.map((line) => ({ ...line, what: entryName(t, line) })),

@@ -13,7 +13,10 @@ import { Seal } from '../../../parts/print/seal';
 import { readBookId, loadIssuer, loadStatement, type Issuer, type Row, type Statement } from './statement.query';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 
-/** The account of a member or supplier for a period, to print. A sheet has 100 lines, and the next one continues it. */
+/**
+ * The printable statement of account of a member or supplier for a period. A page has 100 lines, and the next page
+ * continues it. A download has all lines.
+ */
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, address } = visit;
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
@@ -21,16 +24,17 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
   if (!account) return undefined;
   // A member may read its own account in a consortium's book, but not the book.
   const back = visit.firm?.id === id ? ([visit.linkTo('money'), t('money.title')] as const) : backToBook(visit);
-  const printed = printPage(
+  const pageToPrint = printPage(
     { back, title: account.name, actions: <DownloadMenu /> },
     <>
       <PeriodForm />
       <StatementSheet of={account} issuer={issuer} />
     </>,
   );
-  return { ...printed, title: t('print.statementTitle') };
+  return { ...pageToPrint, title: t('print.statementTitle') };
 }
 
+/** Returns the address and the text of the link back to the book that the statement is from. */
 export function backToBook(visit: MemberVisit) {
   const book = readBookId(visit);
   return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
@@ -102,7 +106,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Row> {
       isRecordedOnOtherDay && t('print.recordedOn', { day: format.shortDay(at) }),
     );
   };
-  // Nothing is left of a payment that was reversed, and it has no receipt.
+  // A payment that was reversed has an amount of zero, and no receipt.
   const linkToReceipt = ({ item }: Row) =>
     item?.paidAt && !isZero(item.amount) ? linkTo('print', 'receipt', item.id) : undefined;
   return {

@@ -1,4 +1,5 @@
-// The statements of all members, to print in parts. Each begins a new sheet.
+// The page that prints the statements of account of all members. Each statement begins a new sheet. If they are too
+// long for one page, the parameter `skip` says how many members the earlier pages have covered.
 import { intersection, union } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
@@ -24,7 +25,7 @@ const document = graphql(`
 const mostLines = 1_200;
 
 /** The head and the foot of a sheet take as much room as this many lines. */
-const linesAround = 5;
+const linesForHeadAndFoot = 5;
 
 /** A member without a line in the period and without a balance gets no sheet. */
 const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0].balance);
@@ -36,21 +37,24 @@ async function loadMembers(visit: MemberVisit): Promise<string[]> {
   const { trialBalance } = await visit.query(document, { book: readBookId(visit) });
   if (!trialBalance) throw new Withheld();
   // A member's account is called "party:<its id>".
-  const members = trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
-  const byName = (await enterprisesByName(visit, { membership: null })).map(({ id }) => id);
-  // Those that the viewer can't find in the register come last.
-  return union(intersection(byName, members), members);
+  const memberIds = trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
+  const idsSortedByName = (await enterprisesByName(visit, { membership: null })).map(({ id }) => id);
+  // Members that the viewer can't find in the register of enterprises come last.
+  return union(intersection(idsSortedByName, memberIds), memberIds);
 }
 
-/** The statements from the member at `start` on, and the index of the first member that did not fit. */
-async function loadSheets(visit: MemberVisit, members: readonly string[], start: number) {
+/**
+ * Loads as many statements as fit on a page, beginning with the member at the index `start`. `end` is the index of the
+ * first member that did not fit.
+ */
+async function loadSheets(visit: MemberVisit, memberIds: readonly string[], start: number) {
   const sheets: Statement[] = [];
   let end = start;
   let lineCount = 0;
-  for (const memberId of members.slice(start)) {
+  for (const memberId of memberIds.slice(start)) {
     if (lineCount >= mostLines) break;
     const statement = await loadStatement(visit, memberId);
-    lineCount += (statement?.nodes.length ?? 0) + linesAround;
+    lineCount += (statement?.nodes.length ?? 0) + linesForHeadAndFoot;
     if (statement && needsSheet(statement)) sheets.push(statement);
     end++;
   }
@@ -59,16 +63,18 @@ async function loadSheets(visit: MemberVisit, members: readonly string[], start:
 
 export async function statements(visit: MemberVisit): Promise<PageContent> {
   const { t, address } = visit;
-  const [members, issuer] = await Promise.all([loadMembers(visit), loadIssuer(visit)]);
-  const skipped = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
-  const { sheets, end } = await loadSheets(visit, members, skipped);
-  const next = end < members.length && withParameter(visit, 'skip', `${end}`);
+  const [memberIds, issuer] = await Promise.all([loadMembers(visit), loadIssuer(visit)]);
+  const skippedCount = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
+  const { sheets, end } = await loadSheets(visit, memberIds, skippedCount);
+  const nextPageLink = end < memberIds.length && withParameter(visit, 'skip', `${end}`);
   return printPage(
     {
       back: backToBook(visit),
       title: t('print.allStatements'),
       note: t('print.statementCount', { count: sheets.length }),
-      actions: next && <LinkButton href={next}>{t('print.nextMembers', { count: members.length - end })}</LinkButton>,
+      actions: nextPageLink && (
+        <LinkButton href={nextPageLink}>{t('print.nextMembers', { count: memberIds.length - end })}</LinkButton>
+      ),
     },
     <>
       <PeriodForm />

@@ -13,8 +13,8 @@ import { joinWithCommas } from '../../../texts/join';
 import { withHeader } from '../../../parts/page-content';
 
 /**
- * `/disputes`: all disputes, or one of them, found by its own id or by that of the disputed line. A line is what a
- * member can dispute: an item of its account, a booking or its part in a sale.
+ * `/disputes` lists all disputes. `/disputes/<id>` shows one dispute, where the id is that of the dispute or of the
+ * disputed line. A line is what a member can dispute: an item of its account, a booking or its part in a sale.
  */
 export const dispute: Page = async (visit, id) => {
   const { t, format, linkTo, firm } = visit;
@@ -57,17 +57,17 @@ export const dispute: Page = async (visit, id) => {
   );
 };
 
-/** The dispute itself, or the latest one about this line. */
+/** Returns the node if it is a dispute. If the node is a line, it returns the latest dispute about that line. */
 function findDispute(node: DisputeOrLine, id: string, firm: Firm | undefined): Dispute | undefined {
   if (node.__typename === 'Dispute') return node;
   if (node.__typename === 'AccountItem') return node.lastDispute ?? undefined;
-  return listDisputesNearLine(node)?.findLast(
+  return listDisputesOfAction(node)?.findLast(
     ({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id),
   );
 }
 
-/** The disputes of the joint action that a booking or a sale belongs to. They can be about other lines too. */
-function listDisputesNearLine(node: DisputeOrLine): readonly Dispute[] | undefined {
+/** Lists all disputes of the joint action that a booking or a sale belongs to, including those about other lines. */
+function listDisputesOfAction(node: DisputeOrLine): readonly Dispute[] | undefined {
   if (node.__typename === 'Booking') return node.asset?.disputes;
   return node.__typename === 'JointSale' ? node.disputes : undefined;
 }

@@ -56,7 +56,7 @@ const batchDisputesDocument = graphql(`
   }
 `);
 
-/** The disputes about dues and opening items. They belong to no joint action, so they have a query of their own. */
+/** Loads the disputes about dues and opening balances. They belong to no joint action, so they have their own query. */
 async function loadBatchDisputes({ t, query }: MemberVisit): Promise<ListedDispute[]> {
   const { batchDisputes } = await query(batchDisputesDocument);
   return (batchDisputes ?? []).map(({ subject, ...dispute }) => ({

@@ -6,7 +6,9 @@ interface StatementsProps {
   readonly dispute: Dispute;
 }
 
-/** The status of a dispute, and all statements, the latest first. */
+/**
+ * Shows the status of a dispute, and a timeline with the proposed outcomes and the statements of the people involved.
+ */
 export function Statements({ dispute }: StatementsProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
@@ -29,6 +31,7 @@ export function Statements({ dispute }: StatementsProps) {
       </>
     ),
   }));
+  // An outcome that its own proposer turned down is described as withdrawn.
   const describeStatus = ({ status, proposedBy, decidedBy }: Dispute['outcomes'][number]): string =>
     status === 'TURNED_DOWN' && decidedBy && decidedBy.id === proposedBy?.id
       ? t('dispute.outcomeWithdrawn')

@@ -27,14 +27,15 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
 }
 
 /**
- * A person who is not involved proposes the outcome, the other side answers, and the member that opened the dispute can
- * withdraw it.
+ * Shows the forms for what the viewer can do in a dispute. A person who is not involved proposes the outcome. The other
+ * side answers with a statement. The member that opened the dispute can withdraw it.
  */
 export function Steps({ dispute }: { readonly dispute: Dispute }) {
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
   const openedByViewer = maySend(dispute, 'withdrawDispute');
-  // That member waits for the others, and a closed dispute waits for nobody: then no step is the next one.
+  // `steps` are shown as the next thing to do, and the steps in `also` are folded away. All steps are folded for the
+  // member that opened the dispute, who waits for the others, and in a closed dispute.
   const isFolded = openedByViewer || (status !== 'OPENED' && status !== 'MEDIATION');
   const offeredSteps = (['proposeDisputeOutcome', 'addDisputeStatement', 'withdrawDispute'] as const).filter((step) =>
     maySend(dispute, step),

@@ -1,4 +1,6 @@
-// One run of dues or one opening list: its approval, its lines with what is open, and how to take it back.
+// The page of one batch. A batch is a set of lines that are approved together: a run of dues, or an opening list with
+// the balances that a book begins with. Only a run has `dues`. The page shows the batch's approval and its lines, and
+// has the forms that correct it or take it back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, FoldedForm, Hidden, Input, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
@@ -79,7 +81,11 @@ interface Props {
   readonly batch: Batch;
 }
 
-/** @param leaverId a member that left before the period began. The form that takes its lines back is filled in. */
+/**
+ * Returns the page of the batch with this id.
+ * @param leaverId a member that left before the period of the dues began. If it is given, the form that takes lines
+ * back stands at the top, filled in for that member.
+ */
 export async function batchPage(visit: MemberVisit, id: string, leaverId?: string): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { node: batch } = await visit.query(document, { id });
@@ -88,8 +94,8 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   const props = { batch, book };
   const { dues, status, proposal, reason } = batch;
   const viewerDecides = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ?? false;
-  const toDecide = proposal && viewerDecides ? [proposal] : [];
-  const takeBack = book.mayRecord && !viewerDecides && <TakeBack {...props} leaverId={leaverId} />;
+  const proposalsToDecide = proposal && viewerDecides ? [proposal] : [];
+  const takeBackForm = book.mayRecord && !viewerDecides && <TakeBack {...props} leaverId={leaverId} />;
   const showsTotals = status === 'APPROVED' && (!dues || isAboveZero(batch.total));
   // Whoever decides on a new batch sees its lines in the proposal.
   const showsLines = status !== 'PROPOSED' || !viewerDecides;
@@ -105,18 +111,18 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       actions: <Actions {...props} />,
     },
     <>
-      <ProposalsToDecide all={toDecide} />
+      <ProposalsToDecide all={proposalsToDecide} />
       {proposal && !viewerDecides && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
       )}
       {reason && !batch.isWithdrawn && (
         <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
       )}
-      {leaverId && takeBack}
+      {leaverId && takeBackForm}
       {showsTotals && <Totals {...props} />}
       {showsLines && <Lines {...props} />}
       <MendRun {...props} />
-      {!leaverId && takeBack}
+      {!leaverId && takeBackForm}
     </>,
   );
   return namingOwner(book, page);
@@ -125,10 +131,12 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
 /** Says who entered the batch, and who approved or rejected it. */
 function describeDecisions({ t, format }: MemberVisit, { batch }: Props): string[] {
   const { proposedBy, decidedBy, status, isWithdrawn } = batch;
-  const entered = t('batch.enteredBy', { name: format.name(proposedBy) });
-  if (!decidedBy || isWithdrawn) return [entered];
-  const decided = t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', { name: format.name(decidedBy) });
-  return [entered, decided];
+  const enteredText = t('batch.enteredBy', { name: format.name(proposedBy) });
+  if (!decidedBy || isWithdrawn) return [enteredText];
+  const decidedText = t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
+    name: format.name(decidedBy),
+  });
+  return [enteredText, decidedText];
 }
 
 function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {

@@ -1,4 +1,5 @@
-// Charges dues: fill in the run, see what each member would pay, and send it for approval.
+// The page that charges dues. A run of dues charges all members for one period. The person fills in the terms of the
+// run, previews what each member would pay, and sends the run for approval.
 import { sortBy } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
@@ -45,28 +46,33 @@ const previewDocument = graphql(`
 type Preview = ResultField<typeof previewDocument, 'duesPreview'>;
 
 /**
- * Loads what the fields contain at first. `?like=<id>` repeats a run. Otherwise the form is for the period after the
- * latest one that was charged. The amounts are from that period's largest run, since a run for latecomers may have
- * lower ones.
+ * Loads the texts with which the fields begin. With `?like=<id>`, they repeat that run. Otherwise they are for the
+ * period after the latest one that was charged. The amounts are then from the largest run of that latest period, since
+ * a run for latecomers may have lower amounts.
  */
 async function loadInitialTexts(visit: MemberVisit, book: Book) {
   const runs = await loadDuesRuns(visit, book);
-  const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
-  const approved = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
-  const latest = sortBy(approved, [(run) => getTerms(run).periodEndsAt, ({ total }) => Number(total.amount)]).at(-1);
-  return repeated ? buildTextsRepeatingRun(visit, repeated) : buildTextsForNextPeriod(visit, latest?.dues ?? undefined);
+  const termsToRepeat = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
+  const approvedRuns = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
+  const latestRun = sortBy(approvedRuns, [(run) => getTerms(run).periodEndsAt, ({ total }) => Number(total.amount)]).at(
+    -1,
+  );
+  return termsToRepeat
+    ? buildTextsRepeatingRun(visit, termsToRepeat)
+    : buildTextsForNextPeriod(visit, latestRun?.dues ?? undefined);
 }
 
 export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, form, query } = visit;
   const classes = listClasses(visit, await loadClusters(visit));
-  const typed = form?.has('run.title') ? new Typed(visit, form, book.currency) : undefined;
-  const terms = typed && readTerms(typed, classes);
+  // If the preview button was pressed, `Typed` reads the sent fields and collects the errors of those it can't read.
+  const typedForm = form?.has('run.title') ? new Typed(visit, form, book.currency) : undefined;
+  const terms = typedForm && readTerms(typedForm, classes);
   const preview = terms && (await query(previewDocument, { book: book.consortium ?? null, terms })).duesPreview;
-  const texts = typed?.fields('run.') ?? (await loadInitialTexts(visit, book));
-  const fields = (
+  const texts = typedForm?.fields('run.') ?? (await loadInitialTexts(visit, book));
+  const termsForm = (
     <Card>
-      <VisitContext.Provider value={{ ...visit, refused: typed?.refused }}>
+      <VisitContext.Provider value={{ ...visit, refused: typedForm?.refused }}>
         <form method="post" encType="multipart/form-data" class="stack">
           <DuesFields texts={texts} classes={classes} currency={book.currency} />
           <Row>
@@ -86,13 +92,13 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
     preview ? (
       <Columns hasAside>
         <Stack>
-          <Summary book={book} preview={preview} values={toInputFields(visit, typed, terms)} />
+          <Summary book={book} preview={preview} values={toInputFields(visit, typedForm, terms)} />
           <Members members={preview.members} />
         </Stack>
-        {fields}
+        {termsForm}
       </Columns>
     ) : (
-      fields
+      termsForm
     ),
   );
 }

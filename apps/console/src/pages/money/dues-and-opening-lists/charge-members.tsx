@@ -1,4 +1,4 @@
-// Charges or credits chosen members one amount, beside their dues.
+// The page that charges or credits the same amount to each of the chosen members, apart from their dues.
 import { Checkbox, CheckboxList, Form, Input } from '../../../components';
 import { formerMembersByName, membersByName } from '../../../parts/pickers/members-by-name';
 import type { MemberVisit } from '../../../visit';
@@ -9,10 +9,11 @@ import { RunFields, buildTextsForNextPeriod } from './dues-terms';
 
 export async function chargeMembers(visit: MemberVisit, book: Book) {
   const { t, linkTo, refused } = visit;
-  const [members, former] = await Promise.all([membersByName(visit), formerMembersByName(visit)]);
+  const [members, formerMembers] = await Promise.all([membersByName(visit), formerMembersByName(visit)]);
   const categories = { 'revenue:dues': book.nameCategory('revenue:dues'), ...listCategories(visit, book) };
   // Once the API has refused the charge as a repeat, the form has a box to confirm that it is meant.
-  const isWarned = refused?.form.has('isRepeated') || refused?.reasons.some(({ path }) => path === 'isRepeated');
+  const wasRefusedAsRepeat =
+    refused?.form.has('isRepeated') || refused?.reasons.some(({ path }) => path === 'isRepeated');
   return formPage(
     { back: book.back, title: t('charges.title'), note: t('charges.help') },
     <Form
@@ -22,7 +23,7 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
       then={`${linkTo('money', 'batches')}/{id}`}
       done={t('money.forms.entry.done')}
     >
-      {isWarned && <Checkbox name="isRepeated">{t('charges.repeat')}</Checkbox>}
+      {wasRefusedAsRepeat && <Checkbox name="isRepeated">{t('charges.repeat')}</Checkbox>}
       <Input
         name="isCredit"
         label={t('common.type')}
@@ -39,7 +40,9 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
         </Checkbox>
       )}
       <CheckboxList name="memberIds" label={t('common.members')} options={members} />
-      {former.length > 0 && <CheckboxList name="memberIds" label={t('charges.former')} options={former} />}
+      {formerMembers.length > 0 && (
+        <CheckboxList name="memberIds" label={t('charges.former')} options={formerMembers} />
+      )}
     </Form>,
   );
 }

@@ -1,5 +1,6 @@
-// The fields of a run of dues: what they contain at first, and what they mean. A run charges all members for one
-// period. A class of members, by kind, size or cluster, can have a rate of its own in place of the general amount.
+// The fields for the terms of a run of dues, with the functions that fill them in and read them. A run charges all
+// members for one period. A class of members, by kind, size or cluster, can have a rate of its own in place of the
+// general amount.
 import { mapKeys } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { Field, FieldGroup } from '../../../components';
@@ -12,7 +13,7 @@ import type { Typed } from './typed';
 type Texts = Readonly<Record<string, string>>;
 type Run = NonNullable<Batch['dues']>;
 
-/** The classes that can have an amount of their own. Of two that fit a member, the earlier one here counts. */
+/** Lists the classes that can have their own rate. If a member is in two of them, the class listed first counts. */
 export const listClasses = (
   { t }: MemberVisit,
   clusters: readonly { readonly id: string; readonly name: string }[],
@@ -49,59 +50,68 @@ export function buildTextsRepeatingRun({ format }: MemberVisit, run: Run): Texts
 const inAMonth = (format: MemberVisit['format']): string =>
   Temporal.PlainDate.from(format.field(format.now)).add({ days: 30 }).toString();
 
-/** The texts of the fields for the period after the last run, with its amounts. Without a run, for this year. */
+/**
+ * Returns the texts of the fields for the period after the last run, with the same length and the same amounts. Without
+ * a last run, the period is the current calendar year.
+ */
 export function buildTextsForNextPeriod(visit: MemberVisit, lastRun: Run | undefined): Texts {
   const { t, format } = visit;
   const toDay = (at: string) => Temporal.PlainDate.from(format.field(at));
-  const first = lastRun ? toDay(lastRun.periodEndsAt) : toDay(format.now).with({ month: 1, day: 1 });
-  const length = lastRun ? toDay(lastRun.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
-  const lastDay = first.add(length).subtract({ days: 1 });
-  const isYear = first.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
+  const firstDay = lastRun ? toDay(lastRun.periodEndsAt) : toDay(format.now).with({ month: 1, day: 1 });
+  const periodLength = lastRun
+    ? toDay(lastRun.periodStartsAt).until(firstDay, { largestUnit: 'months' })
+    : { years: 1 };
+  const lastDay = firstDay.add(periodLength).subtract({ days: 1 });
+  const isCalendarYear = firstDay.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
   return {
     ...(lastRun && buildTextsRepeatingRun(visit, lastRun)),
-    'run.title': isYear ? t('dues.titleOfYear', { year: `${first.year}` }) : '',
-    'run.periodStartsAt.start': first.toString(),
+    'run.title': isCalendarYear ? t('dues.titleOfYear', { year: `${firstDay.year}` }) : '',
+    'run.periodStartsAt.start': firstDay.toString(),
     'run.periodEndsAt.end': lastDay.toString(),
     'run.dueAt.end': inAMonth(format),
   };
 }
 
 /** The rates of the classes whose fields are filled in, and then the general amount. */
-function readRates(typed: Typed, classes: Classes) {
+function readRates(typedForm: Typed, classes: Classes) {
   const rates: { readonly amount: { readonly amount: string; readonly currency: string } }[] = [];
   for (const { criterion, value, field } of listRateFields(classes)) {
-    const amount = typed.money(field);
+    const amount = typedForm.money(field);
     if (amount) rates.push({ [criterion]: value, amount });
   }
-  const generalAmount = typed.money('run.amount');
+  const generalAmount = typedForm.money('run.amount');
   if (generalAmount) rates.push({ amount: generalAmount });
   return rates;
 }
 
-/** The run for the API; undefined if a required field is empty or can't be read. */
-export function readTerms(typed: Typed, classes: Classes) {
-  const rates = readRates(typed, classes);
-  const periodStartsAt = typed.moment('run.periodStartsAt.start', 'start');
-  const periodEndsAt = typed.moment('run.periodEndsAt.end', 'end');
-  const title = typed.text('run.title');
-  const dueAt = typed.moment('run.dueAt.end', 'end');
+/** Reads the terms of the run as the API takes them. Returns undefined if a field is missing or can't be read. */
+export function readTerms(typedForm: Typed, classes: Classes) {
+  const rates = readRates(typedForm, classes);
+  const periodStartsAt = typedForm.moment('run.periodStartsAt.start', 'start');
+  const periodEndsAt = typedForm.moment('run.periodEndsAt.end', 'end');
+  const title = typedForm.text('run.title');
+  const dueAt = typedForm.moment('run.dueAt.end', 'end');
   const fee = {
-    joiningFee: typed.money('run.joiningFee.amount') ?? null,
-    joinedSinceAt: typed.moment('run.joinedSinceAt.start', 'start') ?? null,
+    joiningFee: typedForm.money('run.joiningFee.amount') ?? null,
+    joinedSinceAt: typedForm.moment('run.joinedSinceAt.start', 'start') ?? null,
   };
-  const isComplete = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
+  const isComplete = title && periodStartsAt && periodEndsAt && dueAt && typedForm.refused.reasons.length === 0;
   return isComplete ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
 }
 type Terms = NonNullable<ReturnType<typeof readTerms>>;
 
-/** The run as the fields of the form that proposes it. Without `run.`, most names are paths in its input. */
-export function toInputFields({ format }: MemberVisit, typed: Typed, { rates, joiningFee }: Terms) {
+/**
+ * Converts the terms into the hidden fields of the form that proposes the run. Each typed field is sent twice: as
+ * `run.title`, so that the preview can be shown again, and as `title`, which is its path in the mutation's input. The
+ * server unpacks the JSON in `packed.rates` into the list `rates`.
+ */
+export function toInputFields({ format }: MemberVisit, typedForm: Typed, { rates, joiningFee }: Terms) {
   const rows = rates.map(({ amount: { amount, currency }, ...memberClass }) => ({
     ...memberClass,
     'amount.amount': format.typed(amount),
     'amount.currency': currency,
   }));
-  const fields = typed.fields('run.');
+  const fields = typedForm.fields('run.');
   return {
     ...fields,
     ...mapKeys(fields, (_text, name) => name.replace('run.', '')),
@@ -115,15 +125,15 @@ const dateField = { type: 'date', max: '9999-12-31', required: true } as const;
 /** The title, the period and the due date, which dues and other charges have alike. */
 export function RunFields({ texts, prefix = '' }: { readonly texts: Texts; readonly prefix?: string }) {
   const { t } = useVisit();
-  const bind = (name: string) => ({ name: prefix + name, value: texts[`run.${name}`] });
+  const nameAndValue = (name: string) => ({ name: prefix + name, value: texts[`run.${name}`] });
   return (
     <>
-      <Field {...bind('title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
+      <Field {...nameAndValue('title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
       <FieldGroup label={t('dues.periodLabel')}>
-        <Field {...bind('periodStartsAt.start')} {...dateField} label={t('dues.firstDay')} />
-        <Field {...bind('periodEndsAt.end')} {...dateField} label={t('dues.lastDay')} />
+        <Field {...nameAndValue('periodStartsAt.start')} {...dateField} label={t('dues.firstDay')} />
+        <Field {...nameAndValue('periodEndsAt.end')} {...dateField} label={t('dues.lastDay')} />
       </FieldGroup>
-      <Field {...bind('dueAt.end')} {...dateField} label={t('dues.dueOn')} />
+      <Field {...nameAndValue('dueAt.end')} {...dateField} label={t('dues.dueOn')} />
     </>
   );
 }
@@ -136,11 +146,11 @@ interface FieldsProps {
 
 export function DuesFields({ texts, classes, currency }: FieldsProps) {
   const { t } = useVisit();
-  const bind = (name: string) => ({ name, value: texts[name] });
+  const nameAndValue = (name: string) => ({ name, value: texts[name] });
   return (
     <>
       <RunFields texts={texts} prefix="run." />
-      <Field {...bind('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
+      <Field {...nameAndValue('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
       <details open={listRateFields(classes).some(({ field }) => texts[field])}>
         <summary>{t('dues.byClass')}</summary>
         <p>{t('dues.byClassHelp')}</p>
@@ -149,16 +159,21 @@ export function DuesFields({ texts, classes, currency }: FieldsProps) {
           .map((criterion) => (
             <FieldGroup label={t(`dues.classes.${criterion}`)}>
               {Object.entries(classes[criterion]).map(([value, label]) => (
-                <Field {...bind(`run.rate.${value}`)} type="decimal" label={label} />
+                <Field {...nameAndValue(`run.rate.${value}`)} type="decimal" label={label} />
               ))}
             </FieldGroup>
           ))}
       </details>
       <details open={Boolean(texts['run.joiningFee.amount'])}>
         <summary>{t('dues.addFee')}</summary>
-        <Field {...bind('run.joiningFee.amount')} type="decimal" label={t('dues.fee', { currency })} size={14} />
         <Field
-          {...bind('run.joinedSinceAt.start')}
+          {...nameAndValue('run.joiningFee.amount')}
+          type="decimal"
+          label={t('dues.fee', { currency })}
+          size={14}
+        />
+        <Field
+          {...nameAndValue('run.joinedSinceAt.start')}
           {...dateField}
           label={t('dues.since')}
           hint={t('dues.sinceHelp')}

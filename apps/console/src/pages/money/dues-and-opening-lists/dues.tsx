@@ -1,4 +1,5 @@
-// The tab of a book with its runs of dues, other charges and credits, and how much of each is still open.
+// The tab "Dues" of a book. It lists the runs of dues, other charges and credits, with the amount that is still unpaid.
+// A run is a batch of lines for several members that are approved together.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, Row, Table } from '../../../components';
@@ -22,7 +23,9 @@ const document = graphql(
 export const loadDuesRuns = async ({ query }: MemberVisit, book: Book) =>
   (await query(document, { book: book.consortium ?? null })).duesRuns ?? [];
 
-/** Only an opening list has no title, period and due date. */
+/**
+ * Returns the title, period and due date of a run. Every run has them. Only a batch that is an opening list has none.
+ */
 export const getTerms = (run: Batch) => orThrow(run.dues, 'the terms of a run');
 
 export async function dues(visit: MemberVisit, book: Book): Promise<PageContent> {

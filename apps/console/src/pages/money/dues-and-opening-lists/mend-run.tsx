@@ -1,4 +1,5 @@
-// The forms that edit the title of an approved run, and correct its due date and amounts.
+// The forms that edit the title of an approved run, and correct its due date and amounts. A run charges or credits
+// several members at once, as with dues, and has a line for each amount.
 import { orThrow } from '@jointly/kernel';
 import { groupBy, uniq } from 'es-toolkit';
 import { Card, Facts, FoldedForm, Hidden, Input } from '../../../components';
@@ -28,13 +29,13 @@ export function MendRun({ book, batch }: RunProps) {
   if (!dues || status !== 'APPROVED' || !book.mayRecord) return null;
   const lines = batch.lines.filter(({ isReversed }) => !isReversed);
   const memberIds = uniq(lines.map(({ party }) => party?.id));
-  // A run that concerns a single member changes that member's account, which its own people may not do.
+  // Correcting a run with a single member changes that member's account, which the member's own people may not do.
   const partyId = memberIds.length === 1 ? memberIds[0] : undefined;
-  const areBills = lines.every(({ kind }) => kind !== 'PAYABLE');
-  const mayCorrect = areBills && !proposal && mayChangeAccount(visit, book, partyId ? { id: partyId } : null);
+  const areAllLinesBills = lines.every(({ kind }) => kind !== 'PAYABLE');
+  const mayCorrect = areAllLinesBills && !proposal && mayChangeAccount(visit, book, partyId ? { id: partyId } : null);
   return (
     <Card>
-      {areBills && <Facts of={[[t('dues.dueOn'), format.lastDay(dues.dueAt)]]} />}
+      {areAllLinesBills && <Facts of={[[t('dues.dueOn'), format.lastDay(dues.dueAt)]]} />}
       <FoldedForm
         title={t('batch.editTitle')}
         mutation="editBatchTitle"
@@ -63,7 +64,7 @@ export function MendRun({ book, batch }: RunProps) {
   );
 }
 
-/** One field for each amount that at least `minimumCount` members pay. Any other is corrected on its row. */
+/** Shows a field for each amount that at least `minimumCount` members pay. Rarer amounts are corrected line by line. */
 function AmountFields({ lines, minimumCount }: { readonly lines: readonly Line[]; readonly minimumCount: number }) {
   const { t, format } = useVisit();
   const groups = Object.values(groupBy(lines, ({ kind, amount }) => `${kind} ${amount.amount}`));
@@ -71,13 +72,16 @@ function AmountFields({ lines, minimumCount }: { readonly lines: readonly Line[]
   return sharedGroups.map((group, index) => {
     const { kind, amount } = orThrow(group[0], 'the first line of a group');
     const count = group.length;
-    const row = `amounts.${index}`;
-    const wrong = { [`${row}.wrong.amount`]: format.typed(amount.amount), [`${row}.wrong.currency`]: amount.currency };
+    const rowPath = `amounts.${index}`;
+    const wrongAmountFields = {
+      [`${rowPath}.wrong.amount`]: format.typed(amount.amount),
+      [`${rowPath}.wrong.currency`]: amount.currency,
+    };
     return (
       <>
-        <Hidden values={{ [`${row}.kind`]: kind, ...wrong }} />
+        <Hidden values={{ [`${rowPath}.kind`]: kind, ...wrongAmountFields }} />
         <CorrectedInput
-          name={`${row}.right`}
+          name={`${rowPath}.right`}
           label={t('batch.amountOfEach', { kind, count, currency: amount.currency })}
           currency={amount.currency}
           value={amount}

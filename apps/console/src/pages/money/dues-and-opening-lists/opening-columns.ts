@@ -1,6 +1,10 @@
-// Decides which columns of an imported opening list mean what. The headings were read before: `table.columns` has the
-// indexes of the columns for each meaning, `proposed` those that a heading only hints at, and `chosen` the person's
-// answers. If the result gives `balance` more than one column, the person is asked which has the open amounts.
+// Decides what the columns of an imported opening list mean. An opening list has the debts with which a book begins.
+// The main task is to find the column with the unpaid amounts, which gets the meaning `balance`. If the result gives
+// `balance` more than one column, the person is asked to pick one.
+// The headings have been read before, with these results:
+// - `table.columns` has the indexes of the columns for each meaning.
+// - `table.proposed` has, for each meaning, the columns whose heading only hints at it.
+// - `table.chosen` has the columns whose meaning the person has chosen.
 import { difference, omit, range, uniq } from 'es-toolkit';
 import { writtenDay, writtenFigure, type Columns, type ListTable } from '@jointly/tables';
 
@@ -14,37 +18,41 @@ const isFigure = (text: string): boolean => writtenFigure(text) !== undefined &&
 /** Matches an amount with two decimals, such as "ETB 1,200.50", but no date such as "1.12.26". */
 const hasDecimals = (text: string): boolean => /^\D*[\d ',.]+[.,]\d\d\D*$/.test(text) && !/\d\.\d\d?\.\d/.test(text);
 
-/** Whether the column's meaning is no guess: the person chose it, or it was not just proposed. */
+/** Whether the column's meaning is certain: either the person chose it, or it does not rest on a mere hint. */
 const isSure = ({ proposed, chosen }: Table, column: number): boolean =>
   chosen.has(column) || !Object.values(proposed).some((columns) => columns?.includes(column));
 
+/** Returns the indexes of the columns for each meaning, after looking at what their cells contain. */
 export function decide(table: Table): Columns<Meaning> {
-  const { due = [], ...others } = table.columns;
+  const { due = [], ...otherColumns } = table.columns;
   // A column "Due" can have amounts instead of days.
-  const amountsDue = due.filter((column) => table.hasMostly(column, hasDecimals));
-  const days = difference(due, amountsDue).filter(
+  const dueAmountColumns = due.filter((column) => table.hasMostly(column, hasDecimals));
+  const dueDayColumns = difference(due, dueAmountColumns).filter(
     (column) => isSure(table, column) || !table.hasMostly(column, isFigure),
   );
-  const columns = { ...others, due: days };
-  const balance = findOpenAmounts(table, amountsDue);
+  const columns = { ...otherColumns, due: dueDayColumns };
+  const balance = findOpenAmounts(table, dueAmountColumns);
   if (balance.length === 0) return columns;
-  // The billed and the paid amount then serve only to check the open one, and that needs both.
+  // With a column of unpaid amounts, the billed and the paid amounts serve only as a check. The check needs both of
+  // these columns, so one of them alone is dropped.
   if (columns.amount && columns.paid) return { ...columns, balance };
   return { ...omit(columns, ['amount', 'paid']), balance };
 }
 
-/** The columns that may have what is still open. Empty if that follows from the columns of billed and paid amounts. */
-function findOpenAmounts(table: Table, amountsDue: readonly number[]): number[] {
+/** Finds the columns that may have the unpaid amounts. Returns none if those are calculated from other columns. */
+function findOpenAmounts(table: Table, dueAmountColumns: readonly number[]): number[] {
   const { columns, proposed, chosen } = table;
   const { balance = [], amount = [], paid } = columns;
-  const hinted = (proposed.balance ?? []).filter((column) => !chosen.has(column) && table.hasMostly(column, isFigure));
-  const candidates = uniq([...balance, ...hinted, ...amountsDue]);
+  const hintedColumns = (proposed.balance ?? []).filter(
+    (column) => !chosen.has(column) && table.hasMostly(column, isFigure),
+  );
+  const candidates = uniq([...balance, ...hintedColumns, ...dueAmountColumns]);
   if (candidates.length === 0 && paid) return [];
   const columnsToUse = candidates.length > 0 ? candidates : amount;
   if (columnsToUse.every((column) => isSure(table, column))) return candidates;
   // The meaning is only a guess, so every other column of amounts is offered too.
-  const billed = paid ? [] : amount;
-  return uniq([...candidates, ...billed, ...findUnexplainedAmounts(table)]);
+  const billedColumns = paid ? [] : amount;
+  return uniq([...candidates, ...billedColumns, ...findUnexplainedAmounts(table)]);
 }
 
 const mostColumnsSearched = 60;
@@ -52,7 +60,7 @@ const mostColumnsSearched = 60;
 /** The columns that have amounts, but no meaning so far. */
 function findUnexplainedAmounts(table: Table): number[] {
   const { columns, chosen, heading } = table;
-  const explained = [...Object.values(columns).flatMap((indexes = []) => indexes), ...chosen.keys()];
-  const searched = range(Math.min(mostColumnsSearched, heading.cells.length));
-  return difference(searched, explained).filter((column) => table.hasMostly(column, hasDecimals));
+  const explainedColumns = [...Object.values(columns).flatMap((indexes = []) => indexes), ...chosen.keys()];
+  const searchedColumns = range(Math.min(mostColumnsSearched, heading.cells.length));
+  return difference(searchedColumns, explainedColumns).filter((column) => table.hasMostly(column, hasDecimals));
 }

@@ -1,4 +1,6 @@
-// Shows an opening list as it was understood, and sends it for approval.
+// Shows an opening list as it was understood, and sends it for approval. An opening list has the balances with which a
+// book begins. The debts of members and suppliers come from an uploaded list. The book's money, capital and loans are
+// typed into fields. What the book owns, less what it owes, becomes its reserve.
 import { mapKeys } from 'es-toolkit';
 import { editedRows } from '@jointly/tables';
 import { loadAll } from '../../../api/all';
@@ -42,14 +44,14 @@ async function loadParties(visit: MemberVisit): Promise<Party[]> {
 const moneyKinds = ['BANK', 'CASH', 'MOBILE'] as const;
 const fundKinds = ['CAPITAL', 'LOAN'] as const;
 
-/** The day of the list, and the balances that belong to no party. */
-export function BalanceFields({ currency, typed }: { readonly currency: string; readonly typed: Typed }) {
+/** The fields for the day of the list, and for the balances that belong to no party: money, capital and loans. */
+export function BalanceFields({ currency, typed: typedForm }: { readonly currency: string; readonly typed: Typed }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const amounts = (kinds: typeof moneyKinds | typeof fundKinds) =>
+  const renderAmountFields = (kinds: typeof moneyKinds | typeof fundKinds) =>
     kinds.map((kind) => <Field name={`opening.${kind}`} type="decimal" label={t(`code.kind.${kind}`)} size={12} />);
   return (
-    <VisitContext.Provider value={{ ...visit, refused: typed.refused }}>
+    <VisitContext.Provider value={{ ...visit, refused: typedForm.refused }}>
       <Field
         name="opening.day"
         type="date"
@@ -58,8 +60,8 @@ export function BalanceFields({ currency, typed }: { readonly currency: string; 
         hint={t('opening.dayHelp')}
         required
       />
-      <FieldGroup label={t('opening.money', { currency })}>{amounts(moneyKinds)}</FieldGroup>
-      <FieldGroup label={t('opening.funds', { currency })}>{amounts(fundKinds)}</FieldGroup>
+      <FieldGroup label={t('opening.money', { currency })}>{renderAmountFields(moneyKinds)}</FieldGroup>
+      <FieldGroup label={t('opening.funds', { currency })}>{renderAmountFields(fundKinds)}</FieldGroup>
     </VisitContext.Provider>
   );
 }
@@ -70,18 +72,19 @@ type Line = Partial<Omit<OpenRow, 'kind'>> & {
 };
 
 /** Returns the preview of the list that was sent. If its file can't be read, it returns the reason as a text. */
-export async function openingPreview(visit: MemberVisit, { currency, consortium: book }: Book, typed: Typed) {
+export async function openingPreview(visit: MemberVisit, { currency, consortium: book }: Book, typedForm: Typed) {
   const { t, format, linkTo } = visit;
-  const known = { parties: await loadParties(visit), currency, language: format.language };
+  const readingContext = { parties: await loadParties(visit), currency, language: format.language };
   // The API takes 3,000 lines.
-  const list = await loadList(visit, opening, known, { book, mostRows: 3_000, isOptional: true });
+  const list = await loadList(visit, opening, readingContext, { book, mostRows: 3_000, isOptional: true });
   if (typeof list !== 'object') return list;
   const balances = [...moneyKinds, ...fundKinds].flatMap((kind) => {
-    const { amount = '0' } = typed.money(`opening.${kind}`) ?? {};
+    const { amount = '0' } = typedForm.money(`opening.${kind}`) ?? {};
     return Number(amount) > 0 ? { kind, amount } : [];
   });
+  // The typed balances come first, and then the rows of the list that can be imported.
   const lines: Line[] = [...balances, ...takenRows(list).map(({ value }) => value)];
-  const input = lines.map(({ kind, party, amount, due, document }) => ({
+  const inputLines = lines.map(({ kind, party, amount, due, document }) => ({
     kind,
     document,
     'party.kind': party?.kind,
@@ -98,18 +101,20 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
       columns={itemColumns(visit, currency)}
       title={t('opening.title')}
       mutation="proposeOpeningList"
-      submit={lines.length > 0 && typed.refused.reasons.length === 0 && t('common.sendForApproval')}
+      submit={lines.length > 0 && typedForm.refused.reasons.length === 0 && t('common.sendForApproval')}
       values={{
         book,
-        'datedAt.start': typed.text('opening.day'),
-        'packed.lines': JSON.stringify(input),
+        'datedAt.start': typedForm.text('opening.day'),
+        // A field `packed.x` has the rows of the list `x` as JSON, which the server unpacks.
+        'packed.lines': JSON.stringify(inputLines),
         'packed.editedRows': JSON.stringify(editedRows(list.rows)),
       }}
       then={`${linkTo('money', 'batches')}/{id}`}
       done={t('opening.done')}
     >
-      <Hidden values={mapKeys(typed.fields('opening.'), (_, name) => `was.${name}`)} />
-      <BalanceFields currency={currency} typed={typed} />
+      {/* The `was.` fields have the previewed texts, so that the server notices a change since the preview. */}
+      <Hidden values={mapKeys(typedForm.fields('opening.'), (_, name) => `was.${name}`)} />
+      <BalanceFields currency={currency} typed={typedForm} />
       {lines.length > 0 ? (
         <BalanceSheet lines={lines} currency={currency} />
       ) : (
@@ -121,9 +126,9 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
 }
 
 function itemColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<OpenRow>> {
-  const buildSideColumn = (wanted: OpenRow['kind']) => ({
-    label: t(`code.kind.${wanted}`),
-    value: ({ value: { kind, amount } }: TakenRow<OpenRow>) => (kind === wanted ? { amount, currency } : null),
+  const buildSideColumn = (sideKind: OpenRow['kind']) => ({
+    label: t(`code.kind.${sideKind}`),
+    value: ({ value: { kind, amount } }: TakenRow<OpenRow>) => (kind === sideKind ? { amount, currency } : null),
     place: 'brief' as const,
   });
   return {

@@ -1,6 +1,9 @@
-// Reads the rows of an opening list: what members and suppliers owe and are owed, as a treasurer kept it before.
-// Such a list has one column of open amounts (`balance`), or billed and paid amounts (`amount`, `paid`), or a debit and
-// a credit column (`receivable`, `payable`). A row's "debit" is what its party owes, and is negative if it is owed.
+// Reads the rows of an opening list, which says what members and suppliers owe and are owed when a book begins. A
+// treasurer's list can give these amounts in three ways:
+// - one column of unpaid amounts (`balance`),
+// - a column of billed amounts and one of paid amounts (`amount`, `paid`),
+// - a debit and a credit column (`receivable`, `payable`).
+// Each row is reduced to one "debit": 100 if the party owes 100, and -100 if the party is owed 100.
 import { join } from 'node:path';
 import { Decimal } from 'decimal.js';
 import { currencyDigits, groupBy, orThrow } from '@jointly/kernel';
@@ -34,6 +37,7 @@ export interface OpenRow {
   readonly document: string | undefined;
 }
 
+/** What the reader needs to know besides the list itself. */
 export interface Known {
   readonly parties: readonly Party[];
   readonly currency: string;
@@ -45,8 +49,13 @@ const longestDocumentNumber = 40;
 /** Whether a cell is empty or has only dashes. */
 const isBlank = (text: string): boolean => /^[-–—]*$/.test(text);
 
+/**
+ * Tells the general importer of lists how to read an opening list. The function that `rowReader` returns is called for
+ * each row. It throws `line.skip(…)` to leave the row out, and `line.refuse(…)` to mark the row as faulty.
+ */
 export const opening: ListKind<Meaning, OpenRow, Known> = {
   name: 'opening',
+  // Lists are read in a worker, which loads this module from its built file.
   file: join(__dirname, 'opening-rows.js'),
   meanings,
   countsOnce: amountColumns,
@@ -54,11 +63,11 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   takesProposed: ['side', 'currency', 'due', 'document'],
   decide,
   rowReader(table, known) {
-    const byName = groupBy(listNames(known.parties), ({ name }) => wordsOf(name));
+    const partiesByName = groupBy(listNames(known.parties), ({ name }) => wordsOf(name));
     const readDebit = createDebitReader(table, known);
     const readDay = dayReader(table.cells('due'), table.title, table.report);
     return (line) => {
-      const matches = byName.get(wordsOf(line.text('name'))) ?? [];
+      const matches = partiesByName.get(wordsOf(line.text('name'))) ?? [];
       const party = matches[0]?.party;
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
       if (line.isTotal && !party) throw line.skip('TOTAL');
@@ -77,7 +86,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   },
 };
 
-/** A member is also known by its member number, which tells apart two of the same name. */
+/** Lists the names by which a row can refer to a party. A member number counts too, to tell namesakes apart. */
 function listNames(parties: readonly Party[]) {
   const names: { name: string; party: Party }[] = [];
   for (const party of parties) {
@@ -95,51 +104,57 @@ function readSide(text: string): 1 | -1 | undefined {
   return undefined;
 }
 
-/** Gives the function that reads one amount of a row. `sign` is 1 if a plain figure there is what the party owes. */
+/**
+ * Returns a function that reads one cell of a row as a debit. Its argument `sign` is 1 if a positive figure in that
+ * column is owed by the party, and -1 if it is owed to the party.
+ */
 function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
   const readFigure = figureReader(table.cells(...amountColumns), decimals, language, table.report);
   return (line: Line, meaning: Meaning, sign: number): Decimal => {
     if (isBlank(line.text(meaning))) return new Decimal(0);
     const figure = readFigure(line.cell(meaning));
-    // A number in a workbook can be a sum such as 0.30000000000000004, so it is rounded. A text is not.
+    // A number in a workbook can be a sum such as 0.30000000000000004, so it is rounded to the currency's decimals. A
+    // text with too many decimals is refused below.
     const isNumber = typeof line.cell(meaning) === 'number';
-    const size = new Decimal(figure?.value ?? 0).toDecimalPlaces(isNumber ? decimals : 20);
+    const unsignedAmount = new Decimal(figure?.value ?? 0).toDecimalPlaces(isNumber ? decimals : 20);
     // A currency can be named beside the figure, in the heading, or in a column of its own.
     const heading = table.headingOf(orThrow(table.columns[meaning]?.[0], 'the column of an amount'));
     const surroundingWords = `${figure?.words} ${heading} ${line.text('currency').toUpperCase()}`;
-    if (!figure || size.decimalPlaces() > decimals || namesOtherCurrency(surroundingWords, currency))
+    if (!figure || unsignedAmount.decimalPlaces() > decimals || namesOtherCurrency(surroundingWords, currency))
       throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
     if (!isBlank(line.text('side')) && !readSide(line.text('side'))) throw line.refuse('NO_SIDE', 'side');
-    // "DR" or "CR" decides the side of an amount, whatever its sign. What was paid counts against that side.
+    // "DR" or "CR" decides whether an amount is a debit or a credit, whatever its sign. A paid amount lowers that debit
+    // or credit, so it gets the opposite sign.
     const side = readSide(figure.words) ?? readSide(line.text('side'));
-    if (side) return size.times(meaning === 'paid' ? -side : side);
-    return size.times(figure.isNegative ? -sign : sign);
+    if (side) return unsignedAmount.times(meaning === 'paid' ? -side : side);
+    return unsignedAmount.times(figure.isNegative ? -sign : sign);
   };
 }
 
 /**
- * Gives the function that reads what the party of a row owes; below zero if it is owed. A plain amount is what a
- * member owes, or what a supplier is owed.
+ * Returns a function that reads the debit of a whole row. An amount outside the debit and credit columns is taken as
+ * owed by a member, or as owed to a supplier.
  */
 function createDebitReader(table: ListTable<Meaning>, known: Known) {
-  const read = createAmountReader(table, known);
+  const readAmount = createAmountReader(table, known);
   return (line: Line, isSupplier: boolean): Decimal => {
     const has = (meaning: Meaning) => !isBlank(line.text(meaning));
-    const hasSides = has('receivable') || has('payable');
-    const sign = isSupplier && !hasSides ? -1 : 1;
-    const billedLessPaid = read(line, 'amount', sign).plus(read(line, 'paid', -sign));
-    const debitLessCredit = read(line, 'receivable', 1).plus(read(line, 'payable', -1));
-    const plain = table.columns.balance ? read(line, 'balance', sign) : billedLessPaid;
-    if (hasSides) {
-      // The debit and credit columns count if the plain amount only repeats their size, or if there is none.
-      if (plain.abs().eq(debitLessCredit.abs())) return debitLessCredit;
-      if (!table.columns.balance && plain.isZero()) return debitLessCredit;
+    const hasDebitOrCredit = has('receivable') || has('payable');
+    const sign = isSupplier && !hasDebitOrCredit ? -1 : 1;
+    const billedLessPaid = readAmount(line, 'amount', sign).plus(readAmount(line, 'paid', -sign));
+    const debitLessCredit = readAmount(line, 'receivable', 1).plus(readAmount(line, 'payable', -1));
+    const debitOfOtherColumns = table.columns.balance ? readAmount(line, 'balance', sign) : billedLessPaid;
+    if (hasDebitOrCredit) {
+      // The debit and credit columns decide if the other columns give the same amount, or no amount at all.
+      if (debitOfOtherColumns.abs().eq(debitLessCredit.abs())) return debitLessCredit;
+      if (!table.columns.balance && debitOfOtherColumns.isZero()) return debitLessCredit;
       if (!table.columns.balance) throw line.refuse('TWO_AMOUNTS', 'amount');
     }
-    // A balance that does not follow from its row may be a running one, which would count the earlier rows again.
-    const differsFromBilled = has('paid') && has('amount') && !plain.eq(billedLessPaid);
-    if (hasSides || differsFromBilled) line.doubt('BALANCE_DIFFERS', 'balance');
-    return plain;
+    // A balance that does not follow from its row may be a running total, which would count the earlier rows again.
+    // `line.doubt` warns the person about the row.
+    const differsFromBilled = has('paid') && has('amount') && !debitOfOtherColumns.eq(billedLessPaid);
+    if (hasDebitOrCredit || differsFromBilled) line.doubt('BALANCE_DIFFERS', 'balance');
+    return debitOfOtherColumns;
   };
 }

@@ -1,4 +1,5 @@
-// The opening balances of a book: its lists so far, and the form for a new one.
+// The page for the opening balances, with which a book begins. It shows the opening lists that were entered so far, and
+// the form for a new one. After that form is sent, it shows the preview of the new list.
 import { graphql } from '../../../api/graphql';
 import { Table } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -23,8 +24,9 @@ const document = graphql(
 
 export async function opening(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, form } = visit;
-  const typed = new Typed(visit, form ?? new FormData(), book.currency);
-  const previewOrFault = form?.has('opening.day') ? await openingPreview(visit, book, typed) : undefined;
+  const typedForm = new Typed(visit, form ?? new FormData(), book.currency);
+  // The result is the preview, or a text that says why the uploaded file can't be read.
+  const previewOrFault = form?.has('opening.day') ? await openingPreview(visit, book, typedForm) : undefined;
   const isPreview = typeof previewOrFault === 'object';
   return withHeader(
     {
@@ -33,11 +35,11 @@ export async function opening(visit: MemberVisit, book: Book): Promise<PageConte
       note: t('opening.help'),
       isNarrow: !isPreview,
     },
-    isPreview ? previewOrFault : await loadListsAndForm(visit, book, typed, previewOrFault),
+    isPreview ? previewOrFault : await loadListsAndForm(visit, book, typedForm, previewOrFault),
   );
 }
 
-async function loadListsAndForm(visit: MemberVisit, book: Book, typed: Typed, fault: string | undefined) {
+async function loadListsAndForm(visit: MemberVisit, book: Book, typedForm: Typed, fault: string | undefined) {
   const { t, format, linkTo } = visit;
   const lists = (await visit.query(document, { book: book.consortium ?? null })).openingLists ?? [];
   return (
@@ -64,7 +66,7 @@ async function loadListsAndForm(visit: MemberVisit, book: Book, typed: Typed, fa
           hint={t('opening.fileHelp')}
           fault={fault}
         >
-          <BalanceFields currency={book.currency} typed={typed} />
+          <BalanceFields currency={book.currency} typed={typedForm} />
         </ListForm>
       )}
     </>

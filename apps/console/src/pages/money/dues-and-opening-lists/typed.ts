@@ -3,7 +3,10 @@ import type { Refusal } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 
-/** The texts of the fields by their names, and their values for the API. What can't be read is in `refused`. */
+/**
+ * Converts what a person typed into values for the API. For each field that can't be read, it adds a reason to
+ * `refused`.
+ */
 export class Typed {
   private readonly reasons: Refusal[] = [];
 
@@ -13,7 +16,7 @@ export class Typed {
     private readonly currency: string,
   ) {}
 
-  /** For the visit, so that fields keep their texts and show their errors. */
+  /** The form with its errors. If this is set as the visit's `refused`, fields keep their texts and show the errors. */
   get refused() {
     return { form: this.form, reasons: this.reasons };
   }
@@ -22,18 +25,19 @@ export class Typed {
     return readText(this.form, name).trim();
   }
 
-  /** Undefined for an empty field. */
+  /** Reads an amount in the book's currency. Returns undefined if the field is empty or can't be read. */
   money(name: string) {
     const { currency } = this;
     const amount = this.parse(name, (text) => this.visit.format.read(text, { currency }));
     return amount === undefined ? undefined : { amount, currency };
   }
 
+  /** Reads a day as the moment at which it starts or ends. */
   moment(name: string, edge: 'start' | 'end'): string | undefined {
     return this.parse(name, (text) => this.visit.format.moment(text, edge));
   }
 
-  /** The texts of the fields whose names have this prefix, for another form that may lead back to the preview. */
+  /** Returns the texts of the fields with this prefix. Another form can carry them, to show the preview again. */
   fields(prefix: string): Record<string, string> {
     return Object.fromEntries(
       [...this.form.keys()].filter((name) => name.startsWith(prefix)).map((name) => [name, this.text(name)]),

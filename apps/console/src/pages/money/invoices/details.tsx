@@ -67,6 +67,7 @@ async function loadBuyerForm(visit: MemberVisit, enterpriseId: string) {
   );
 }
 
+/** Returns the form for the seller's details. The association's book also gets a form to pick a buyer to edit. */
 async function loadSellerForm(visit: MemberVisit, book: string | null) {
   const { t } = visit;
   const { sellerDetails } = await visit.query(sellerDocument, { book });
@@ -93,10 +94,11 @@ async function loadSellerForm(visit: MemberVisit, book: string | null) {
   );
 }
 
+/** Edits the details of the member that the address names or that the viewer acts for, or else those of the seller. */
 export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const book = address.searchParams.get('book');
-  const buyer = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
+  const buyerId = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
   return withHeader(
     {
       title: t('invoices.details.title'),
@@ -104,6 +106,6 @@ export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
       back: [linkTo('invoices'), t('invoices.title')],
       isNarrow: true,
     },
-    await (buyer ? loadBuyerForm(visit, buyer) : loadSellerForm(visit, book)),
+    await (buyerId ? loadBuyerForm(visit, buyerId) : loadSellerForm(visit, book)),
   );
 }

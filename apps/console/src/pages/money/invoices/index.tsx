@@ -71,18 +71,25 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
   );
 }
 
-function sheetsPage(visit: MemberVisit, title: string, printed: readonly Invoice[], next?: string): PageContent {
+/** Returns the page that prints these invoices. `nextPageLink` leads to further invoices, if there are any. */
+function sheetsPage(
+  visit: MemberVisit,
+  title: string,
+  invoicesToPrint: readonly Invoice[],
+  nextPageLink?: string,
+): PageContent {
   const { t, linkTo } = visit;
-  const single = printed.length === 1 ? printed[0] : undefined;
-  const mayReplace = keepsBooks(visit) && single?.kind === 'INVOICE' && !single.replacedByNumber;
+  const onlyInvoice = invoicesToPrint.length === 1 ? invoicesToPrint[0] : undefined;
+  const mayReplace = keepsBooks(visit) && onlyInvoice?.kind === 'INVOICE' && !onlyInvoice.replacedByNumber;
   const book = firmShown(visit) ? undefined : visit.book?.id;
-  const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
+  const actions = nextPageLink && <LinkButton href={nextPageLink}>{t('invoices.next')}</LinkButton>;
   return printPage(
     { title, back: [withQuery(linkTo('invoices'), { book }), t('invoices.title')], actions },
-    // The address of a single invoice does not name its book, so the frame's visit lacks it.
+    // The address of a single invoice does not name its book. So the visit with that book is provided here, in place of
+    // the visit that the surrounding page provides.
     <VisitContext.Provider value={visit}>
-      {mayReplace && <Replace invoice={single} />}
-      {printed.map((invoice) => (
+      {mayReplace && <Replace invoice={onlyInvoice} />}
+      {invoicesToPrint.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}
     </VisitContext.Provider>,
@@ -105,12 +112,12 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   const skipsList = firm && actionId && nodes.length > 0 && !isDownload(visit);
   if (address.searchParams.has('print') || skipsList)
     return sheetsPage(visit, title, nodes, linkToNextPage(visit, rows));
-  const details = book
+  const detailsLink = book
     ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
     : linkTo('invoices', 'details');
   const actions = (
     <>
-      {!isOnlyAuditor(visit) && <LinkButton href={details}>{t('invoices.details.title')}</LinkButton>}
+      {!isOnlyAuditor(visit) && <LinkButton href={detailsLink}>{t('invoices.details.title')}</LinkButton>}
       {nodes.length > 0 && (
         <LinkButton href={withParameter(visit, 'print', '1')} icon="print">
           {t('invoices.print', { count: nodes.length })}

@@ -88,31 +88,35 @@ export const invoiceFields = graphql(`
 `);
 export type Invoice = ResultOf<typeof invoiceFields>;
 
-/** Hours with endless decimals are clearer in minutes: 1.116667 h is "1 h 7 min". */
+/** Writes hours with endless decimals in minutes: 1.116667 h becomes "1 h 7 min". Other quantities stay as they are. */
 export function inMinutesIfUneven(value: string, unit: string) {
   const minutes = Math.round(Number(value) * 60);
   const hasSixDecimals = /\.\d{6}$/.test(value);
   const isWholeMinutes = Math.abs(minutes / 60 - Number(value)) < 1e-6;
   if (unit !== 'h' || !hasSixDecimals || !isWholeMinutes) return { value, unit };
   const sign = minutes < 0 ? '−' : '';
-  const length = Math.abs(minutes);
-  const hours = length < 60 ? '' : `${Math.floor(length / 60)} h `;
-  return `${sign}${hours}${length % 60} min`;
+  const totalMinutes = Math.abs(minutes);
+  const hours = totalMinutes < 60 ? '' : `${Math.floor(totalMinutes / 60)} h `;
+  return `${sign}${hours}${totalMinutes % 60} min`;
 }
 
 type Line = Pick<Invoice['lines'][number], 'kind' | 'name' | 'isCorrection' | 'amount'>;
 
-/** The name of a machine's use is its local time, such as "2026-03-02 08:00–11:07". The end can have a day too. */
+/**
+ * Matches the name of a line for the use of a machine. That name is the local time of the use, such as "2026-03-02
+ * 08:00–11:07". The end can have a day too.
+ */
 const timeOfUse = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)$/;
 
+/** Describes a line for the use of a machine in the viewer's language. Returns undefined for any other line. */
 function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line): string | undefined {
   const [, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
   const start = `${day}T${from}Z`;
   const end = `${lastDay}T${until}Z`;
   if (!day || Number.isNaN(Date.parse(start)) || Number.isNaN(Date.parse(end))) return undefined;
   // The times are local already. They are read and written as UTC, so that they stay as they are.
-  const asWritten = format.inZone('UTC');
-  const time = `${asWritten.dayAndYear(start)}, ${asWritten.span({ start, end })}`;
+  const utcFormat = format.inZone('UTC');
+  const time = `${utcFormat.dayAndYear(start)}, ${utcFormat.span({ start, end })}`;
   // Older invoices don't mark their corrections.
   return t(isCorrection || Number(amount.amount) < 0 ? 'invoices.correctedUse' : 'invoices.use', { time });
 }

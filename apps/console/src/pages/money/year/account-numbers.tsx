@@ -1,4 +1,4 @@
-// The numbers under which the journal lists accounts.
+// The form that sets the account numbers for the journal. Each group of accounts, such as the bank, has one number.
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -47,7 +47,7 @@ function NumberRow({ group, number, index }: NumberRowProps) {
 export async function accountNumbers(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t } = visit;
   const numbers = (await visit.query(document, { book: book.id })).accountNumbers ?? [];
-  const journal = book.linkTo('journal');
+  const journalLink = book.linkTo('journal');
   const listRows = (part: string) =>
     numbers.map(
       ({ group, number }, index) =>
@@ -55,7 +55,7 @@ export async function accountNumbers(visit: MemberVisit, book: Book): Promise<Pa
     );
   return withHeader(
     {
-      back: [journal, t('year.journal.title')],
+      back: [journalLink, t('year.journal.title')],
       title: t('year.numbers.title'),
       note: t('year.numbers.help'),
       isNarrow: true,
@@ -64,7 +64,7 @@ export async function accountNumbers(visit: MemberVisit, book: Book): Promise<Pa
       mutation="setAccountNumbers"
       submit={t('year.numbers.submit')}
       values={{ book: book.consortium }}
-      cancel={journal}
+      cancel={journalLink}
       done={t('year.numbers.done')}
     >
       {(['balance', 'income', 'expenses'] as const).map((part) => (

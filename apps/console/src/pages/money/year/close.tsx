@@ -1,4 +1,5 @@
-// Closing a year: what is unfinished, the bank's balance, the cash count, and the second person's approval.
+// The page that closes a financial year. It lists unfinished work, and has the form in which an officer confirms the
+// bank's balance and enters the counted cash. A second person approves the closing, or a reopening, on the same page.
 import { findKey } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
@@ -58,15 +59,16 @@ const waitingDocument = graphql(
 type Figures = ResultOf<typeof document>;
 
 /**
- * A year is closed without a note only if no entry waits, the bank was compared, and the cash agrees with the books.
+ * Refuses the form if it has no note although something is in doubt: entries wait for approval, the bank's balance was
+ * not compared, or the counted cash differs from the books.
  */
 export const requireNoteOnDoubts: Check = (form, { format }) => {
-  const counted = format.read(readText(form, 'cashCounted.amount'), {
+  const countedCash = format.read(readText(form, 'cashCounted.amount'), {
     currency: readText(form, 'cashCounted.currency'),
   });
-  // The API says what is wrong with an unclear amount.
-  const differs = typeof counted === 'string' && Number(counted) !== Number(form.get('cashInBooks'));
-  const doubts = { WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: differs };
+  // An unreadable amount raises no doubt here, since the API refuses it.
+  const cashDiffers = typeof countedCash === 'string' && Number(countedCash) !== Number(form.get('cashInBooks'));
+  const doubts = { WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: cashDiffers };
   const firstDoubt = findKey(doubts, Boolean);
   const hasNote = readText(form, 'note').trim() !== '';
   return firstDoubt && !hasNote ? question('NOTE_NEEDED', '', { fault: firstDoubt }, 'note') : form;
@@ -74,10 +76,10 @@ export const requireNoteOnDoubts: Check = (form, { format }) => {
 
 export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { years, year: namedOrPresent } = await loadYears(visit, book);
+  const { years, year: namedOrCurrentYear } = await loadYears(visit, book);
   // Unless the address names a year, the page is about the next one to close, if there is one.
   const nextToClose = years.find(({ isNextToClose }) => isNextToClose);
-  const year = visit.address.searchParams.has('year') ? namedOrPresent : (nextToClose ?? namedOrPresent);
+  const year = visit.address.searchParams.has('year') ? namedOrCurrentYear : (nextToClose ?? namedOrCurrentYear);
   if (!year) return undefined;
   const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
   const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
@@ -137,9 +139,9 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   const getBalance = (name: string) =>
     figures.trialBalance?.find(({ account }) => account === name)?.balance ?? { amount: '0', currency };
   const cash = getBalance('cash');
-  const waiting = figures.unfinishedWork?.find(({ kind }) => kind === 'UNCONFIRMED_ENTRIES')?.count;
+  const waitingEntryCount = figures.unfinishedWork?.find(({ kind }) => kind === 'UNCONFIRMED_ENTRIES')?.count;
   const lastDay = lastMomentBefore(year.endsAt);
-  const statement = linkToYear(visit, book, 'statement', year);
+  const statementLink = linkToYear(visit, book, 'statement', year);
   return (
     <Card
       title={t('year.close.count')}
@@ -149,11 +151,11 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         mutation="closeYear"
         submit={title}
         values={{ book: book.consortium, yearEndsAt: year.endsAt }}
-        then={statement}
-        cancel={statement}
+        then={statementLink}
+        cancel={statementLink}
         done={t('year.close.proposed')}
       >
-        <Hidden values={{ cashInBooks: cash.amount, waiting }} />
+        <Hidden values={{ cashInBooks: cash.amount, waiting: waitingEntryCount }} />
         <Checkbox name="isBankCompared">
           {t('year.close.bankCompared', {
             bank: format.money(getBalance('bank')),
@@ -176,11 +178,15 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   );
 }
 
-/** The second person decides here. The proposer can take the proposal back. */
+/**
+ * Returns the card of a proposed closing or reopening. A viewer who may decide on it gets the form to approve it. Other
+ * bookkeepers can take the proposal back.
+ */
 async function loadProposalCard(visit: MemberVisit, book: Book, id: string) {
   const { t } = visit;
   const { node, proposals } = await visit.query(waitingDocument, { id });
   if (node?.__typename !== 'Proposal') return null;
+  // `proposals` has only the proposals on which the viewer may decide.
   if (proposals?.some((proposal) => proposal.id === node.id)) return <ApprovalCard proposal={node} />;
   return (
     <Card

@@ -1,4 +1,4 @@
-// The figures of a statement, as the page and the paper show them.
+// The tables of an annual statement, which the page and the printed sheet share.
 import { days } from '@jointly/kernel';
 import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
@@ -14,7 +14,7 @@ export function yearNames(visit: Visit, { year }: Statement): [string, string] {
   return [nameOfYear(visit, year), nameOfYear(visit, { startsAt, endsAt: year.startsAt })];
 }
 
-/** A moment of the day of the balance sheet: the last of the year, or today while it runs. */
+/** Returns the moment that the balance sheet is for: the last moment of the year, or now if the year has not ended. */
 export const balanceDay = ({ format }: Visit, { year }: Statement): string =>
   format.now < year.endsAt ? format.now : lastMomentBefore(year.endsAt);
 
@@ -27,27 +27,28 @@ const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
   rows.some(({ previous }) => previous && !isZero(previous));
 
 /**
- * One part of a statement as a table. The year before has a column unless the book was empty then. If it only has the
- * opening balances, its income and expenses are unknown, and not zero.
+ * Shows one part of a statement as a table. The previous year has a column unless the book was empty then. If the
+ * previous year has only opening balances, its income and expenses are unknown, and are shown as a dash.
  */
 function PartTable({ part, statement }: PartProps) {
   const visit = useVisit();
   const { title, lines, total, result } = part;
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
   const wasKeptLastYear = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
-  const hasPrevious = wasKeptLastYear || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
+  const showsPreviousYear = wasKeptLastYear || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
   const [name, previousName] = yearNames(visit, statement);
+  // `isOfYear` marks an amount that arose during the year, such as an income, as opposed to a balance.
   const showLine = ({ label, amount, previous, isSubtotal, isOfYear = part.isOfYear }: Line) => {
     const isPreviousKnown = previous && (wasKeptLastYear || !isOfYear);
     return (
       <tr class={isSubtotal ? 'subtotal' : undefined}>
         <th scope="row">{label}</th>
         <td class="num">{visit.format.exact(amount)}</td>
-        {hasPrevious && <td class="num">{isPreviousKnown ? visit.format.exact(previous) : '–'}</td>}
+        {showsPreviousYear && <td class="num">{isPreviousKnown ? visit.format.exact(previous) : '–'}</td>}
       </tr>
     );
   };
-  const yearHeadings = hasPrevious ? [name, previousName] : [name];
+  const yearHeadings = showsPreviousYear ? [name, previousName] : [name];
   return (
     <table class="sums" aria-label={title}>
       <thead>
@@ -68,7 +69,7 @@ function PartTable({ part, statement }: PartProps) {
 
 type Parts = ReturnType<typeof buildParts>;
 
-/** The tables of these parts. What members saved is left out if there is nothing. */
+/** Shows a table for each of these parts. The part about members' savings is left out if it has no lines. */
 export function PartTables({
   of: statement,
   parts,
@@ -88,28 +89,28 @@ export function PartTables({
 /** The cash that was counted when the year was closed, beside the cash in the books. */
 export function CashCount({ statement }: { readonly statement: Statement }) {
   const { t, format } = useVisit();
-  const count = statement.closing && statement.cashCount;
-  if (!count) return null;
+  const cashCount = statement.closing && statement.cashCount;
+  if (!cashCount) return null;
   const lines = [
-    { label: t('year.countedOn', { day: format.dayAndYear(count.countedAt) }), amount: count.counted },
-    { label: t('change.field.cashInBooks'), amount: count.inBooks },
+    { label: t('year.countedOn', { day: format.dayAndYear(cashCount.countedAt) }), amount: cashCount.counted },
+    { label: t('change.field.cashInBooks'), amount: cashCount.inBooks },
   ];
-  const total = { label: t('change.field.cashDifference'), amount: count.difference };
+  const total = { label: t('change.field.cashDifference'), amount: cashCount.difference };
   return (
     <>
       <PartTable part={{ title: t('year.parts.cashCount'), lines, total }} statement={statement} />
-      {count.note && <p>{count.note}</p>}
+      {cashCount.note && <p>{cashCount.note}</p>}
     </>
   );
 }
 
-/** The period, and whether the figures can still change. */
+/** Describes the period of the statement, and says whether its year is open, closed or reopened. */
 export function stateInWords(visit: Visit, statement: Statement, isClosed: boolean): string {
   const { t, format } = visit;
   const { year, closing } = statement;
   const period = { from: format.dayAndYear(year.startsAt), until: format.dayAndYear(balanceDay(visit, statement)) };
   if (!closing) return t(isClosed ? 'year.state.closedWithLater' : 'year.state.open', period);
   const { number, closedAt, reopenedAt } = closing;
-  const closed = t('year.state.closed', { ...period, number, day: format.dayAndYear(closedAt) });
-  return reopenedAt ? `${closed} ${t('year.state.reopened', { day: format.dayAndYear(reopenedAt) })}` : closed;
+  const closedText = t('year.state.closed', { ...period, number, day: format.dayAndYear(closedAt) });
+  return reopenedAt ? `${closedText} ${t('year.state.reopened', { day: format.dayAndYear(reopenedAt) })}` : closedText;
 }

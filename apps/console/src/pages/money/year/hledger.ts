@@ -1,4 +1,4 @@
-// Writes a journal in the plain text that hledger reads.
+// Writes a journal in the plain-text format of the accounting program hledger.
 import { getOrAdd } from '@jointly/kernel';
 import type { Batches } from '../../../downloads/sheet';
 import { countDecimals } from '../../../texts/decimals';
@@ -33,10 +33,13 @@ const classes = {
   EXPENSE: { name: 'expenses', type: 'X' },
 } as const;
 
-/** In hledger's format, a semicolon begins a comment, a bar ends the payee, and two blanks end an account's name. */
+/**
+ * Replaces the characters that have a meaning in hledger by one space. A semicolon would begin a comment, a bar would
+ * end the payee, and two spaces would end an account's name.
+ */
 const sanitize = (text: string): string => text.replace(/[;|\s\p{Cc}]+/gu, ' ').trim();
 
-/** A colon would begin a subaccount. */
+/** Cleans a text for use in an account's name, where a colon would begin a subaccount. */
 const toAccountPart = (text: string): string => sanitize(text.replaceAll(':', ' '));
 
 /** The accounts and currencies that the transactions of a file have used so far. */
@@ -49,7 +52,8 @@ class Declarations {
   private readonly decimals = new Map<string, number>();
 
   /**
-   * The name of the posting's account in the file. Two members may have the same name, and still get an account each.
+   * Notes the posting's account and currency, and returns the account's name in the file. Two members with the same
+   * name get different accounts.
    */
   use(posting: Posting): string {
     const { account, amount } = posting;
@@ -69,16 +73,16 @@ class Declarations {
   /** Chooses a name such as "assets:1200 Members:Ama". If that is taken, it gets the ending " #2", " #3" and so on. */
   private reserveName({ class: accountClass, number, name, subaccount }: Posting): string {
     const parts = [classes[accountClass].name, toAccountPart(`${number} ${name}`), toAccountPart(subaccount)];
-    const wanted = parts.filter(Boolean).join(':');
-    let unique = wanted;
-    let ending = this.lastNumbers.get(wanted) ?? 1;
-    while (this.lastNumbers.has(unique)) {
-      ending++;
-      unique = `${wanted} #${ending}`;
+    const preferredName = parts.filter(Boolean).join(':');
+    let uniqueName = preferredName;
+    let suffixNumber = this.lastNumbers.get(preferredName) ?? 1;
+    while (this.lastNumbers.has(uniqueName)) {
+      suffixNumber++;
+      uniqueName = `${preferredName} #${suffixNumber}`;
     }
-    this.lastNumbers.set(wanted, ending);
-    this.lastNumbers.set(unique, 1);
-    return unique;
+    this.lastNumbers.set(preferredName, suffixNumber);
+    this.lastNumbers.set(uniqueName, 1);
+    return uniqueName;
   }
 }
 
@@ -96,8 +100,8 @@ function writeTransaction({ day, code, description, tags = {}, postings }: Trans
 }
 
 /**
- * Accounts and the currency are declared, so the file passes `hledger check --strict`. They come first, so the text of
- * the transactions is held back until all are read.
+ * Yields the text of the file in pieces. The file declares its accounts and currencies, so that it passes `hledger
+ * check --strict`. The declarations come first, so the transactions are held back until all are read.
  */
 export async function* hledgerJournal(title: string, batches: Batches<Transaction>): AsyncGenerator<string> {
   yield asLines([`; ${sanitize(title)}`, '', 'decimal-mark .']);
@@ -105,7 +109,7 @@ export async function* hledgerJournal(title: string, batches: Batches<Transactio
   const texts: string[] = [];
   for await (const transactions of batches) {
     texts.push(transactions.map((transaction) => writeTransaction(transaction, declarations)).join(''));
-    // Yielding nothing lets the caller end the loop if the browser has gone.
+    // Yielding an empty text lets the caller end the loop if the browser has closed the connection.
     yield '';
   }
   yield asLines(declarations.write());

@@ -89,7 +89,9 @@ interface Period {
   readonly end: string | null;
 }
 
-/** One page in the order of recording or, for a download, all entries by their days. */
+/**
+ * Loads one page of entries in the order of recording. For a download, it loads all entries in the order of their days.
+ */
 export async function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
   const byDay = isDownload(visit);
   const load = async ({ first, after }: { first: number; after: string | null }) =>
@@ -99,7 +101,7 @@ export async function loadJournal(visit: MemberVisit, { id: book }: Book, period
 }
 
 /**
- * The API limits the work that it does for one person. By default, a file with more entries would exceed that budget.
+ * The most entries that a download may have. A longer one would exceed the API's default limit of work for one person.
  */
 export const mostEntriesInFile = 15_000;
 
@@ -119,7 +121,7 @@ export const getAccountNames = (
   subaccount: party ? format.name(party) : (action?.title ?? ''),
 });
 
-/** Such as "Payment received, Ama's Farm" and "Transfer 17". */
+/** Returns an entry's title, such as "Payment received, Ama's Farm", and its details, such as "Transfer 17". */
 export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   if (!item) return { title: '', details: '' };
   const party = lines.find((line) => line.party)?.party;

@@ -35,14 +35,14 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const isPeriodValid = (!typedFrom || period.start !== null) && (!typedUntil || period.end !== null);
   const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
   const canDownload = isPeriodValid && !isTooLong;
-  const download = canDownload && address.searchParams.get('download');
-  const isListed = download || (isPeriodValid && !isDownload(visit));
-  const entries = isListed ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
-  if (download === 'hledger') {
+  const downloadFormat = canDownload && address.searchParams.get('download');
+  const needsEntries = downloadFormat || (isPeriodValid && !isDownload(visit));
+  const entries = needsEntries ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
+  if (downloadFormat === 'hledger') {
     const content = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries));
     return { title, body: null, file: { name, extension: 'journal', content } };
   }
-  if (download) return { title, body: <Download sheet={() => buildSheet(visit, book, name, entries)} /> };
+  if (downloadFormat) return { title, body: <Download sheet={() => buildSheet(visit, book, name, entries)} /> };
   return withHeader(
     {
       back: [book.linkTo('statement'), t('money.tabs.statement')],
@@ -115,10 +115,15 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
   };
 }
 
-/** One row for each side of an entry. */
-function buildSheet(visit: MemberVisit, book: Book, name: string, { nodes, later }: LongList<Entry>): Sheet {
+/** Builds the sheet for a workbook or a CSV file. It has one row for each debit and each credit of an entry. */
+function buildSheet(
+  visit: MemberVisit,
+  book: Book,
+  name: string,
+  { nodes, later: laterBatches }: LongList<Entry>,
+): Sheet {
   const { t, format } = visit;
-  const day = (at: string | null) => at && { day: format.field(at) };
+  const toDayCell = (at: string | null) => at && { day: format.field(at) };
   const buildEntryRows = (entry: Entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
@@ -128,7 +133,7 @@ function buildSheet(visit: MemberVisit, book: Book, name: string, { nodes, later
       const credit = isCredit(line) ? amount : null;
       return [
         entry.sequence,
-        day(entry.datedAt),
+        toDayCell(entry.datedAt),
         line.number,
         account,
         subaccount,
@@ -136,16 +141,24 @@ function buildSheet(visit: MemberVisit, book: Book, name: string, { nodes, later
         debit,
         credit,
         line.amount.currency,
-        day(entry.belongsAt),
-        day(entry.recordedAt),
+        toDayCell(entry.belongsAt),
+        toDayCell(entry.recordedAt),
       ];
     });
   };
   const toRows = (entries: readonly Entry[]) => entries.flatMap(buildEntryRows);
-  return { name, head: listHeadings(t, 'journal'), rows: toRows(nodes), later: later && mapBatches(later, toRows) };
+  return {
+    name,
+    head: listHeadings(t, 'journal'),
+    rows: toRows(nodes),
+    later: laterBatches && mapBatches(laterBatches, toRows),
+  };
 }
 
-/** A period with a start begins with the balances that are brought forward. */
+/**
+ * Converts the entries into transactions for hledger. If the period has a start, the first transaction has the balances
+ * that are brought forward.
+ */
 async function loadTransactions(
   visit: MemberVisit,
   book: Book,
@@ -155,7 +168,7 @@ async function loadTransactions(
   const { t, format } = visit;
   const toPostings = (lines: readonly AccountAmount[]) =>
     lines.map((line) => ({ ...line, ...getAccountNames(visit, book, line) }));
-  const opening = start ? toPostings(await loadOpening(visit, book, start)) : [];
+  const openingPostings = start ? toPostings(await loadOpening(visit, book, start)) : [];
   const toTransaction = (entry: Entry): Transaction => ({
     day: format.field(entry.datedAt),
     code: entry.sequence,
@@ -163,8 +176,12 @@ async function loadTransactions(
     tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
     postings: toPostings(entry.lines),
   });
-  const later = mapBatches(readBatches(entries), (batch) => batch.map(toTransaction));
-  if (!start || opening.length === 0) return later;
-  const broughtForward = { day: format.field(start), description: t('print.broughtForward'), postings: opening };
-  return readBatches<Transaction>({ nodes: [broughtForward], later });
+  const laterBatches = mapBatches(readBatches(entries), (batch) => batch.map(toTransaction));
+  if (!start || openingPostings.length === 0) return laterBatches;
+  const broughtForward = {
+    day: format.field(start),
+    description: t('print.broughtForward'),
+    postings: openingPostings,
+  };
+  return readBatches<Transaction>({ nodes: [broughtForward], later: laterBatches });
 }

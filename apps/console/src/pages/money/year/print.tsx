@@ -1,4 +1,5 @@
-// The annual statement on paper, for the general assembly.
+// The annual statement on paper, for the general assembly. Its footer has a seal, which is a checkpoint of the log. A
+// closed year has the checkpoint of its closing, and a draft has the latest checkpoint.
 import { graphql } from '../../../api/graphql';
 import { PrintSheet, Download } from '../../../components';
 import type { Sheet } from '../../../downloads/sheet';
@@ -77,11 +78,11 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   );
 }
 
-/** The download has the lines and the total of each part, without subtotals. */
+/** Builds the download's rows for one part of the statement: its lines and its total, without subtotals. */
 function buildRows({ title, lines, total }: Part) {
-  const listed = lines.filter(({ isSubtotal }) => !isSubtotal);
-  if (total) listed.push(total);
-  return listed.map(({ label, amount, previous }) => [title, label, amount, previous]);
+  const listedLines = lines.filter(({ isSubtotal }) => !isSubtotal);
+  if (total) listedLines.push(total);
+  return listedLines.map(({ label, amount, previous }) => [title, label, amount, previous]);
 }
 
 function buildSheet(visit: MemberVisit, name: string, statement: Statement): Sheet {

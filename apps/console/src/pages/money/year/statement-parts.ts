@@ -10,39 +10,46 @@ import type { Statement } from './statement.query';
 export interface Line {
   readonly label: string;
   readonly amount: Money;
-  /** Absent for a figure that the year before does not have. */
+  /** The amount of the previous year. It is absent if that year has no such figure. */
   readonly previous?: Money;
   /** Set for the sum of the lines above it. Downloads leave it out. */
   readonly isSubtotal?: boolean;
-  /** Set for what happened within the year, unlike a balance. */
+  /** Set for an amount that arose during the year, such as an income, as opposed to a balance. */
   readonly isOfYear?: boolean;
 }
 
-/** A part of a statement. */
+/** A part of a statement, such as the income or the assets. */
 export interface Part extends Pick<Line, 'isOfYear'> {
   readonly title: string;
   readonly lines: readonly Line[];
   readonly total?: Line;
-  /** Below the total, such as the surplus. */
+  /** A line below the total, such as the surplus. */
   readonly result?: Line;
 }
 
 type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
 
-/** Proven savings, less what the association bore. Estimates come last, since they are in no total. */
-function listSavings(t: Visit['t'], { membersSaved, borneByAssociation: borne, saved }: Statement): Line[] {
+/**
+ * Lists what members saved. Proven ("hard") savings come first. The costs that the association bore beyond its fees are
+ * subtracted from them, which gives a subtotal. Estimated ("soft") savings come last, since they are in no total.
+ */
+function listSavings(
+  t: Visit['t'],
+  { membersSaved, borneByAssociation: borneCosts, saved: netSavings }: Statement,
+): Line[] {
   const listLines = (isHard: boolean): Line[] =>
     membersSaved
       .filter((line) => line.isHard === isHard)
       .map(({ amount, previous }) => ({ label: t(isHard ? 'year.savedHard' : 'year.savedSoft'), amount, previous }));
-  const proven = listLines(true);
-  const estimated = listLines(false);
-  if (!borne || !saved || [borne.amount, borne.previous].every(isZero)) return [...proven, ...estimated];
+  const provenLines = listLines(true);
+  const estimatedLines = listLines(false);
+  if (!borneCosts || !netSavings || [borneCosts.amount, borneCosts.previous].every(isZero))
+    return [...provenLines, ...estimatedLines];
   return [
-    ...proven,
-    { label: t('results.borne'), amount: negate(borne.amount), previous: negate(borne.previous) },
-    { label: t('results.saved'), ...saved, isSubtotal: true },
-    ...estimated,
+    ...provenLines,
+    { label: t('results.borne'), amount: negate(borneCosts.amount), previous: negate(borneCosts.previous) },
+    { label: t('results.saved'), ...netSavings, isSubtotal: true },
+    ...estimatedLines,
   ];
 }
 
@@ -59,10 +66,10 @@ function toLine(t: Visit['t'], section: Section, row: Row): Line {
 
 /** Adds up the lines for the year and for the one before. Subtotals are not counted again. */
 function addUpLines(lines: readonly Line[], zero: Money) {
-  const counted = lines.filter(({ isSubtotal }) => !isSubtotal);
+  const countedLines = lines.filter(({ isSubtotal }) => !isSubtotal);
   return {
-    amount: sumValues([zero, ...counted.map(({ amount }) => amount)]) as Money,
-    previous: sumValues([zero, ...counted.map(({ previous }) => previous)]) as Money,
+    amount: sumValues([zero, ...countedLines.map(({ amount }) => amount)]) as Money,
+    previous: sumValues([zero, ...countedLines.map(({ previous }) => previous)]) as Money,
   };
 }
 

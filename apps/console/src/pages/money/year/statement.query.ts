@@ -129,7 +129,8 @@ const document = graphql(
 export type Statement = ResultField<typeof document, 'annualStatement'>;
 
 /**
- * The statement with the number in the address, or else the year as it stands. Undefined if no closing has that number.
+ * Loads the statement of a year. Each closing of a year has a number, since a year can be reopened and closed again. If
+ * the address has a `number`, this loads the statement of that closing, or returns undefined if there is none.
  */
 export async function loadStatement(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
   const numberInAddress = visit.address.searchParams.get('number');

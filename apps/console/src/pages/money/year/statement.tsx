@@ -65,15 +65,16 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
   return { title, body };
 }
 
-/** Leads to what waits for a second person, or else to the year that can be closed. */
+/** Links to a closing or reopening that waits for approval. If none waits, it links to the year that can be closed. */
 function NextStep({ book, year, years }: InYear & { readonly years: readonly Year[] }) {
-  const waiting = years.find(({ proposal }) => proposal);
-  if (waiting) {
-    const step = waiting.proposal?.kind === 'YEAR_CLOSING' ? 'closing' : 'reopening';
-    return <StepNotice book={book} year={waiting} step={step} />;
+  const yearWithProposal = years.find(({ proposal }) => proposal);
+  if (yearWithProposal) {
+    const step = yearWithProposal.proposal?.kind === 'YEAR_CLOSING' ? 'closing' : 'reopening';
+    return <StepNotice book={book} year={yearWithProposal} step={step} />;
   }
-  const toClose = [year, ...years].find(({ isNextToClose, wasKept }) => isNextToClose && wasKept);
-  return book.mayRecord && toClose ? <StepNotice book={book} year={toClose} step="close" /> : null;
+  // `wasKept` is false for a year that has only the opening balances of the book.
+  const yearToClose = [year, ...years].find(({ isNextToClose, wasKept }) => isNextToClose && wasKept);
+  return book.mayRecord && yearToClose ? <StepNotice book={book} year={yearToClose} step="close" /> : null;
 }
 
 function StepNotice({ book, year, step }: InYear & { readonly step: 'close' | 'closing' | 'reopening' }) {
@@ -120,11 +121,14 @@ function Figures({ book, statement }: { readonly book: Book; readonly statement:
   );
 }
 
+/**
+ * The card about a year's closings: the cash count, links to the other closings, and the form that reopens the year.
+ */
 function Closings({ book, year, statement }: InYear & { readonly statement: Statement }) {
   const { closing, cashCount } = statement;
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const others = year.closings.filter(({ number }) => number !== closing?.number);
+  const otherClosings = year.closings.filter(({ number }) => number !== closing?.number);
   return (
     <Card
       title={t('year.closing')}
@@ -134,7 +138,7 @@ function Closings({ book, year, statement }: InYear & { readonly statement: Stat
       }
     >
       <CashCount statement={statement} />
-      {others.map(({ number, closedAt }) => (
+      {otherClosings.map(({ number, closedAt }) => (
         <a href={linkToYear(visit, book, 'statement', year, number)}>
           {t('year.otherStatement', { number, day: format.dayAndYear(closedAt) })}
         </a>

@@ -1,4 +1,4 @@
-// The financial years of a book, and the one that the address names by its last day.
+// Loads the financial years of a book, and links to them. An address names a year by its last day: `?year=2026-12-31`.
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -31,7 +31,10 @@ export type Year = ResultRow<typeof document, 'financialYears'>;
 
 const getLastDay = ({ format }: Visit, { endsAt }: Year): string => format.field(lastMomentBefore(endsAt));
 
-/** Without a year in the address, it is the present one. `year` is undefined if the book has no such year. */
+/**
+ * Loads all years, and as `year` the one that the address names, which is the current year by default. `year` is
+ * undefined if the book has no such year.
+ */
 export async function loadYears(visit: MemberVisit, book: Book) {
   const { financialYears: years } = await visit.query(document, { book: book.id });
   if (!years) throw new Withheld();
@@ -39,6 +42,7 @@ export async function loadYears(visit: MemberVisit, book: Book) {
   return { years, year: lastDay ? years.find((year) => getLastDay(visit, year) === lastDay) : years[0] };
 }
 
+/** Links to a page of the book for this year. `number` chooses one closing of a year that was closed more than once. */
 export const linkToYear = (visit: Visit, book: Book, page: string, year: Year, number?: number): string =>
   withQuery(book.linkTo(page), { year: getLastDay(visit, year), number: number?.toString() });
 
