@@ -1,4 +1,5 @@
-// The place where one member collects its goods. The member chooses it, or an officer enters it.
+// A round can have several places at which members collect their goods. A member chooses its own place, or an officer
+// enters the place for the member.
 import { maySend } from '../../../api/mutations';
 import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
@@ -11,7 +12,10 @@ import { describePlace, type Place } from './words';
 const placeOptions = (visit: Visit, { places }: Pick<Round, 'places'>) =>
   places.map((place) => ({ id: place.placeId, name: describePlace(visit, place) }));
 
-/** Each place has a button that saves at once. A list to tick could be mistaken for a part of the basket's form. */
+/**
+ * Shows a button for each place, which saves the choice at once. A list to tick could be mistaken for a part of the
+ * basket's form.
+ */
 function PlaceButtons({ roundId, places }: { readonly roundId: string; readonly places: readonly Place[] }) {
   const { t, firm } = useMemberVisit();
   return (
@@ -38,11 +42,15 @@ interface OwnPlaceProps {
   readonly isOrdering: boolean;
 }
 
-/** Shows a member its place, or asks it to choose one. */
+/**
+ * Shows a member its place, or asks the member to choose one. `removedPlace` is the name of a place that the member
+ * chose and that was then removed from the round.
+ */
 export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
   const { t } = useMemberVisit();
   if (!basket || round.places.length === 0 || isCalledOff(round)) return null;
   const { place, removedPlace, status, paperWaits, lines } = basket;
+  // `paperWaits` means that a basket was entered from paper and waits for a second person's approval.
   const hasGoods = status !== 'LEFT_OUT' && (lines.length > 0 || paperWaits);
   if (!isOrdering && !hasGoods) return null;
   const otherPlaces = round.places.filter(({ placeId }) => placeId !== place?.placeId);
@@ -76,6 +84,7 @@ export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
 export const mayAssignPlaces = (visit: MemberVisit, round: StaffRound): boolean =>
   !isCalledOff(round) && (keepsBooks(visit) || maySend(round, 'recordRoundReceipt'));
 
+/** Shows an officer the place of one member, with the form that changes the place. */
 export function AssignPlace({ round, basket: { place, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const visit = useMemberVisit();
   const { t } = visit;

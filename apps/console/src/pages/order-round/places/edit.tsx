@@ -1,4 +1,4 @@
-// A coordinator adds, renames and removes the places of a round.
+// The page on which a coordinator adds, renames and removes the places at which members collect a round's goods.
 import { maySend } from '../../../api/mutations';
 import { Checkbox, FieldGroup, Form, Hidden, Input, Notice } from '../../../components';
 import type { Check } from '../../../forms/define-form';
@@ -10,9 +10,12 @@ import type { StaffProps } from '../staff/query';
 import type { Place } from './words';
 
 const mostPlaces = 20;
-const blankRows = 2;
+const blankRowCount = 2;
 
-/** Removes all fields of the places whose box "remove" is ticked, since the mutation replaces the whole list. */
+/**
+ * Prepares the form before it is sent, by removing all fields of the places whose box "remove" is ticked. The mutation
+ * replaces the whole list, so a place that is not sent is removed from the round.
+ */
 export const dropRemovedPlaces: Check = (form) => {
   // The box of the field `places.2.name` is `places.2.isRemoved`.
   const isRemoved = (name: string) => form.has(name.replace(/^(places\.\d+\.).*/, '$1isRemoved'));
@@ -41,7 +44,7 @@ export const editPlacesPage: RoundPage = (visit, round) => {
   const hasPlaces = round.places.length > 0;
   // A round without a list of places has one place in `pickUp`, which becomes the first row.
   const currentPlaces = hasPlaces ? round.places : [{ details: round.pickUp }];
-  const rows = [...currentPlaces, ...Array.from({ length: blankRows }, () => ({}))].slice(0, mostPlaces);
+  const rows = [...currentPlaces, ...Array.from({ length: blankRowCount }, () => ({}))].slice(0, mostPlaces);
   const placesTab = linkTo('rounds', round.id, 'places');
   const back = hasPlaces ? placesTab : linkTo('rounds', round.id);
   return formPage(

@@ -1,4 +1,5 @@
-// The totals of each article for each place, by which the goods are split.
+// The goods of a round are split among the places at which members collect them. This file loads the total of each
+// article for each place, and prints these totals as a packing list.
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { PrintSheet, Table } from '../../../components';
@@ -31,7 +32,7 @@ const document = graphql(`
   }
 `);
 
-/** Returns an empty list if the viewer does not see all baskets. */
+/** Loads the goods for each place. Returns an empty list if the viewer may not see all baskets. */
 export async function loadGoodsByPlace({ query }: MemberVisit, id: string) {
   const { orderRound } = await query(document, { id });
   return unlessWithheld(() => orderRound?.goodsByPlace) ?? [];

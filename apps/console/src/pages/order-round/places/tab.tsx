@@ -1,4 +1,5 @@
-// A round's tab for its places: their sheets and slips, who collects where, and the goods for each.
+// A round's tab about the places at which members collect their goods. Its three tables list the places, the place of
+// each member, and the goods for each place. An `Answer` is one member's response to the round: usually a basket.
 import { Input, Notice, Table } from '../../../components';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { nameColumn } from '../../../parts/members/member-column';
@@ -37,6 +38,7 @@ function Places({ round, goods }: GoodsProps) {
         <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
       </FormsInCell>
     );
+  // `goods` is empty if the viewer may not see all baskets. The table then lists the places without their counts.
   const rows = goods.length > 0 ? goods : round.places.map((place) => ({ place, basketCount: 0, lines: [] }));
   return (
     <Table
@@ -80,7 +82,8 @@ function Members({ round, answers }: StaffProps & { readonly answers: readonly A
         goods: { label: t('round.sum.goods'), value: 'goods', total: true, place: 'key' },
       }}
       {...(mayAssignPlaces(visit, round) && {
-        // This name sends the mutation for each ticked row. See forms/requests.ts.
+        // A tick box with the name `each..*.` sends the mutation once for each ticked row, and adds the fields in its
+        // value to that request. forms/requests.ts explains such names.
         select: { name: 'each..*.', value: ({ enterprise }: Answer) => `enterpriseId=${enterprise?.id}` },
         form: { mutation: 'assignRoundPlace', values: { roundId: round.id } },
         buttons: (
@@ -127,7 +130,10 @@ function Goods({ round, goods }: GoodsProps) {
   );
 }
 
-/** A member with an empty basket can have taken other goods, such as leftovers. */
+/**
+ * Whether a member has goods to collect, or a basket from paper that waits for approval. A member with an empty basket
+ * can have taken other goods, such as leftovers.
+ */
 const hasGoodsToCollect = ({ status, goods, paperWaits }: Answer): boolean =>
   status === 'FILLED' || paperWaits || (status === 'EMPTY' && isPositive(goods.amount));
 

@@ -1,4 +1,5 @@
-// Narrows the sheet, the hand-out form and the slips to one place.
+// The tabs that narrow a round's sheet, hand-out form and slips to one of the places at which members collect goods.
+// The parameter `place` of the page's address holds the choice.
 import { Tabs } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
 import type { Round } from '../fields.query';
@@ -6,7 +7,10 @@ import { keyOfPlace, nameOfPlace, placesWithNone } from './words';
 
 type WithPlaces = Pick<Round, 'places'>;
 
-/** Finds the place that the address names. Null stands for the members without a place, and undefined for all. */
+/**
+ * Finds the place that the page's address names. Returns null if the address asks for the members without a place, and
+ * undefined if all places are to be shown.
+ */
 function findAskedPlace({ address }: Visit, round: WithPlaces) {
   if (round.places.length === 0) return undefined;
   return placesWithNone(round).find((place) => keyOfPlace(place) === address.searchParams.get('place'));
@@ -29,7 +33,8 @@ export function PlaceTabs({ round }: { readonly round: WithPlaces }) {
   const { t, address } = visit;
   if (round.places.length === 0) return null;
   const currentPlace = findAskedPlace(visit, round);
-  // The first tab, `undefined`, is for all places. Each tab keeps the choice of the printed sheet, `paper`.
+  // The first tab, `undefined`, is for all places. The parameter `paper` asks for the sheet to print, so each tab keeps
+  // that parameter.
   const tabs = [undefined, ...placesWithNone(round)].map((place) => {
     const query = new URLSearchParams(address.searchParams.has('paper') ? { paper: '1' } : {});
     if (place !== undefined) query.set('place', keyOfPlace(place));

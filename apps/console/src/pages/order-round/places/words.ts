@@ -1,4 +1,5 @@
-// How pages name the places to collect. Members without a place are a group of their own.
+// Helpers that name and filter the places at which members collect a round's goods. The members who have no place form
+// a group of their own, for which null stands.
 import type { Column } from '../../../components';
 import { joinWithDots } from '../../../texts/join';
 import type { Visit } from '../../../visit';
@@ -29,6 +30,7 @@ interface PlaceRow {
   readonly removedPlace: string | null;
 }
 
+/** Builds the table column with a member's place. If the member's place was removed, a note names that place. */
 export const placeColumn = (visit: Visit): Column<PlaceRow> => ({
   label: visit.t('round.places.place'),
   value: ({ place }) => nameOfPlace(visit, place),

@@ -1,3 +1,6 @@
+// Queries supply agreements. An agreement holds the prices and terms at which order rounds buy from one supplier. Each
+// change is a new version, which is proposed and then approved. The `ceiling` limits what the orders of any 365 days
+// may cost. The `rhythm` opens rounds automatically.
 import type { ResultOf } from 'gql.tada';
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';

@@ -1,4 +1,5 @@
-// The agreement with one supplier: the version to approve, the terms in force, and its rounds.
+// The page of a supply agreement, which holds the prices and terms at which rounds buy from one supplier. The page
+// shows the version that waits for approval, the terms in force, the history of versions, and the rounds.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
@@ -22,19 +23,22 @@ import { withHeader } from '../../../parts/page-content';
 
 export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   const { t, format } = useVisit();
-  const current = findAgreementVersion(agreement, 'CURRENT');
+  const currentVersion = findAgreementVersion(agreement, 'CURRENT');
   if (findAgreementVersion(agreement, 'PROPOSED')) return <Badge tone="wait">{t('round.version.PROPOSED')}</Badge>;
-  if (!current)
+  if (!currentVersion)
     return (
       <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : getVersionStatusKey(agreement.versions[0]))}</Badge>
     );
-  const { expiresAt } = current.terms;
+  const { expiresAt } = currentVersion.terms;
   if (Date.parse(expiresAt) <= Date.parse(format.now)) return <Badge tone="bad">{t('round.agreement.expired')}</Badge>;
   return <Badge tone="good">{t('round.agreement.until', { day: format.lastDay(expiresAt) })}</Badge>;
 }
 
-/** Shows the version that waits for approval, with the prices that it changes, or all articles of a first list. */
-async function loadProposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
+/**
+ * Renders the version that waits for approval, with the prices that the version changes. A supplier's first price list
+ * has nothing to be compared with, so all its articles are listed.
+ */
+async function renderProposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
   const { t, format } = visit;
   const version = findAgreementVersion(agreement, 'PROPOSED');
   if (!version?.priceList) return null;
@@ -67,6 +71,8 @@ function CurrentTerms({ agreement }: AgreementProps) {
   const version =
     findAgreementVersion(agreement, 'CURRENT') ?? orThrow(agreement.versions[0], 'a version of the agreement');
   const { terms, priceList } = version;
+  // The ceiling is the most that the orders of 365 days may cost. Only viewers who may see totals learn how much of the
+  // ceiling is used.
   const ceilingUse = unlessWithheld(() => agreement.ceiling);
   return (
     <Card
@@ -136,6 +142,9 @@ function Versions({ agreement }: AgreementProps) {
   );
 }
 
+/**
+ * Shows the agreement with this id. `part` is the next segment of the path, and chooses one of the pages with a form.
+ */
 export const agreementPage: Page = async (visit, id = '', part) => {
   const { t, format, linkTo } = visit;
   const answer = await visit.query(agreementDocument, { id });
@@ -174,7 +183,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     },
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
-      {await loadProposedVersion(visit, agreement, proposal)}
+      {await renderProposedVersion(visit, agreement, proposal)}
       <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />

@@ -1,4 +1,6 @@
-// Adds, changes or withdraws one article of an agreement, without a new file.
+// The page that proposes to add, change or withdraw one article of a supply agreement, without importing a new price
+// list. An article's `tiers` are its prices by quantity. The first tier is the list price, and the further tiers are
+// lower prices for larger quantities.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
@@ -24,7 +26,7 @@ const document = graphql(
 
 const mostTiers = 5;
 
-/** The decimals of a weighed article's quantities, unless it has another number of them already. */
+/** Quantities of a weighed article have this many decimals, unless the article already has another number. */
 const usualDecimalsIfWeighed = 3;
 
 interface ArticleProps {
@@ -113,19 +115,24 @@ function ArticleFields({ article }: ArticleProps) {
   );
 }
 
-/** The address has the `code` of the article to change. An empty code adds an article, and no code shows the list. */
+/**
+ * Shows the form for the article whose code is in the address's parameter `code`. An empty code shows the form for a
+ * new article. Without the parameter, the page lists the articles to choose from.
+ */
 export async function articlePage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
   const { t, format, linkTo, address } = visit;
-  const id = (findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT'))?.priceList?.id;
-  if (!id) return undefined;
+  const priceListId = (findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT'))
+    ?.priceList?.id;
+  if (!priceListId) return undefined;
   const code = address.searchParams.get('code');
-  // Somebody who came from a round goes back there, to let it take the change once that is approved.
+  // A person who came from a round is led back to that round. There they can apply the change to the round, once the
+  // change is approved.
   const roundId = /^round_[\w-]+$/.exec(address.searchParams.get('round') ?? '')?.[0];
-  const then = linkTo('rounds', roundId ?? agreement.id);
+  const returnLink = linkTo('rounds', roundId ?? agreement.id);
   const header = {
     title: t('round.oneArticle.title'),
     note: t('round.oneArticle.about'),
-    back: [then, format.name(agreement.supplier)],
+    back: [returnLink, format.name(agreement.supplier)],
   } as const;
   const linkFor = (articleCode: string) => withParameter(visit, 'code', articleCode);
   const addButton = (
@@ -133,9 +140,10 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
       {t('round.oneArticle.add')}
     </LinkButton>
   );
-  if (code === null) return withHeader({ ...header, actions: addButton }, await articlesTable(visit, id, linkFor));
-  const article = code ? (await visit.query(document, { id, code })).priceList?.article : undefined;
-  const form = { mutation: 'proposePriceChange', then } as const;
+  if (code === null)
+    return withHeader({ ...header, actions: addButton }, await articlesTable(visit, priceListId, linkFor));
+  const article = code ? (await visit.query(document, { id: priceListId, code })).priceList?.article : undefined;
+  const form = { mutation: 'proposePriceChange', then: returnLink } as const;
   const agreementId = agreement.id;
   return formPage(
     { ...header, title: article?.name ?? t('round.oneArticle.add') },
@@ -144,7 +152,7 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
         {...form}
         values={{ agreementId, 'article.code': article?.code }}
         submit={t('round.propose.submit')}
-        cancel={then}
+        cancel={returnLink}
       >
         <ArticleFields article={article} />
       </Form>

@@ -1,4 +1,4 @@
-// What a price list changes against the approved one.
+// Shows how a supplier's price list differs from the approved list: as a summary, and as a table of the articles.
 import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { BeforeAndAfter, loadPage, Table, type Column } from '../../../components';
@@ -68,13 +68,16 @@ const document = graphql(
   [articleFields],
 );
 
-/** Returns undefined for a supplier's first list, which has nothing to be compared with. */
+/**
+ * Loads the summary of a price list's changes. Returns undefined for a supplier's first list, which has nothing to be
+ * compared with.
+ */
 export async function loadChanges({ query }: MemberVisit, id: string): Promise<Summary | undefined> {
   const changes = (await query(summaryDocument, { id })).priceList?.changes;
   return changes?.priceList ? changes : undefined;
 }
 
-/** The last order at the old and the new prices, and how many articles changed. */
+/** Shows what the last order costs at the old and at the new prices, and how many articles changed. */
 export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
   const { t, format } = useVisit();
   const { round, lastOrderBefore: before, lastOrderAfter: after, dearer, cheaper, added, removed, changed } = changes;
@@ -104,11 +107,14 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
       ),
   );
 
-/** Describes all that can differ between two lists, except the list price. It has the name only if that changes. */
+/**
+ * Describes the details of an article that can differ between two lists, except the list price. The article's name is
+ * included only if it differs from `newName`.
+ */
 function describeDetails(visit: Visit, article: Article | null, newName?: string): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
-  const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
+  const shopPriceText = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
   const { name, step, weight, depositTaxRate } = article;
   const isRenamed = newName !== undefined && newName !== name;
   return joinWithDots(
@@ -119,7 +125,7 @@ function describeDetails(visit: Visit, article: Article | null, newName?: string
     depositTaxRate && `${t('round.oneArticle.depositTax')} ${format.percent(depositTaxRate)}`,
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     describeTiers(visit, article),
-    alone,
+    shopPriceText,
   );
 }
 

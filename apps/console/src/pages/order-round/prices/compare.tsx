@@ -1,4 +1,5 @@
-// What the same goods cost by several price lists.
+// The page that compares what the same goods cost under several price lists. The quantities are those of an earlier
+// round, or one unit of each article.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, CheckboxList, Field, Notice, Row, Table } from '../../../components';
@@ -51,18 +52,19 @@ const document = graphql(`
 const mostLists = 5;
 
 /** The form offers only this many of the newest lists. */
-const mostOffered = 30;
+const mostOfferedLists = 30;
 
-async function loadComparison(visit: MemberVisit, ids: string[], roundId: string | null) {
+async function renderComparison(visit: MemberVisit, ids: string[], roundId: string | null) {
   const { t, format, linkTo } = visit;
   if (ids.length < 2 || ids.length > mostLists)
     return <Notice>{t('round.compare.choose', { most: mostLists })}</Notice>;
   const rows = (await visit.query(document, { ids, roundId })).comparePriceLists ?? [];
   const count = rows[0]?.articleCount ?? 0;
   if (count === 0) return <Notice tone="bad">{t('round.compare.nothingShared')}</Notice>;
-  // A list without terms has no freight yet, so its total would look too good.
-  const haveAllFreight = rows.every(({ freight }) => freight);
-  const lowest = Math.min(...rows.map(({ total }) => Number(total.amount)));
+  // A list without terms has no freight yet, so its total would look too good. The lowest total is therefore marked
+  // only if every list has a freight.
+  const hasEveryListFreight = rows.every(({ freight }) => freight);
+  const lowestTotal = Math.min(...rows.map(({ total }) => Number(total.amount)));
   const describeMissing = (codes: readonly string[]) =>
     codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
   return (
@@ -93,8 +95,8 @@ async function loadComparison(visit: MemberVisit, ids: string[], roundId: string
           label: t('round.sum.total'),
           value: 'total',
           note: (row) =>
-            haveAllFreight &&
-            Number(row.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
+            hasEveryListFreight &&
+            Number(row.total.amount) === lowestTotal && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
           place: 'key',
         },
       }}
@@ -106,7 +108,7 @@ export const comparisonPage: Page = async (visit) => {
   const { t, format, linkTo, address } = visit;
   const lists = (await loadCompletePriceLists(visit))
     .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
-    .slice(0, mostOffered);
+    .slice(0, mostOfferedLists);
   const rounds = (await visit.query(roundsDocument)).orderRounds?.nodes ?? [];
   // Until the form is sent, the two newest lists are compared, by the quantities of the first round that is listed.
   const wasSubmitted = address.searchParams.has('round');
@@ -122,7 +124,7 @@ export const comparisonPage: Page = async (visit) => {
   return withHeader(
     { title: t('round.compare.title'), back: [linkTo('rounds', 'prices'), t('round.prices.title')] },
     <>
-      {await loadComparison(visit, ids, roundId)}
+      {await renderComparison(visit, ids, roundId)}
       <Card>
         <form class="form">
           <CheckboxList

@@ -22,7 +22,7 @@ const document = graphql(`
   }
 `);
 
-/** Shows nothing if nobody corrected or left out a row. */
+/** Renders the table of the rows that were corrected or left out during the import. It is hidden if there are none. */
 export async function editedRowsTable(visit: MemberVisit, id: string) {
   const { t, query } = visit;
   const rows = await loadPage(

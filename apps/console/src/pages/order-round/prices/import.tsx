@@ -1,4 +1,5 @@
-// Imports a supplier's price list from a file or from pasted cells.
+// Imports a supplier's price list from a file or from pasted cells. The person first sends the list and sees a preview,
+// in which each column is mapped to a field of an article. That field is the column's `meaning`.
 import { orThrow } from '@jointly/kernel';
 import { measureOf, prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
@@ -43,8 +44,8 @@ const knownDocument = graphql(`
 `);
 
 /**
- * The preview offers these fields only while a column is mapped to them. Its questions settle some of them, and only
- * the exports of other programs have the rest.
+ * These fields are rarely needed, so the preview offers them only while a column is mapped to them. Some of them are
+ * chosen by answering the preview's questions. The others occur only in the exports of other programs.
  */
 const rareFields = [
   'number',
@@ -58,17 +59,23 @@ const rareFields = [
   'unavailable',
 ];
 
+/** Returns the list without the rare fields to which no column is mapped. */
 function withUsualFields<Value>(list: LoadedList<Value>): LoadedList<Value> {
   const isShown = (field: string) =>
     !rareFields.includes(field) || list.columns.some(({ meaning }) => meaning === field);
   return { ...list, kind: { ...list.kind, meanings: list.kind.meanings.filter(isShown) } };
 }
 
+/**
+ * Reads the price list that was sent to the page. Returns undefined if nothing was sent, and the text of the fault if
+ * the list can't be read.
+ */
 async function loadPrices(visit: MemberVisit, supplierId: string, currency: string) {
   if (!visit.form) return undefined;
   const book = visit.book?.id ?? null;
-  const earlier = (await visit.query(knownDocument, { supplierId, book })).knownArticles ?? [];
-  return loadList(visit, prices, { currency, isPreview: true, earlier }, { owner: supplierId, book });
+  // The articles of the supplier's last list keep their codes in the new list.
+  const earlierArticles = (await visit.query(knownDocument, { supplierId, book })).knownArticles ?? [];
+  return loadList(visit, prices, { currency, isPreview: true, earlier: earlierArticles }, { owner: supplierId, book });
 }
 
 /** Whether an article is sold loose. Its case is then just one step, such as 0.1 kg. */
@@ -132,15 +139,19 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
   };
 }
 
-const mostNamed = 10;
+const mostNamedArticles = 10;
 
 /** Warns of shop prices that are several times the list price, and so are probably for another unit. */
 function HighShopPrices({ rows }: { readonly rows: readonly TakenRow<ListedArticle>[] }) {
   const { t, format } = useVisit();
-  const high = rows.filter(({ value }) => isSeveralTimes(Number(value.priceAlone), Number(value.tiers[0]?.price)));
-  const names = format.list(high.slice(0, mostNamed).map(({ value }) => value.name));
+  const suspectRows = rows.filter(({ value }) =>
+    isSeveralTimes(Number(value.priceAlone), Number(value.tiers[0]?.price)),
+  );
+  const names = format.list(suspectRows.slice(0, mostNamedArticles).map(({ value }) => value.name));
   return (
-    high.length > 0 && <Notice tone="bad">{t('round.import.highShopPrices', { count: high.length, names })}</Notice>
+    suspectRows.length > 0 && (
+      <Notice tone="bad">{t('round.import.highShopPrices', { count: suspectRows.length, names })}</Notice>
+    )
   );
 }
 

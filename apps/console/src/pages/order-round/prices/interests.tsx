@@ -1,4 +1,5 @@
-// The officers who take no part in agreeing terms with this supplier.
+// An officer can state a conflict of interest with a supplier, and then takes no part in agreeing terms with that
+// supplier. This card lists such officers, and has the forms that state and end an interest.
 import { maySend } from '../../../api/mutations';
 import { Card, FormWithReason } from '../../../components';
 import type { agreementDocument } from './agreement.query';

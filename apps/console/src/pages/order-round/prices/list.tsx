@@ -1,4 +1,4 @@
-// The supply agreements, and all price lists that were imported.
+// The page that lists the supply agreements, and all price lists that were imported.
 import { graphql } from '../../../api/graphql';
 import { loadAll } from '../../../api/all';
 import { Badge, EmptyState, LinkButton, Table, type Column } from '../../../components';
@@ -48,7 +48,8 @@ export const pricesPage: Page = async (visit) => {
     value: (row) => format.name(row.supplier),
     href: (row) => linkTo('rounds', row.id),
   };
-  // Only a consortium's next rounds are shown here. Those of the association are on the list of rounds.
+  // `visit.book` is set if the page is about a consortium. Only a consortium's next rounds are shown here, since the
+  // association's next rounds are on the list of rounds.
   const { next = [] } = visit.book && isCoordinator(visit) ? await loadNextRounds(visit) : {};
   const body = (
     <>

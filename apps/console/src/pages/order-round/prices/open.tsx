@@ -1,4 +1,5 @@
-// Opens the next round of an agreement with other details than last time.
+// The page that opens the next round of a supply agreement. Its form lets the officer change the suggested title,
+// cluster, deadline and collection.
 import { Form, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';

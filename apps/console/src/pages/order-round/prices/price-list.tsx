@@ -1,4 +1,5 @@
-// One price list: what it changes, and its articles.
+// The page of one imported price list. It shows how the list differs from the approved one, and lists its articles. A
+// "price alone" is the shop price that a member would pay without the round.
 import { graphql } from '../../../api/graphql';
 import { Card, LinkButton, loadPage, Table } from '../../../components';
 import type { Page } from '../../../page';

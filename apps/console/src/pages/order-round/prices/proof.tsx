@@ -8,7 +8,7 @@ interface Props {
   readonly of: Agreement['versions'][number];
 }
 
-/** Warns of the shop prices of a version that will add no saving. */
+/** Warns if all or some shop prices of an agreement's version have no proof, and so will add no saving. */
 export function MissingProof({ of: version }: Props) {
   const { t, format } = useVisit();
   const { basis, priceList, unprovenArticles } = version;
@@ -17,7 +17,10 @@ export function MissingProof({ of: version }: Props) {
   return <Notice>{t('round.agreement.unproven', { codes: format.list(unprovenArticles) })}</Notice>;
 }
 
-/** Whoever approves a version also approves its shop prices, on which members' savings rest. */
+/**
+ * Asks the approver to check the paper that proves the shop prices. Whoever approves a version also approves its shop
+ * prices, on which members' savings rest.
+ */
 export function ProofToCheck({ of: { priceList, pricesAloneEvidence } }: Props) {
   const { t, linkTo } = useMemberVisit();
   if (!priceList?.hasPricesAlone || !pricesAloneEvidence?.path) return null;

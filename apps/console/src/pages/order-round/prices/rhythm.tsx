@@ -1,4 +1,5 @@
-// Rounds that open by themselves: their next dates, and the form that sets their rhythm.
+// A supply agreement can have a rhythm, by which its rounds open automatically every few weeks. This file has the card
+// with the next dates, and the page that sets the rhythm.
 import { range } from 'es-toolkit';
 import { maySend } from '../../../api/mutations';
 import { Card, Form, Input, LinkButton, Notice, Row, Table } from '../../../components';
@@ -62,12 +63,13 @@ function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rh
   );
 }
 
+/** Warns if the agreement has no valid prices on one of the coming dates. */
 function MissingPrices({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rhythm }) {
   const { t, format } = useMemberVisit();
-  const unpriced = rhythm.dates.find(({ status }) => status === 'NO_PRICES');
-  if (!unpriced) return null;
+  const dateWithoutPrices = rhythm.dates.find(({ status }) => status === 'NO_PRICES');
+  if (!dateWithoutPrices) return null;
   const text = agreement.hasEnded ? 'round.rhythm.agreementEnded' : 'round.rhythm.pricesEnd';
-  return <Notice tone="wait">{t(text, { day: format.day(unpriced.closesAt) })}</Notice>;
+  return <Notice tone="wait">{t(text, { day: format.day(dateWithoutPrices.closesAt) })}</Notice>;
 }
 
 export function RhythmCard({ agreement }: AgreementProps) {
@@ -95,14 +97,17 @@ export function RhythmCard({ agreement }: AgreementProps) {
   );
 }
 
-/** Only the first round of an agreement needs a cluster and a place. Later ones follow the round before. */
+/**
+ * Shows the form that sets the rhythm. The form asks for a cluster and a place of collection only before the
+ * agreement's first round. Each later round takes both from the round before it.
+ */
 export async function rhythmPage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
   if (!maySend(agreement, 'repeatRounds')) return undefined;
   const { t, format, linkTo } = visit;
   const { id: agreementId, rhythm, nextRound } = agreement;
   const { closesAt, deliveryAt } = rhythm?.dates.find(({ status }) => status !== 'OPENED') ?? nextRound;
-  const isFirst = nextRound.number === 1;
-  const clusters = isFirst ? await loadClusters(visit) : [];
+  const isFirstRound = nextRound.number === 1;
+  const clusters = isFirstRound ? await loadClusters(visit) : [];
   const clusterId = rhythm?.cluster?.id ?? nextRound.cluster?.id;
   const intervals = Object.fromEntries(
     range(1, mostWeeksBetweenRounds + 1).map((count) => [count, t('round.rhythm.every', { count })]),
@@ -136,7 +141,7 @@ export async function rhythmPage(visit: MemberVisit, agreement: Agreement): Prom
       {clusters.length > 1 && (
         <Input name="clusterId" label={t('round.open.cluster')} options={clusters} value={clusterId} />
       )}
-      {isFirst && (
+      {isFirstRound && (
         <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={rhythm?.pickUp} />
       )}
     </Form>,

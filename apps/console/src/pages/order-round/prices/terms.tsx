@@ -1,4 +1,7 @@
-// The terms of an agreement: to read, and to propose with a price list.
+// Shows the terms of a supply agreement, and has the page that proposes terms together with a price list. The `ceiling`
+// is the most that the orders of 365 days may cost. An order has no freight once its goods are worth `freeFrom`. A case
+// is ordered once members accept the share `fillFrom` of it. A member signs a slip once the goods that it takes beyond
+// its basket are worth `slipFrom`.
 import { orThrow } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
 import { median } from 'es-toolkit';
@@ -34,7 +37,8 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
 }
 
 /**
- * The suggested validity. It is a little under the limit of one year, since the form sends the end of the chosen day.
+ * The form suggests that terms are valid for this many days. The number is a little under the limit of one year, since
+ * the form sends the end of the chosen day.
  */
 const usualDaysValid = 363;
 
@@ -76,8 +80,10 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
     currency: orThrow(who.association, 'the association').currency,
     value: terms?.[name],
   });
-  const isValid = terms && Date.parse(terms.expiresAt) > Date.parse(format.now);
-  const lastDay = isValid ? format.field(lastMomentBefore(terms.expiresAt)) : format.fieldInDays(usualDaysValid);
+  const areTermsStillValid = terms && Date.parse(terms.expiresAt) > Date.parse(format.now);
+  const lastDay = areTermsStillValid
+    ? format.field(lastMomentBefore(terms.expiresAt))
+    : format.fieldInDays(usualDaysValid);
   const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
@@ -140,6 +146,7 @@ interface ProposedList {
   readonly hasPricesAlone: boolean;
 }
 
+/** Asks for the paper that proves the shop prices, which are what members would pay alone. */
 function ProofFields() {
   const { t } = useVisit();
   return (

@@ -1,3 +1,5 @@
+// Queries how the members have answered a round. An answer is a member's basket, which can also be empty. `paperWaits`
+// means that a basket from paper waits for approval. `waived` is the amount that a member need not pay ahead.
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
@@ -56,7 +58,10 @@ interface AnswerOptions {
   readonly orderBy?: 'NAME' | null;
 }
 
-/** Loads the members that have answered a round. With the status `NO_ANSWER`, it loads those that have not. */
+/**
+ * Loads the answers of the members that have answered a round. With the status `NO_ANSWER`, it loads the members that
+ * have not answered.
+ */
 export const loadAnswers = (
   { query }: MemberVisit,
   { id, orderedAt }: Pick<StaffRound, 'id' | 'orderedAt'>,

@@ -1,4 +1,5 @@
-// Corrects a basket after the order was placed.
+// The form with which an officer corrects a member's basket after the order was placed. Each line of a basket has the
+// `quantity` that the member wants, and the `most` that the member accepts to help fill a case.
 import { Card, Form, Input, SignedPaperInput } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { LineInput } from '../article-lines';
@@ -12,7 +13,7 @@ type Answer = Pick<Basket, 'status'> & { readonly enterprise: { readonly id: str
 export const mayCorrectAnyBasket = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
 
-/** Officers can't correct the basket of an enterprise of their own. */
+/** Whether the viewer may correct this basket. Officers can't correct the basket of an enterprise of their own. */
 export const mayCorrectBasket = (visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean =>
   mayCorrectAnyBasket(visit, round) &&
   status === 'FILLED' &&

@@ -1,4 +1,5 @@
-// The members of a round: those that have answered, and those that have not.
+// Two tabs of a round for officers. One lists the members that have answered, with their baskets. The other lists the
+// members that have not answered.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
@@ -26,6 +27,7 @@ interface Status {
 }
 
 function describeStatus({ t }: MemberVisit, { status, paperWaits, priceChanges, isPaidAhead, waived }: Answer): Status {
+  // A basket that was entered from paper waits for a second person's approval.
   if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' };
   if (priceChanges.some(({ awaitsAnswer }) => awaitsAnswer)) return { text: t('round.answer.newPrices'), tone: 'wait' };
   if (status !== 'FILLED') return { text: t(`round.answer.${status}`), tone: undefined };
@@ -52,11 +54,18 @@ function memberColumns(visit: MemberVisit, round: StaffRound): TableColumns<Answ
   };
 }
 
-/** Shows the order without the ticked baskets, before it is placed. */
-async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
-  const leftOut = ticked.map((answer) => ({ id: enterpriseIdOf(answer), name: visit.format.name(answer.enterprise) }));
-  const without = leftOut.map(({ id }) => id);
-  const reducedRound = orThrow(await loadRound(visit, round.id, { without }), 'the round');
+/** Shows a preview of the order without the ticked baskets, with the button that places this order. */
+async function previewWithout(
+  visit: MemberVisit,
+  round: StaffRound,
+  tickedAnswers: readonly Answer[],
+): Promise<PageContent> {
+  const leftOut = tickedAnswers.map((answer) => ({
+    id: enterpriseIdOf(answer),
+    name: visit.format.name(answer.enterprise),
+  }));
+  const leftOutIds = leftOut.map(({ id }) => id);
+  const reducedRound = orThrow(await loadRound(visit, round.id, { without: leftOutIds }), 'the round');
   return subpage(
     visit,
     round,
@@ -80,11 +89,13 @@ function correctionLink(visit: MemberVisit, round: StaffRound, { enterprise, sta
 export const basketsPage: RoundPage = async (visit, round) => {
   const { t, form } = visit;
   const rows = await loadAnswers(visit, round);
+  // Before the order is placed, the officers who may move the deadline can tick baskets to leave out. The ticks are
+  // sent back to this page as the field `without`.
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
-  const ticked = rows.filter(
+  const tickedAnswers = rows.filter(
     (answer) => answer.status === 'FILLED' && form?.getAll('without').includes(enterpriseIdOf(answer)),
   );
-  if (mayLeaveOut && ticked.length > 0) return previewWithout(visit, round, ticked);
+  if (mayLeaveOut && tickedAnswers.length > 0) return previewWithout(visit, round, tickedAnswers);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
   const mayHandOut = maySend(round, 'recordRoundHandOut');
   const filters = {

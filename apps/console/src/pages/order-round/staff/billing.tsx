@@ -1,4 +1,6 @@
-// What members are billed for a round, beside the supplier's invoices.
+// A round's billing tab shows what the members are billed, and lists the supplier's invoices. Some prices and
+// differences (`figuresToAccept`) have to be accepted before the members are billed. `refusalIfAccepted` is the reason
+// why the billing would be refused even with these figures accepted.
 import { maySend } from '../../../api/mutations';
 import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -13,7 +15,10 @@ import { nameColumn } from '../../../parts/members/member-column';
 import { HandOutsToConfirm } from './confirmation';
 import { CorrectLink } from './correct-link';
 
-/** Chooses the text of the button, which may bill for the first time or again, and may also accept figures. */
+/**
+ * Chooses the text of the button that bills. The text says whether the round is billed again, and whether the click
+ * also accepts figures.
+ */
 function labelBillButton({ t }: MemberVisit, { billedAt, figuresToAccept }: StaffRound, amount: string): string {
   if (figuresToAccept?.length) return t(billedAt ? 'round.accept.andBillAgain' : 'round.accept.andBill', { amount });
   return billedAt ? t('round.bill.again') : t('round.bill.submit', { amount });
@@ -25,11 +30,12 @@ export function BillingCard({ round }: StaffProps) {
   const { id, billing, billedAt, nextStep, refusalIfAccepted: billingRefusal } = round;
   const figures = round.figuresToAccept ?? [];
   if (!billing) return null;
-  const isDue = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
-  const mayBill = isDue && !billingRefusal;
+  // The next step is `decide` while a supplier's invoice waits for approval.
+  const isViewersTurnToBill = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
+  const mayBill = isViewersTurnToBill && !billingRefusal;
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
   // The association bears the costs that members are not billed for. A negative amount is its gain.
-  const borne = Number(billing.borne.amount);
+  const amountBorneByAssociation = Number(billing.borne.amount);
   const submit = labelBillButton(visit, round, format.money(billing.total));
   return (
     <Card
@@ -44,15 +50,15 @@ export function BillingCard({ round }: StaffProps) {
         of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
         total={[t('round.sum.total'), billing.total]}
       />
-      {borne !== 0 && (
+      {amountBorneByAssociation !== 0 && (
         <Notice>
-          {t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', {
+          {t(amountBorneByAssociation > 0 ? 'round.bill.borne' : 'round.bill.gain', {
             amount: format.money(withoutSign(billing.borne)),
           })}
         </Notice>
       )}
       {mayBill && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
-      {isDue && <SellerWarning missing={round.missingSellerDetails} />}
+      {isViewersTurnToBill && <SellerWarning missing={round.missingSellerDetails} />}
       {!billing.isBilled && !mayBill && <StepBeforeBilling round={round} />}
       <Row>
         {mayBill && (
@@ -126,7 +132,10 @@ function Differences({ round: { billDifferences } }: StaffProps) {
 
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
-/** Whether the viewer records this round's invoices. Only such people have the command, even while it is refused. */
+/**
+ * Whether the viewer is one of those who record this round's invoices. The API lists that command in `viewerActions`
+ * only for such people, even while the command is refused.
+ */
 export const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
   viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
@@ -134,10 +143,11 @@ function SupplierInvoices({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, invoices } = round;
   if (!invoices) return null;
-  const valid = invoices.filter(({ status }) => status !== 'VOIDED');
-  // An invoice and its credit notes are the papers of that invoice. Only the latest of them can be voided.
-  const latestByInvoice = new Map(valid.map((paper) => [paper.creditsId ?? paper.id, paper]));
-  const voidable = [...latestByInvoice.values()];
+  const validPapers = invoices.filter(({ status }) => status !== 'VOIDED');
+  // An invoice and its credit notes are the papers of that invoice. Only the latest of these papers can be voided. A
+  // credit note's `creditsId` is the id of its invoice, so the map keeps the latest paper of each invoice.
+  const latestByInvoice = new Map(validPapers.map((paper) => [paper.creditsId ?? paper.id, paper]));
+  const voidablePapers = [...latestByInvoice.values()];
   const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
   const mayCorrect = maySend(round, 'voidRoundInvoice') && isTreasurer(round);
   const describePaper = ({ isCreditNote, number }: (typeof invoices)[number]) =>
@@ -154,7 +164,7 @@ function SupplierInvoices({ round }: StaffProps) {
             </Row>
           )}
           {maySend(round, 'voidRoundInvoice') &&
-            voidable.map((paper) => (
+            voidablePapers.map((paper) => (
               <FormWithReason
                 title={`${t('mend.withdraw')}: ${describePaper(paper)}`}
                 mutation="voidRoundInvoice"
@@ -187,7 +197,7 @@ function SupplierInvoices({ round }: StaffProps) {
           correct: mayCorrect && {
             label: t('mend.correct'),
             cell: (paper) =>
-              voidable.includes(paper) && (
+              voidablePapers.includes(paper) && (
                 <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={describePaper(paper)} />
               ),
             place: 'end',

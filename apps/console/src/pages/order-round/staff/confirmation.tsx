@@ -1,4 +1,6 @@
-// The hand-outs and empties that no treasurer can bill until another person has confirmed them.
+// A hand-out records the goods that a member took, and empties are the crates and bottles that a member returned. Some
+// of these records can't be billed until another person has confirmed them. That person gets a form, and other viewers
+// read for whom the records wait.
 import { uniqBy } from 'es-toolkit';
 import { Card, Form, Hidden, Notice, Table } from '../../../components';
 import { nameColumn } from '../../../parts/members/member-column';

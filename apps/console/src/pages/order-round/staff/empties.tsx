@@ -41,8 +41,9 @@ const document = graphql(`
 `);
 
 /**
- * A second return of a member and an article replaces the first, which the person may not know. So it is refused
- * unless the box `replaces` is ticked. The hidden fields `recorded` list the returns that exist.
+ * Refuses the form if empties are already recorded for this member and this article, unless the box `replaces` is
+ * ticked. A second record replaces the first one, which the person may not know. Each hidden field `recorded` names the
+ * member and the article of an existing record.
  */
 export const refuseUnnoticedReplacement: Check = (form) => {
   const entry = `${readText(form, 'enterpriseId')} ${readText(form, 'lines.0.article')}`;
@@ -111,10 +112,10 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
   );
 };
 
-type Returned = ResultField<typeof document, 'orderRound'>['empties'];
+type ReturnedEmpties = ResultField<typeof document, 'orderRound'>['empties'];
 
-/** Corrects what one member has returned. */
-function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returned) {
+/** Shows the form that corrects the empties that one member has returned. */
+function correctionPage(visit: MemberVisit, round: StaffRound, returned: ReturnedEmpties) {
   const { t, format, linkTo } = visit;
   const member = returned[0]?.enterprise;
   if (!member || !maySend(round, 'recordRoundHandOut')) return undefined;

@@ -1,4 +1,4 @@
-// What the tabs of a round share: its title, steps and main figures.
+// The frame that the officers' tabs of a round share: the title, the buttons, the steps and the main figures.
 import type { ComponentChildren } from 'preact';
 import { maySend, type Mutation } from '../../../api/mutations';
 import { LinkButton, Menu, present, Stat, Stats, Tabs } from '../../../components';
@@ -29,7 +29,10 @@ function Figures({ round }: StaffProps) {
   );
 }
 
-/** Whether the viewer is the person to take this step, even if it is refused until something is corrected. */
+/**
+ * Whether the viewer is the person to take this step, even if the step is refused until something is corrected. A
+ * refusal with the remedy `ASK_SOMEBODY` means that another person has to act.
+ */
 export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
 
@@ -65,6 +68,7 @@ function Actions({ round }: StaffProps) {
   );
 }
 
+/** Lists the order's lines that have leftovers, which are goods that arrived and that no member takes. */
 export const listLeftoverLines = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
 
 /** A page of a round for officers. `part` is the next part of the path. */
@@ -77,14 +81,14 @@ export function tabPage(
   content: ComponentChildren,
 ): PageContent {
   const { id, title, reference, phase, order, billing } = round;
-  const leftovers = listLeftoverLines(round).length;
+  const leftoverCount = listLeftoverLines(round).length;
   const tab = (part: string, label: string, count?: number) => ({ href: linkTo('rounds', id, part), label, count });
   const tabs = [
     { href: linkTo('rounds', id), label: t('common.overview') },
     tab('baskets', t('round.baskets'), order?.basketCount),
     phase === 'OPEN' && tab('no-answer', t('round.answer.NO_ANSWER')),
     round.places.length > 0 && tab('places', t('round.places.title'), round.places.length),
-    leftovers > 0 && tab('leftovers', t('round.leftovers.title'), leftovers),
+    leftoverCount > 0 && tab('leftovers', t('round.leftovers.title'), leftoverCount),
     round.receivedAt && tab('extras', t('round.extras.title')),
     round.receivedAt && round.depositArticles.length > 0 && tab('empties', t('round.empties.title')),
     billing && tab('billing', t('round.billing')),

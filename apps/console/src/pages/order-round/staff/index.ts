@@ -41,11 +41,11 @@ const pagesByPart: Record<string, RoundPage> = {
   billing: billingPage,
 };
 
-/** These pages show no lines of the order. */
-const withoutLines = ['invoice', 'slips', 'move'];
+/** These pages show no lines of the order. To keep the query small, at most one line is loaded for them. */
+const partsWithoutLines = ['invoice', 'slips', 'move'];
 
 export const staffPage: Page = async (visit, id = '', part = '', ...rest) => {
-  const round = await loadRound(visit, id, { mostLines: withoutLines.includes(part) ? 1 : null });
+  const round = await loadRound(visit, id, { mostLines: partsWithoutLines.includes(part) ? 1 : null });
   if (!round) return undefined;
   const namedPage = Object.hasOwn(pagesByPart, part) ? pagesByPart[part] : undefined;
   const page = namedPage ?? overviewPage;

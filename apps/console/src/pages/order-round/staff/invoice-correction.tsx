@@ -1,4 +1,5 @@
-// Corrects an invoice or a credit note of a round in one step.
+// The page that corrects a supplier's invoice or credit note in one step. Both are called papers here. A credit note's
+// `creditsId` is the id of the invoice that it reduces. A free line is an amount without an article, such as packaging.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
@@ -46,13 +47,16 @@ const document = graphql(`
 `);
 type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>[number];
 
-/** Returns the free lines that this paper added. A credit note also lists those of the papers before it. */
+/**
+ * Returns the free lines that this paper added. The `freeLines` of a credit note begin with the lines of the invoice's
+ * earlier papers, which are cut off here.
+ */
 function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Paper) {
-  const before = papers.findLast((paper) => paper.id !== id && (paper.creditsId ?? paper.id) === creditsId);
-  return freeLines.slice(before?.freeLines.length);
+  const previousPaper = papers.findLast((paper) => paper.id !== id && (paper.creditsId ?? paper.id) === creditsId);
+  return freeLines.slice(previousPaper?.freeLines.length);
 }
 
-/** `corrects` is the id of the paper to correct. */
+/** Shows the form that corrects the paper whose id is `corrects`. */
 export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) => {
   const { t, linkTo } = visit;
   const { id, currency, billedAt } = round;
@@ -60,7 +64,7 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
   const papers = orderRound?.invoices?.filter(({ status }) => status !== 'VOIDED') ?? [];
   const paper = papers.find((candidate) => candidate.id === corrects);
   if (!paper) return undefined;
-  // The draft of a credit note has the invoice's lines as they stand, so the form begins with it.
+  // The form begins with the invoice's lines as they stand. The API returns these lines as the draft of a credit note.
   const invoiceId = paper.creditsId ?? paper.id;
   const draft = (await visit.query(draftDocument, { id, credits: invoiceId })).orderRound?.invoiceDraft;
   if (!draft) return undefined;

@@ -9,7 +9,10 @@ import { articleColumn } from '../article-lines';
 
 interface ArticleLinesProps {
   readonly lines: readonly DraftLine[];
-  /** The lines are those of a paper that may be wrong. So all are sent, and no price is compared with them. */
+  /**
+   * Whether a recorded invoice or credit note is being corrected. All lines are then sent. Their recorded prices may be
+   * wrong, so the form does not question a typed price that is far from the recorded one.
+   */
   readonly isCorrection?: boolean;
   /** The code of an article that is shown without a search, however long the list is. */
   readonly shownCode?: string | null;
@@ -22,6 +25,7 @@ export function ArticleLines({ lines, isCorrection = false, shownCode }: Article
     cell: (line) => {
       const path = `lines.${lines.indexOf(line)}`;
       const isQuantity = name === 'quantity';
+      // The form asks the person to confirm a figure that is far from `expected`. Null turns that question off.
       const figureProps = isQuantity
         ? { unit: line.article.unit, expected: line.received }
         : { currency: line.unitPrice.currency, ...(isCorrection && { expected: null }) };
@@ -78,7 +82,7 @@ const freeLineRows = 10;
 /** The inputs for free lines. A free line is an amount without an article, such as packaging or a discount. */
 export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
   const { t, refused } = useVisit();
-  const bearers = t.labels('code.borneBy', ['MEMBERS', 'ASSOCIATION']);
+  const costBearerOptions = t.labels('code.borneBy', ['MEMBERS', 'ASSOCIATION']);
   const renderRow = (index: number) => (
     <FieldGroup label={`${index + 1}.`}>
       <Input name={`freeLines.${index}.name`} label={t('invoices.description')} size={16} value={lines[index]?.name} />
@@ -93,7 +97,7 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
       />
       <Hidden values={{ [`freeLines.${index}.amount.isSigned`]: 'true' }} />
       <Input name={`freeLines.${index}.taxRate`} label={t('round.sum.tax')} size={4} value={lines[index]?.taxRate} />
-      <Input name={`freeLines.${index}.borneBy`} options={bearers} value={lines[index]?.borneBy} />
+      <Input name={`freeLines.${index}.borneBy`} options={costBearerOptions} value={lines[index]?.borneBy} />
     </FieldGroup>
   );
   return (

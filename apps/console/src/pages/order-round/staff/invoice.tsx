@@ -1,4 +1,4 @@
-// Records an invoice of the supplier or of somebody else, or a credit note.
+// The forms that record a round's papers: an invoice of the supplier, an invoice of somebody else, or a credit note.
 import { Card, Checkbox, CheckboxList, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { SellerWarning } from '../../../parts/money/seller-warning';
@@ -20,8 +20,8 @@ const titles = {
 } as const;
 
 /**
- * The number, total, file and dates of the paper. The API refuses a total that is not the sum of the lines, so a
- * difference from the order is noticed.
+ * Asks for the number, total, file and dates of the paper. The API refuses a total that is not the sum of the lines, so
+ * a difference from the order is noticed.
  */
 function DocumentFields({ round, kind, total }: PaperProps & { readonly total?: { readonly amount: string } }) {
   const { t, format } = useVisit();
@@ -59,7 +59,9 @@ export function InvoiceForm({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, billing, billingRefusal, invoiceDraft } = round;
   if (!invoiceDraft) return null;
-  // A correction, and what the association would bear, have to be seen on the card for billing first.
+  // A second button records the invoice and bills the members at once. It is not offered if the round was billed
+  // before, or if the association would bear a cost or gain. The officer has to see those cases on the billing tab
+  // first.
   const mayBillAtOnce = billing && !billingRefusal && !round.billedAt && Number(billing.borne.amount) === 0;
   return (
     <Card
@@ -84,21 +86,28 @@ export function InvoiceForm({ round }: StaffProps) {
   );
 }
 
-/** `paper` is the last part of the path: nothing, "other", or the id of the invoice to credit. */
+/**
+ * Reads the kind of paper from the last part of the path. That part is absent, "other", or the id of the invoice to
+ * credit.
+ */
 function readPaperKind(paper: string | undefined): PaperKind {
   if (paper === undefined) return 'INVOICE';
   return paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
 }
 
-/** The long form, with all lines, for an invoice that differs from the order, another's invoice or a credit note. */
+/**
+ * Shows the long form with all lines. It is for a supplier's invoice that differs from the order, for an invoice of
+ * somebody else, and for a credit note.
+ */
 export const invoicePage: RoundPage = async (visit, round, paper) => {
   const { t, linkTo } = visit;
   const { id, currency } = round;
   const kind = readPaperKind(paper);
-  const credits = kind === 'CREDIT_NOTE' ? paper : undefined;
-  const draft = (await visit.query(draftDocument, { id, credits: credits ?? null })).orderRound?.invoiceDraft;
+  const creditedInvoiceId = kind === 'CREDIT_NOTE' ? paper : undefined;
+  const draft = (await visit.query(draftDocument, { id, credits: creditedInvoiceId ?? null })).orderRound?.invoiceDraft;
   if (!draft) return undefined;
   const suppliers = kind === 'OTHER' && (await loadActiveSuppliers(visit));
+  // On an invoice of somebody else, all quantities begin at zero.
   const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
   // The address names an article if the person came to correct a price that no invoice has yet.
   const correctedCode = visit.address.searchParams.get('article');
@@ -109,9 +118,9 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
     <KeepingTyped>
       <MutationForm
         mutation="recordRoundInvoice"
-        values={{ roundId: id, credits }}
+        values={{ roundId: id, credits: creditedInvoiceId }}
         then={linkTo('rounds', id)}
-        done={credits && t('round.credit.done')}
+        done={creditedInvoiceId && t('round.credit.done')}
       >
         <Stack>
           {suppliers && (
@@ -119,7 +128,11 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
               <Input name="supplierId" options={suppliers} blank="" required />
             </Card>
           )}
-          <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
+          <Card
+            title={t('round.articles')}
+            note={t(creditedInvoiceId ? 'round.credit.lines' : 'round.invoice.lines')}
+            isFlush
+          >
             <ArticleLines lines={lines} shownCode={correctedCode} />
           </Card>
           {kind === 'INVOICE' && (
@@ -140,7 +153,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
               <DocumentFields round={round} kind={kind} />
               <Checkbox name="isPart">{t('round.invoice.isPart')}</Checkbox>
               <Row>
-                <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
+                <button class="primary">{t(creditedInvoiceId ? 'round.credit.submit' : 'round.invoice.submit')}</button>
               </Row>
             </div>
           </Card>

@@ -1,4 +1,5 @@
-// What arrived and no member takes, and the form that gives it to any member.
+// Leftovers are goods that arrived and that no member takes. This tab lists them, and has the form that hands them out
+// to any member. With `isAdded`, the quantities are added to what the member has already taken.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { EmptyState, Input, Row, Stack, Table } from '../../../components';

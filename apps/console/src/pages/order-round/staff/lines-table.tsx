@@ -6,21 +6,24 @@ import { useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 
 /** Up to this many lines are all shown. A longer list has to be searched. */
-const mostListed = 250;
+const mostLinesWithoutSearch = 250;
 
 /** One search adds at most this many lines. */
-const mostFound = 20;
+const mostLinesPerSearch = 20;
 
 interface Props<Line> {
   readonly name: string;
   /** The fields of a line are named by its index in this list, such as `lines.3.article`. */
   readonly lines: readonly Line[];
   readonly columns: TableColumns<Line>;
-  /** The lines that have to be sent, even if nobody changes them. */
+  /** Whether a line has to be shown and sent, even if nobody searches for it. */
   readonly isKept?: (line: Line) => boolean;
 }
 
-/** A long list shows only the lines that the person has searched for so far. Put `KeepingTyped` around the form. */
+/**
+ * Shows the lines as a table. Of a long list, only the lines that the person has searched for so far are shown. A
+ * search sends the whole form back to the page, so put `KeepingTyped` around the form to keep what was typed.
+ */
 export function LinesTable<Line extends { readonly article: Pick<Article, 'code' | 'name'> }>({
   lines,
   isKept,
@@ -28,14 +31,14 @@ export function LinesTable<Line extends { readonly article: Pick<Article, 'code'
 }: Props<Line>) {
   const visit = useMemberVisit();
   const { t, form } = visit;
-  if (lines.length <= mostListed) return <Table {...table} rows={lines} pageSize={Infinity} isBare />;
+  if (lines.length <= mostLinesWithoutSearch) return <Table {...table} rows={lines} pageSize={Infinity} isBare />;
   const search = form?.get('find') as string | undefined;
   const searchedColumns = [{ label: '', value: ({ article }: Line) => `${article.code} ${article.name}` }];
   const matches = search ? searchRows(lines, searchedColumns, search, visit) : [];
-  const added = matches.slice(0, mostFound);
+  const addedLines = matches.slice(0, mostLinesPerSearch);
   const sentFields = new Set(form?.keys());
-  const shown = lines.filter((line, index) => {
-    const isFound = added.includes(line) || line.article.code === search;
+  const shownLines = lines.filter((line, index) => {
+    const isFound = addedLines.includes(line) || line.article.code === search;
     const wasShown = sentFields.has(`lines.${index}.article`);
     return isFound || wasShown || isKept?.(line);
   });
@@ -45,10 +48,10 @@ export function LinesTable<Line extends { readonly article: Pick<Article, 'code'
         <Field name="find" label={t('round.find.label')} hint={t('round.find.hint', { count: lines.length })} />
         <Row>
           <UpdateButton>{t('table.search')}</UpdateButton>
-          {search && t('round.find.found', { count: matches.length, most: mostFound })}
+          {search && t('round.find.found', { count: matches.length, most: mostLinesPerSearch })}
         </Row>
       </div>
-      <Table {...table} rows={shown} pageSize={Infinity} empty={false} isBare />
+      <Table {...table} rows={shownLines} pageSize={Infinity} empty={false} isBare />
     </>
   );
 }

@@ -1,5 +1,6 @@
-// An officer enters the baskets from a meeting in a table of members and articles. The table has only some articles,
-// and a basket replaces the one before it. So the table lists only the members that have not answered.
+// The page on which an officer enters the baskets from a meeting, in a grid of members and articles. The grid lists
+// only the members that have not answered. It has only some of the articles, so saving it would wipe out the other
+// lines of an existing basket.
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
@@ -152,6 +153,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
   );
 }
 
+/** Renders the empty grid as a sheet to print. Members write their quantities on the sheet and sign it. */
 function ListToSign({ round, members, articles }: GridProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -159,7 +161,7 @@ function ListToSign({ round, members, articles }: GridProps) {
     ...articles.map((article) => `${article.name}, ${format.exact(getListPrice(article))} / ${article.unit}`),
     t('round.signature'),
   ];
-  const blanks = Object.fromEntries(headings.map((label, index) => [`blank${index}`, { label }]));
+  const blankColumns = Object.fromEntries(headings.map((label, index) => [`blank${index}`, { label }]));
   return (
     <PrintSheet
       from={nameOfBook(visit)}
@@ -171,7 +173,7 @@ function ListToSign({ round, members, articles }: GridProps) {
         rows={members}
         pageSize={Infinity}
         isBare
-        columns={{ member: { label: t('common.member'), value: 'name' }, ...blanks }}
+        columns={{ member: { label: t('common.member'), value: 'name' }, ...blankColumns }}
       />
     </PrintSheet>
   );
@@ -183,14 +185,14 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const showsAllArticles = round.articles.nodes.length <= mostColumns;
   const codes = showsAllArticles ? round.articles.nodes.map(({ code }) => code) : readColumnCodes(visit);
-  // A quote for zero quantities looks up the articles by their codes.
-  const chosen = codes.map((article) => ({ article, quantity: '0' }));
-  const { orderRound } = await query(document, { id: round.id, first: 1, chosen });
+  // The chosen articles are looked up by their codes, by asking for the quote of a basket with zero of each.
+  const chosenLines = codes.map((article) => ({ article, quantity: '0' }));
+  const { orderRound } = await query(document, { id: round.id, first: 1, chosen: chosenLines });
   const articles = orThrow(orderRound, 'the round').basketQuote.lines.map(({ article }) => article);
   const shownCodes = articles.map(({ code }) => code);
 
-  const unanswered = await loadAnswers(visit, round, { status: 'NO_ANSWER', orderBy: 'NAME' });
-  const members = unanswered
+  const unansweredBaskets = await loadAnswers(visit, round, { status: 'NO_ANSWER', orderBy: 'NAME' });
+  const members = unansweredBaskets
     .filter(({ paperWaits }) => !paperWaits)
     .map(({ enterprise }, row) => ({
       id: orThrow(enterprise, 'the enterprise of a basket').id,

@@ -1,4 +1,5 @@
-// One member's part of a round, for officers: its basket from paper, or what it really took.
+// The officers' page about one member in a round. While the round is open, an officer enters the member's basket from a
+// signed paper here. Later the page shows the basket, with the forms that correct the basket and record the hand-out.
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Form, Notice } from '../../../components';
 import { BasketEditor } from '../basket/editor';
@@ -32,10 +33,15 @@ const basketDocument = graphql(
   [basketFields],
 );
 
+/** The form that records the hand-out, which is what the member really took of each article. */
 function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const { t, linkTo } = useMemberVisit();
-  const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
-  const notInBasket = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const arrivedArticles = round.order?.lines
+    .filter(({ received }) => isPositive(received))
+    .map(({ article }) => article);
+  const articlesNotInBasket = arrivedArticles?.filter(
+    ({ code }) => !lines.some(({ article }) => article.code === code),
+  );
   const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
   return (
     <Card title={t('round.handOut.title')} note={t('round.handOut.about')}>
@@ -61,7 +67,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
           title={t('round.handOut.other')}
           list="members.0.lines"
           start={lines.length}
-          articles={notInBasket}
+          articles={articlesNotInBasket}
         />
         <SlipInput />
         <TreasurerWarning />
@@ -76,11 +82,11 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
   if (!basket?.enterprise) return undefined;
   const { phase } = round;
   const isFromPaper = phase === 'OPEN' && keepsBooks(visit);
-  const editing =
+  const editorState =
     isFromPaper && (await loadEditing(visit, { roundId: round.id, enterpriseId }, { saved: basket.lines }));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
-  const content = editing ? (
-    <BasketEditor editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
+  const content = editorState ? (
+    <BasketEditor editing={editorState} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
   ) : (
     <>
       {basket.lines.length > 0 ? (

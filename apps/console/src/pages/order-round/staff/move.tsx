@@ -1,4 +1,4 @@
-// Moves a basket that was entered for the wrong member.
+// Moves a basket that was entered for the wrong member to the right one, which must not have a basket yet.
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Input, SignedPaperInput } from '../../../components';
@@ -32,6 +32,7 @@ export const mayMoveBaskets = (visit: MemberVisit, { phase }: StaffRound): boole
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
+/** The link in a row of the baskets' table, which leads to `movePage`. */
 export function MoveBasket({ round, answer: { enterprise, status } }: StaffProps & { readonly answer: Answer }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;

@@ -63,7 +63,11 @@ const document = graphql(
 export type NewerPrices = NonNullable<ResultField<typeof document, 'orderRound'>['newerPrices']>;
 export type RoundPrices = Awaited<ReturnType<typeof loadRoundPrices>>;
 
-/** Loads the newer prices that a round could take. Returns undefined once the round's prices are final. */
+/**
+ * Loads the newer approved prices of the agreement, to which a round could switch. Returns undefined once the round's
+ * prices are final. In the result, `awaitedAnswers` counts the members that have yet to accept higher prices, and
+ * `isProposed` says whether a version of the agreement waits for approval.
+ */
 export async function loadRoundPrices({ query }: MemberVisit, { id, phase }: StaffRound) {
   if (phase !== 'OPEN' && phase !== 'CLOSED') return undefined;
   const round = (await query(document, { id })).orderRound;

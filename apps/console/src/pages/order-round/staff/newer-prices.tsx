@@ -1,4 +1,5 @@
-// Offers a round that is not ordered yet the newest approved prices, and shows what they change.
+// A round keeps the prices with which it was opened. If newer prices are approved before the order is placed, an
+// officer can switch the round to them. This file shows that offer, and what the newer prices would change.
 import { isEqual } from 'es-toolkit';
 import { Card, Form, Notice, Table } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -7,7 +8,7 @@ import { TermsFacts } from '../prices/terms';
 import type { NewerPrices, RoundPrices } from './newer-prices.query';
 import type { StaffProps, StaffRound } from './query';
 
-/** Whether the viewer is one of those who can let the round take newer prices. */
+/** Whether the viewer is one of the officers who can switch the round to newer prices. */
 export const takesPrices = ({ viewerActions, phase }: StaffRound): boolean =>
   (phase === 'OPEN' || phase === 'CLOSED') && viewerActions.some(({ command }) => command === 'takeNewerPrices');
 
@@ -47,6 +48,7 @@ function Offer({ round, prices }: Props) {
   const { t, format } = useMemberVisit();
   if (!prices?.newer) return null;
   const { newer, terms } = prices;
+  // `freightNotPassedOn` is the newer freight, if it could cost a member more. The round then keeps its own freight.
   const { dearer, cheaper, added, removed, changed, freightNotPassedOn } = newer;
   const refusal = round.viewerActions.find(({ command }) => command === 'takeNewerPrices')?.refusal ?? newer.refusal;
   const values = { roundId: round.id, version: String(newer.version) };

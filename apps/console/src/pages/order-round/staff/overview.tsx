@@ -1,4 +1,5 @@
-// A round's first tab: the next step, and the articles.
+// The officers' first tab of a round. It shows the next step, the ordered articles, and the forms that change the
+// round.
 import { maySend } from '../../../api/mutations';
 import {
   Card,
@@ -33,6 +34,10 @@ import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
 import { CorrectLink } from './correct-link';
 
+/**
+ * Shows how many cases of an article are ordered. `rest` is the part of the order that no member accepts. `toFillCase`
+ * is how much more the members have to accept for one more case.
+ */
 function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
   const { t, format } = useVisit();
   const size = Number(article.caseSize);
@@ -49,7 +54,10 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
   );
 }
 
-/** Whoever counts goods corrects the quantity, and a treasurer the price. */
+/**
+ * Shows the links that correct a line. Whoever counts the goods corrects the quantity, and a treasurer corrects the
+ * price.
+ */
 function Corrections({ round, line: { article } }: StaffProps & { readonly line: OrderLine }) {
   const { t, linkTo } = useMemberVisit();
   const pricePage = new URL(linkTo('rounds', round.id, 'price'), useVisit().address);
@@ -68,7 +76,7 @@ function Corrections({ round, line: { article } }: StaffProps & { readonly line:
   );
 }
 
-/** The columns differ by phase, and so does the name of the download. */
+/** Chooses the name of the table's download. The name depends on the round's phase, because the columns do. */
 function chooseDownload({ receivedAt, orderedAt }: StaffRound) {
   if (receivedAt) return 'round.received';
   return orderedAt ? 'round' : 'round.open';
@@ -162,15 +170,15 @@ function NextStep({ round }: StaffProps) {
 function ChangeRound({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const mayMove = maySend(round, 'changeRoundDeadline');
+  const mayMoveDeadline = maySend(round, 'changeRoundDeadline');
   const mayCancel = maySend(round, 'cancelOrderRound');
   const values = { roundId: round.id };
   const isOpen = round.phase === 'OPEN';
   const mayChangeCollection = maySend(round, 'changeRoundCollection');
-  if (!mayMove && !mayCancel && !mayChangeCollection) return null;
+  if (!mayMoveDeadline && !mayCancel && !mayChangeCollection) return null;
   return (
     <Card title={t('round.edit.title')}>
-      {mayMove && isOpen && (
+      {mayMoveDeadline && isOpen && (
         <Form
           mutation="changeRoundDeadline"
           values={{ ...values, closes: 'now' }}
@@ -179,7 +187,7 @@ function ChangeRound({ round }: StaffProps) {
           done={t('round.edit.closed')}
         />
       )}
-      {mayMove && (
+      {mayMoveDeadline && (
         <FoldedForm
           title={`${t('mend.moveDate')}: ${t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')}`}
           mutation="changeRoundDeadline"
@@ -208,9 +216,10 @@ function ChangeRound({ round }: StaffProps) {
 }
 
 export const overviewPage: RoundPage = async (visit, round) => {
-  // The form of the receipt lists the articles itself.
+  // While the viewer counts the delivery, the receipt's form lists the articles. The table of articles is then left
+  // out.
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
-  const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
+  const rejectedPaperEntries = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: visit.format.name(enterprise),
     note: reason,
     at: proposedAt,
@@ -230,9 +239,9 @@ export const overviewPage: RoundPage = async (visit, round) => {
       )}
       {round.orderSkippedAt && !round.nextStep && <EmptyState icon="basket" title={visit.t('round.skip.done')} />}
       {!isCounting && !round.orderSkippedAt && <Articles round={round} />}
-      {!round.orderedAt && rejected.length > 0 && (
+      {!round.orderedAt && rejectedPaperEntries.length > 0 && (
         <Card title={visit.t('round.paper.rejected')}>
-          <Timeline entries={rejected} />
+          <Timeline entries={rejectedPaperEntries} />
         </Card>
       )}
       <ChangeRound round={round} />

@@ -12,8 +12,9 @@ export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['r
 }
 
 /**
- * Offers to round an article up to a full case, or to take that back, and says what the rest of the case costs. The
- * address keeps the choice. Once a line is rounded up, its `fullCase` is null.
+ * Offers to round an article up to a full case, or to undo the rounding. It says what the rest of the case costs the
+ * association. The address's parameter `roundUp` lists the articles that are rounded up. `line.fullCase` is what
+ * rounding up would order, and is null once the line is rounded up.
  */
 function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayChange: boolean }) {
   const visit = useMemberVisit();
@@ -57,7 +58,7 @@ export function SkipOrder({ roundId }: { readonly roundId: string }) {
   );
 }
 
-/** The members whose baskets the order leaves out. `round.order` has to be without them. */
+/** The members whose baskets the order leaves out. The caller has to load `round.order` without these baskets. */
 type LeftOut = readonly { readonly id: string; readonly name: string }[];
 
 export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffProps & { readonly leftOut?: LeftOut }) {
@@ -65,9 +66,9 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
   const { t, format, linkTo, address } = visit;
   if (!order) return null;
   const isRoundedUp = ({ article }: OrderLine) => readRoundUp(visit).includes(article.code);
-  const names = format.list(leftOut.map(({ name }) => name));
+  const leftOutNames = format.list(leftOut.map(({ name }) => name));
   // The preview of an order without some baskets shows what is rounded up, but offers no change.
-  const isPreview = names !== '';
+  const isPreview = leftOutNames !== '';
   return (
     <Card
       title={t('step.placeRoundOrder.title')}
@@ -78,7 +79,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
         </a>
       }
     >
-      {isPreview && <Notice>{t('round.place.without', { names })}</Notice>}
+      {isPreview && <Notice>{t('round.place.without', { names: leftOutNames })}</Notice>}
       <OrderSums order={order} />
       {order.refusal ? (
         <>
@@ -92,7 +93,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           submit={t('round.place.submit', { amount: format.money(order.total) })}
           then={linkTo('rounds', id, 'order')}
         >
-          {/* With `same.`, each member that is left out gets the text of the field `reason`. */}
+          {/* A field `same.<path>` copies another field's value to that path. So all members get the one `reason`. */}
           {leftOut.map(({ id: without }, row) => (
             <Hidden
               values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }}

@@ -1,4 +1,6 @@
-// Corrects the price of one article. Members' prices follow the supplier's invoice, so the form corrects that invoice.
+// The page that corrects the price of one article. Members' prices follow the supplier's invoice, so the form corrects
+// that invoice. The form sends the whole invoice again in hidden fields, and only the one price can be changed. A paper
+// is an invoice, or a credit note whose `creditsId` names its invoice.
 import { Decimal } from 'decimal.js';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, FollowUpButton, Hidden, MutationForm, Row } from '../../../components';
@@ -54,8 +56,8 @@ const isPlainDecimal = (figure: unknown): figure is string =>
   typeof figure === 'string' && /^\d+(\.\d+)?$/.test(figure);
 
 /**
- * Changes the invoice's total by what the typed price changes in its line. If 10 sacks cost 9.00 in place of 10.00, and
- * the tax is 10 %, the total falls by 11.00. The API checks the total against all lines.
+ * Adjusts the invoice's total to the corrected price before the form is sent, since the API checks the total against
+ * all lines. If 10 sacks cost 9.00 in place of 10.00, and the tax is 10 %, the total falls by 11.00.
  */
 export const followCorrectedPrice: Check = (form, { format }) => {
   // Only the form on this page has the fields `was.…`, with the figures before the correction.
@@ -67,7 +69,7 @@ export const followCorrectedPrice: Check = (form, { format }) => {
   const oldTotal = readFigure('was.total');
   const quantity = readFigure('lines.0.quantity');
   const taxRate = readFigure('lines.0.taxRate');
-  // The API says what is wrong with an unclear figure.
+  // If a figure can't be read, the form is sent unchanged, and the API says what is wrong.
   if (!isPlainDecimal(newPrice) || !isPlainDecimal(oldPrice) || !isPlainDecimal(oldTotal)) return form;
   if (!isPlainDecimal(quantity) || !isPlainDecimal(taxRate)) return form;
 
@@ -159,14 +161,17 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
 }
 
 /** Only this many of the latest invoices are searched, since each takes a query of its own. */
-const mostSearched = 10;
+const mostSearchedInvoices = 10;
 
-/** Finds the latest invoice with this article. Returns its latest paper, its lines as they stand, and the line. */
-async function findInvoiced({ query }: MemberVisit, id: string, code: string) {
+/**
+ * Finds the latest invoice that has this article. Returns the invoice's latest paper, a `draft` with the invoice's
+ * lines as they stand, and the article's line.
+ */
+async function findInvoicedArticle({ query }: MemberVisit, id: string, code: string) {
   const papers = (await query(document, { id })).orderRound?.invoices ?? [];
-  const valid = papers.filter(({ status }) => status !== 'VOIDED');
-  const latestByInvoice = new Map(valid.map((paper) => [paper.creditsId ?? paper.id, paper]));
-  const newestFirst = [...latestByInvoice].slice(-mostSearched).reverse();
+  const validPapers = papers.filter(({ status }) => status !== 'VOIDED');
+  const latestByInvoice = new Map(validPapers.map((paper) => [paper.creditsId ?? paper.id, paper]));
+  const newestFirst = [...latestByInvoice].slice(-mostSearchedInvoices).reverse();
   for (const [invoiceId, paper] of newestFirst) {
     const draft = (await query(draftDocument, { id, credits: invoiceId })).orderRound?.invoiceDraft;
     const line = draft?.lines.find(({ article }) => article.code === code);
@@ -180,16 +185,17 @@ export const priceCorrectionPage: RoundPage = async (visit, round) => {
   const { id, order, agreement, receivedAt } = round;
   const article = order?.lines.find((line) => line.article.code === address.searchParams.get('article'))?.article;
   if (!article || !receivedAt || !isTreasurer(round)) return undefined;
-  const invoiced = await findInvoiced(visit, id, article.code);
-  // Without an invoice, the next one states the price. After a credit note, that note does.
-  if (!invoiced) return invoicePage(visit, round);
-  if (invoiced.paper.creditsId) return invoiceCorrectionPage(visit, round, invoiced.paper.id);
+  const invoicedArticle = await findInvoicedArticle(visit, id, article.code);
+  // If no invoice has the article yet, the person records an invoice with the right price. If the invoice has a credit
+  // note, the person corrects that credit note.
+  if (!invoicedArticle) return invoicePage(visit, round);
+  if (invoicedArticle.paper.creditsId) return invoiceCorrectionPage(visit, round, invoicedArticle.paper.id);
   return subpage(
     visit,
     round,
     { title: t('round.price.title', { name: article.name }), note: t('round.price.about'), isNarrow: true },
     <Card footer={agreement && <a href={linkTo('rounds', agreement.id)}>{t('round.price.list')}</a>}>
-      <PriceForm round={round} {...invoiced} />
+      <PriceForm round={round} {...invoicedArticle} />
     </Card>,
   );
 };

@@ -1,4 +1,4 @@
-// The purchase order of a round: to print, to download, and as a message.
+// The page with a round's purchase order, which an officer prints, downloads, or sends to the supplier as a message.
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { DownloadMenu, Facts, Notice, PrintSheet, Table } from '../../../components';
@@ -23,7 +23,10 @@ const sellerDocument = graphql(`
   }
 `);
 
-/** A message is sent as a link, and a link can't hold a long order. */
+/**
+ * Whether the order has too many lines to be written into a message. The page passes the message's text on in a link,
+ * whose length is limited.
+ */
 const isLong = (lines: readonly OrderLine[]): boolean => lines.length > 300;
 
 type Order = NonNullable<StaffRound['order']>;
@@ -75,7 +78,7 @@ function OrderedLines({ name, lines }: { readonly name: string; readonly lines: 
   );
 }
 
-/** The purchase order goes to the supplier, so it shows no members, shop prices or savings. */
+/** Shows the purchase order. It goes to the supplier, so it has no members, shop prices or savings. */
 export const purchaseOrderPage: RoundPage = async (visit, round) => {
   const { t, format } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;

@@ -220,23 +220,26 @@ type Answer = ResultField<typeof document, 'orderRound'>;
 export type OrderLine = NonNullable<Answer['order']>['lines'][number];
 export type StaffRound = NonNullable<Awaited<ReturnType<typeof loadRound>>>;
 
-const mostRoundedUp = 200;
+const mostRoundedUpArticles = 200;
 
 /**
  * Reads the codes of the articles that the order is to round up to full cases. They share one parameter of the address,
  * a line for each, since a table's search keeps only one value of each parameter.
  */
 export const readRoundUp = ({ address }: MemberVisit): string[] =>
-  address.searchParams.get('roundUp')?.split(/\r?\n/, mostRoundedUp) ?? [];
+  address.searchParams.get('roundUp')?.split(/\r?\n/, mostRoundedUpArticles) ?? [];
 
 interface RoundOptions {
   /** The ids of the members whose baskets the order leaves out. */
   readonly without?: string[] | null;
-  /** Cuts the order's lines short, for a page that does not show them. */
+  /** The most lines of the order to load. A page that does not show the lines sets a low number. */
   readonly mostLines?: number | null;
 }
 
-/** Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. */
+/**
+ * Loads a round for officers. In a query's answer, reading a field that the viewer may not see throws `Withheld`. In
+ * the returned round, such a field is null instead.
+ */
 export async function loadRound(
   visit: MemberVisit,
   id: string,

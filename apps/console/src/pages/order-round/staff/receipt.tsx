@@ -1,4 +1,4 @@
-// Counts what arrived, or corrects the count.
+// The form on which an officer records how much of each article was delivered, or corrects that count.
 import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { Ask } from '../../../forms/define-form';
 import { showCorrection } from '../../../parts/corrections/compared-figures';
@@ -13,8 +13,8 @@ import { useMemberVisit } from '../../../visit';
 import { articleColumn, LineInput, quantityColumn } from '../article-lines';
 
 /**
- * Shows a corrected count before it is saved. A form that began as the first count is no correction, even if somebody
- * else has saved a count meanwhile.
+ * Asks the person to confirm a corrected count before it is saved. A form that was opened for the first count has the
+ * hidden field `isFirstCount`. Such a form is no correction, even if somebody else has saved a count meanwhile.
  */
 export const showCorrectedCount: Ask = (form, visit) => (form.has('isFirstCount') ? [] : showCorrection(form, visit));
 
@@ -23,7 +23,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   const { t, linkTo } = visit;
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
-  const notOrdered = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const unorderedArticles = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const receivedInput = (line: OrderLine) => (
     <LineInput
       path={`lines.${lines.indexOf(line)}`}
@@ -44,7 +44,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         title={t('round.receipt.replacement')}
         list="lines"
         start={lines.length}
-        articles={articles.pageInfo.hasNextPage ? undefined : notOrdered}
+        articles={articles.pageInfo.hasNextPage ? undefined : unorderedArticles}
       />
       {(!receivedAt || visit.form?.has('isFirstCount')) && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}

@@ -1,4 +1,5 @@
-// The slips that are printed for a round, one for each member.
+// The slips that are printed for a round, one for each member. A slip lists the member's goods, and the member signs it
+// when collecting them.
 import { orThrow } from '@jointly/kernel';
 import { EmptyState, LinkButton, PrintSheet, Table } from '../../../components';
 import { nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -40,7 +41,7 @@ const slipsDocument = graphql(
   [basketFields],
 );
 
-/** Each member signs a slip of its own, and so sees no other member's quantities. */
+/** Renders one member's slip. Each member signs a slip of its own, and so sees no other member's quantities. */
 function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -75,7 +76,10 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   );
 }
 
-/** With several places, the slips of each place follow a sheet with its totals. */
+/**
+ * Renders the slips of these baskets. If the round has places of collection, the slips are grouped by place, and each
+ * group begins with the packing list of that place.
+ */
 async function listSlips(visit: MemberVisit, round: StaffRound, baskets: readonly Basket[]) {
   const renderSlip = (basket: Basket) => <Slip round={round} basket={basket} />;
   if (round.places.length === 0) return baskets.map(renderSlip);
@@ -92,13 +96,13 @@ export const slipsPage: RoundPage = async (visit, round) => {
   const variables = { id: round.id, after: address.searchParams.get('after'), ...readAskedPlace(visit, round) };
   const { orderRound } = await visit.query(slipsDocument, variables);
   const page = orThrow(orderRound, 'the round').baskets;
-  const next = linkToNextPage(visit, page);
+  const nextPageLink = linkToNextPage(visit, page);
   const actions = (
     <>
       {round.receivedAt && (
         <LinkButton href={linkTo('rounds', round.id, 'baskets')}>{t('round.slips.differences')}</LinkButton>
       )}
-      {next && <LinkButton href={next}>{t('round.slips.next')}</LinkButton>}
+      {nextPageLink && <LinkButton href={nextPageLink}>{t('round.slips.next')}</LinkButton>}
     </>
   );
   const header = {

@@ -1,4 +1,5 @@
-// Takes a basket that its member never ordered out of a round, after the order was placed.
+// The form with which a coordinator removes a basket from a round after the order was placed, because the member never
+// ordered that basket. The form sends `setBasket` without any lines.
 import { FoldedForm, SignedPaperInput } from '../../../components';
 import { useMemberVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
@@ -11,10 +12,10 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
   const { t, linkTo, who } = visit;
   const { enterprise, status, lines } = basket;
   const isDelivered = round.phase === 'RECEIVED' || round.phase === 'BILLED';
-  // After the delivery, a hand-out of nothing has to be recorded first.
+  // After the delivery, the basket can be removed only once it is recorded that the member took nothing.
   const hasNoGoods = round.phase === 'ORDERED' || (isDelivered && !lines.some(({ taken }) => isPositive(taken ?? '0')));
-  const isOwn = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-  if (status !== 'FILLED' || !hasNoGoods || !isCoordinator(visit) || isOwn) return null;
+  const isViewersOwnBasket = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+  if (status !== 'FILLED' || !hasNoGoods || !isCoordinator(visit) || isViewersOwnBasket) return null;
   return (
     <FoldedForm
       title={t('round.takeOut.title')}
