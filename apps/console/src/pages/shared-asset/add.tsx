@@ -23,19 +23,19 @@ const document = graphql(`
   }
 `);
 
-/** The officers of the consortium that will own the machine, or else those of the association. */
+/** Loads the officers of the consortium that will own the machine (`book`), or else the officers of the association. */
 async function loadOfficers({ book, query }: MemberVisit) {
   if (book) return book.officers.map(({ office, ...person }) => ({ role: office, person }));
   return (await query(document)).association?.roles ?? [];
 }
 
-/** Adds a machine that members will share. */
+/** Shows the page that adds a machine, or another asset, that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, book } = visit;
   const roles = await loadOfficers(visit);
   const officers = compact(roles.map(({ person }) => person));
-  // The viewer is proposed as custodian. Nobody hands an asset over to their own firm, so the treasurer is proposed too
-  // if the viewer acts for a member.
+  // A custodian hands the asset over to members and takes it back. The viewer is proposed as custodian. Nobody hands an
+  // asset over to their own firm, so the treasurer is proposed too if the viewer acts for a member.
   const actsForMember = Boolean(who.me?.enterprises.length);
   const custodianRoles = roles.filter(
     ({ role, person }) => isViewer(who, person) || (role === 'TREASURER' && actsForMember),

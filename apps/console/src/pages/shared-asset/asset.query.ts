@@ -71,11 +71,10 @@ const pastFields = graphql(`
 `);
 
 /**
- * An asset with its calendar for two weeks, and what a member booked and saved. Each day has its whole `span`, the
- * times at which the asset is `open`, and those that are still `free`.
- *
- * `firm` and `actor` are both the member's enterprise. For staff without one, `actor` is null. `firm` can't be null and
- * is then not used.
+ * Queries an asset with its calendar for two weeks, and what a member booked and saved. Each day has its whole `span`,
+ * the times at which the asset is `open`, and the times that are still `free`. The variables `firm` and `actor` are
+ * both the id of the viewer's enterprise. If the page is shown for no enterprise, `actor` is null. `firm` can't be
+ * null, so it then gets a placeholder, and `isMember` skips the field that uses it.
  */
 export const assetDocument = graphql(
   `

@@ -35,21 +35,22 @@ function chooseTab(sharedAsset: Asset, tab: TabName | undefined) {
 }
 
 /**
- * `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs.
+ * Shows the page `/equipment/<id>/<tab>` of a shared asset. Without a tab, the page shows the asset's free times and
+ * bookings. For an asset that is not in use yet, it shows the steps that set the asset up.
  */
 export async function asset(memberVisit: MemberVisit, id: string, tab?: string): Promise<PageContent | undefined> {
   if (tab !== undefined && !isTabName(tab)) return undefined;
   const firm = firmShown(memberVisit);
   // The parameter `later` says how many weeks after now the shown week begins.
   const weeksAhead = clamp(Number(memberVisit.address.searchParams.get('later')) || 0, 0, mostWeeksAhead);
-  const inWeeks = (count: number): string => memberVisit.format.daysAfter(memberVisit.format.now, 7 * count);
-  const from = inWeeks(weeksAhead);
+  const weeksFromNow = (count: number): string => memberVisit.format.daysAfter(memberVisit.format.now, 7 * count);
+  const shownWeekStart = weeksFromNow(weeksAhead);
   const data = await memberVisit.query(assetDocument, {
     id,
-    day: memberVisit.format.field(from),
-    dayAfterWeek: memberVisit.format.field(inWeeks(weeksAhead + 1)),
-    weekAgo: inWeeks(-1),
-    // `firm` and `actor` are both the member's enterprise. Without one, `firm` is not used, but the query requires it.
+    day: memberVisit.format.field(shownWeekStart),
+    dayAfterWeek: memberVisit.format.field(weeksFromNow(weeksAhead + 1)),
+    weekAgo: weeksFromNow(-1),
+    // The query requires `firm` but uses it only if `isMember` is true. So "-" is a placeholder.
     firm: firm?.id ?? '-',
     actor: firm?.id ?? null,
     isMember: firm !== undefined,
@@ -64,7 +65,7 @@ export async function asset(memberVisit: MemberVisit, id: string, tab?: string):
     <AssetContext.Provider value={{ format, firm }}>
       <Header asset={sharedAsset} />
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
-      {await showTab(visit, sharedAsset, { data, from, later: weeksAhead })}
+      {await showTab(visit, sharedAsset, { data, from: shownWeekStart, later: weeksAhead })}
     </AssetContext.Provider>
   );
   return { title: sharedAsset.title, body, isNarrow: !isStaff(memberVisit) };

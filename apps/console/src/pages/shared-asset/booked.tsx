@@ -1,3 +1,4 @@
+// Lists the coming bookings of a shared asset, with the forms that confirm, move, shorten, extend and cancel them.
 import { days } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import {
@@ -32,11 +33,11 @@ export async function loadComingBookings(
   { query, firm, format: { now } }: MemberVisit,
   { id, rules, dueBackAt }: Asset,
 ) {
-  // `dueBackAt` is set while a member has the asset. That use may span several bookings, so the search goes further
-  // back.
-  const longestUse = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
+  // The query starts early enough to find the longest use that could still be running. `dueBackAt` is set while a
+  // member has the asset. That use may span several bookings, so the query then goes back another 31 days.
+  const longestUseMilliseconds = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
   const earliestEnd = dueBackAt && dueBackAt < now ? dueBackAt : now;
-  const from = shift(earliestEnd, -longestUse);
+  const from = shift(earliestEnd, -longestUseMilliseconds);
   const isMember = firm !== undefined;
   const bookings = await loadAll(
     async (after) => (await query(bookingsDocument, { id, from, after, isMember })).sharedAsset?.bookings,
@@ -60,14 +61,14 @@ export function Booked({ asset, bookings }: AssetProps & BookingListProps) {
   const rows = bookings.filter(({ status }) => status !== 'DISPLACED');
   if (rows.length === 0 && !isStaff(visit)) return null;
   const isOfFirm = ({ enterprise }: Booking) => firm !== undefined && enterprise?.id === firm.id;
-  const showsOthers = !rows.every(isOfFirm);
+  const showsOtherMembers = !rows.every(isOfFirm);
   return (
     <Table
       name={asset.title}
       title={t('equipment.booking.listTitle')}
       rows={rows}
-      hasSearch={showsOthers && rows.length > 10}
-      download={showsOthers && 'bookings'}
+      hasSearch={showsOtherMembers && rows.length > 10}
+      download={showsOtherMembers && 'bookings'}
       empty={<EmptyState icon="clock" title={t('equipment.booking.none')} />}
       columns={{
         time: {
@@ -76,7 +77,7 @@ export function Booked({ asset, bookings }: AssetProps & BookingListProps) {
           cell: (booking) => format.weekday(booking.start),
           note: (booking) => format.span(booking),
         },
-        member: showsOthers && nameColumn(visit),
+        member: showsOtherMembers && nameColumn(visit),
         status: {
           label: t('funding.status'),
           value: (booking) =>
@@ -103,13 +104,16 @@ export function Booked({ asset, bookings }: AssetProps & BookingListProps) {
   );
 }
 
-/** Future bookings that ended because the asset can't be used. Officers see whom they have to tell. */
+/**
+ * Lists the future bookings that were cancelled because the asset can't be used. Officers see which members they have
+ * to tell.
+ */
 export function Displaced({ bookings }: BookingListProps) {
   const { t, format, firm } = useAssetVisit();
-  const displaced = bookings.filter(({ status }) => status === 'DISPLACED');
+  const displacedBookings = bookings.filter(({ status }) => status === 'DISPLACED');
   return (
     <TaskCard title={t('equipment.displaced.title')} note={t('equipment.displaced.help')} empty={false}>
-      {displaced.map(({ enterprise, ...slot }) => (
+      {displacedBookings.map(({ enterprise, ...slot }) => (
         <Task
           title={`${format.weekday(slot.start)}, ${format.span(slot)}`}
           note={enterprise?.id !== firm?.id && format.name(enterprise)}
@@ -122,6 +126,7 @@ export function Displaced({ bookings }: BookingListProps) {
 /** Says until when a booking can be cancelled for free, or else what cancelling costs now. */
 function describeCancellation({ t, format }: MemberVisit, { asset, booking }: BookingProps): string | undefined {
   const { status, cutOffAt, graceEndsAt, releaseQuote } = booking;
+  // Cancelling is free until the cut-off. A booking that was made after its cut-off has a grace period instead.
   const freeUntil = graceEndsAt ?? cutOffAt;
   if (freeUntil > format.now)
     return t('equipment.booking.freeCancellation', { day: format.shortDay(freeUntil), time: format.time(freeUntil) });
@@ -132,8 +137,8 @@ function describeCancellation({ t, format }: MemberVisit, { asset, booking }: Bo
 }
 
 /**
- * What the member can do with its booking. One from the waiting list is held until the member confirms it or, if
- * bookings need approval, until it is approved.
+ * Shows what a member can do with its own booking. A booking that moves up from the waiting list is `HELD` until the
+ * member confirms it. If the asset's bookings need approval, it is held until it is approved.
  */
 function MemberActions(props: BookingProps) {
   const visit = useAssetVisit();
@@ -141,7 +146,7 @@ function MemberActions(props: BookingProps) {
   const { asset, booking } = props;
   const values = { bookingId: booking.id };
   const { status } = booking;
-  const isWaiting = status === 'WAITLISTED';
+  const isOnWaitingList = status === 'WAITLISTED';
   const hasBegun = status === 'IN_USE' || (status === 'CONFIRMED' && booking.start <= format.now);
   const breakdownForm = hasBegun && !asset.downtime && (
     <NextSteps
@@ -159,7 +164,7 @@ function MemberActions(props: BookingProps) {
     );
   return (
     <Stack isTight>
-      <small>{isWaiting ? t('equipment.booking.onWaitingList') : describeCancellation(visit, props)}</small>
+      <small>{isOnWaitingList ? t('equipment.booking.onWaitingList') : describeCancellation(visit, props)}</small>
       <Row>
         {status === 'HELD' && !needsApproval(asset, booking) && (
           <Form mutation="confirmBooking" values={values} submit={t('equipment.booking.accept')} />
@@ -168,11 +173,11 @@ function MemberActions(props: BookingProps) {
           mutation="releaseBooking"
           values={values}
           look="plain"
-          submit={t(isWaiting ? 'equipment.booking.leaveWaitingList' : 'equipment.booking.cancel')}
+          submit={t(isOnWaitingList ? 'equipment.booking.leaveWaitingList' : 'equipment.booking.cancel')}
         />
       </Row>
       <MoveBooking {...props} />
-      {!isWaiting && <Shorten {...props} />}
+      {!isOnWaitingList && <Shorten {...props} />}
       {status === 'CONFIRMED' && <Extend {...props} />}
       {breakdownForm}
     </Stack>
@@ -180,8 +185,9 @@ function MemberActions(props: BookingProps) {
 }
 
 /**
- * What officers can do with a member's booking. A coordinator moves or cancels it from a paper that the member signed.
- * A use that counts as booked needs no recorded return, but a custodian or a coordinator can still record one.
+ * Shows what officers can do with a member's booking. A coordinator moves or cancels the booking from a paper that the
+ * member signed. `isAsBooked` means that nobody recorded the hand-over, so the booked time counts. Such a use needs no
+ * recorded return, but a custodian or a coordinator can still record one.
  */
 function OfficersActions({ asset, booking }: BookingProps) {
   const visit = useAssetVisit();
@@ -215,7 +221,8 @@ function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   if (!choice || starts.length === 0) return null;
   // With only one start and one end, there is nothing to choose.
   if (starts.length + choice.ends.length < 3) return null;
-  // A new booking replaces this one, and has only the purpose that is sent.
+  // The change replaces this booking with a new one, so the purpose has to be sent again. The form that moves a booking
+  // has the same mutation, and `change` tells the two forms apart.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'shorten' };
   return (
     <FoldedForm

@@ -20,11 +20,14 @@ interface TabOptions {
   readonly data: AssetData;
   /** The time from which days are shown. */
   readonly from: string;
-  /** How many weeks after now that is. */
+  /** The number of weeks from now to `from`. */
   readonly later: number;
 }
 
-/** The bookings and free times of an asset. Officers also see its figures, and a member what it saved. */
+/**
+ * Renders the tab with an asset's bookings and free times. Officers also see the asset's figures, and a member sees
+ * what it saved.
+ */
 export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: TabOptions) {
   const { t, firm } = visit;
   const [members, bookings, statement, billChanges] = await Promise.all([
@@ -38,6 +41,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
     <>
       <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />
       <Missed asset={asset} />
+      {/* This passes on the visit with the asset's time zone, in place of the association's. */}
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>

@@ -1,4 +1,5 @@
-// The running costs of an asset, with the forms that record and mend them.
+// Lists the running costs of a shared asset, with the forms that record, correct and withdraw a cost. A row links to
+// its forms, and `OpenedForm` shows the form that the page's address names.
 import { maySend } from '../../api/mutations';
 import { EmptyState, FoldedForm, Input, Table, type Some } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
@@ -66,7 +67,8 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
 export function RecordCost({ asset, suppliers }: CostProps) {
   const visit = useVisit();
   const { t } = visit;
-  // A correction uses the same mutation. This form is hidden while one is open, or its refusal would show in both.
+  // The form that corrects a cost uses the same mutation. This form is hidden while a correction is open, since a
+  // refusal would otherwise show in both forms.
   if (!maySend(asset, 'recordAssetCost') || isOpened(visit, 'recordAssetCost')) return null;
   return (
     <FoldedForm
@@ -80,7 +82,7 @@ export function RecordCost({ asset, suppliers }: CostProps) {
   );
 }
 
-/** The fields of a new cost, or of the correction of a `wrong` one. */
+/** The fields of a cost. In a correction, `wrong` is the recorded cost, whose values fill the fields. */
 function CostFields({ asset: { currency }, suppliers, wrong }: CostProps & { readonly wrong?: Cost }) {
   const { t } = useVisit();
   const categories = t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER']);

@@ -1,4 +1,4 @@
-// The day of a cost or a purchase, which may be recorded later.
+// The form field for the day of a cost or a purchase. People may record these some days after they happened.
 import { Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';

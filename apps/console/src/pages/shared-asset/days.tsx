@@ -1,3 +1,5 @@
+// Shows a week of a shared asset's calendar, with a booking form for each free time. A `Slot` is a period with a start
+// and an end. A `Choice` is a slot in which a booking can begin, with the starts and ends that its form offers.
 import { Card, Facts, Form, LinkButton, SignedPaperInput, Stack } from '../../components';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -8,7 +10,7 @@ import { useAssetVisit } from './asset-visit';
 
 type Day = Asset['week']['days'][number];
 
-const daysShown = 7;
+const shownDayCount = 7;
 
 interface ShownDay {
   readonly day: Day;
@@ -28,7 +30,7 @@ function listDays(visit: MemberVisit, asset: Asset, from: string): ShownDay[] {
   // Nobody can book later than this.
   const horizon = visit.format.daysAfter(visit.format.now, asset.rules.horizonDays);
   const listedDays: ShownDay[] = [];
-  for (const day of daysAhead.slice(0, daysShown)) {
+  for (const day of daysAhead.slice(0, shownDayCount)) {
     const freeChoices = listChoices(day.free, freeTimes, asset);
     if (freeChoices.length > 0) {
       listedDays.push({ day, choices: freeChoices });
@@ -56,7 +58,7 @@ function findWhyFull(asset: Asset, day: Day, now: string): ShownDay['whyFull'] {
 interface DaysProps extends AssetProps {
   /** The time from which days are shown. */
   readonly from: string;
-  /** How many weeks after now that is. */
+  /** The number of weeks from now to `from`. */
   readonly later: number;
   /** The member to book for. Absent if the viewer can't book here. */
   readonly firm: Firm | undefined;
@@ -69,6 +71,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
   const shownDays = listDays(visit, asset, from);
+  // If a booking was refused, the form with that booking's start is unfolded again.
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
@@ -124,7 +127,10 @@ function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, ch
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
-/** Lists the choices for bookings that begin in one of `startSlots`, and end within the long slot that contains it. */
+/**
+ * Lists a choice for each of the `startSlots`. A booking begins in the start slot, and has to end within the one of the
+ * `longSlots` that contains the start slot. A long slot can reach into later days.
+ */
 const listChoices = (startSlots: readonly Slot[], longSlots: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
   startSlots.flatMap((startSlot) => {
     const longSlot = longSlots.find(({ start, end }) => start <= startSlot.start && startSlot.end <= end);
@@ -134,7 +140,7 @@ const listChoices = (startSlots: readonly Slot[], longSlots: readonly Slot[], { 
 
 const quarterHour = 15 * 60_000;
 
-/** When the asset is still open on a day, from the next quarter of an hour. */
+/** Lists the times of a day at which the asset is still open, from the next quarter of an hour on. */
 function listOpenTimesAfter(now: string, { open }: Day): Slot[] {
   const nextQuarterHour = new Date(Math.ceil(Date.parse(now) / quarterHour) * quarterHour).toISOString();
   return open

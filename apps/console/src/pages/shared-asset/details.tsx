@@ -1,4 +1,4 @@
-// What is entered when an asset is added: its kind, its meter, its owner and its shares.
+// Shows and corrects the details that are entered when a shared asset is added: its kind, meter, owner and shares.
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Hidden, Input, Stack, type Some } from '../../components';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
@@ -64,12 +64,12 @@ export function KindFields({
 export function OwnerFields({ present: ownership }: { readonly present?: Ownership }) {
   const { t } = useVisit();
   const { kind = 'ASSOCIATION', name, enterprise } = ownership?.owner ?? {};
-  const staysOwner = kind === 'ENTERPRISE' || kind === 'CONSORTIUM';
+  const isOwnerFixed = kind === 'ENTERPRISE' || kind === 'CONSORTIUM';
   const owners = t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION']);
   const shareInputProps = { hint: t('equipment.onlyForShares'), inputMode: 'numeric' } as const;
   return (
     <Stack>
-      {staysOwner ? (
+      {isOwnerFixed ? (
         <Hidden values={{ 'owner.kind': kind, 'owner.enterpriseId': enterprise?.id }} />
       ) : (
         <Input name="owner.kind" type="radio" label={t('equipment.owner')} value={kind} options={owners} />
@@ -86,7 +86,7 @@ export function OwnerFields({ present: ownership }: { readonly present?: Ownersh
         value={ownership?.shareCapital?.capPercent}
         {...shareInputProps}
       />
-      {!staysOwner && <Input name="owner.name" label={t('equipment.institution')} value={name} />}
+      {!isOwnerFixed && <Input name="owner.name" label={t('equipment.institution')} value={name} />}
     </Stack>
   );
 }

@@ -1,3 +1,5 @@
+// A downtime is a period in which a shared asset can't be used, such as after a breakdown. This file has the notice
+// about an unusable asset, and the forms that begin and end a downtime.
 import { maySend } from '../../api/mutations';
 import { Input, Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
@@ -16,7 +18,10 @@ export function OutOfService({ asset }: AssetProps) {
   return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
 
-/** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
+/**
+ * Returns the text that says why the asset can't be used, or undefined if it can. The text names the expected end of a
+ * downtime only while that end lies ahead.
+ */
 function explainWhyUnusable({ t, format }: MemberVisit, asset: Asset) {
   const { downtime, retiredAt, dueBackAt } = asset;
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
@@ -35,7 +40,8 @@ function explainWhyUnusable({ t, format }: MemberVisit, asset: Asset) {
 export function Downtime({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { t } = visit;
-  // A member's report is confirmed by reporting the downtime, and dismissed by ending it.
+  // A breakdown that a member has reported is unconfirmed at first. An officer confirms the report with
+  // `reportDowntime`, or dismisses it with `endDowntime`.
   const isUnconfirmedReport = Boolean(asset.downtime?.isUnconfirmed);
   const fields = {
     reportDowntime: (
@@ -57,6 +63,7 @@ export function Downtime({ asset }: AssetProps) {
     ),
     endDowntime: <WhenField asset={asset} />,
   };
+  // The form of the main step is open. The form of the secondary step is folded, and can have texts of its own.
   const mainStep: keyof typeof fields = isUnconfirmedReport ? 'reportDowntime' : 'endDowntime';
   const secondaryStep: keyof typeof fields = isUnconfirmedReport ? 'endDowntime' : 'reportDowntime';
   return (

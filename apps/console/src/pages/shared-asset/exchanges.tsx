@@ -1,3 +1,5 @@
+// An exchange is the hand-over of a shared asset to a member, or the asset's return. This file has the forms that
+// record exchanges.
 import { Input } from '../../components';
 import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
@@ -8,13 +10,16 @@ import type { Asset, AssetData, AssetProps } from './asset.query';
 const oneHour = 3_600_000;
 
 interface InputsProps extends AssetProps {
-  /** Whether it is recorded afterwards, so that its time is required. */
+  /** Whether the exchange is recorded afterwards. Its time is then required. */
   readonly isLate?: boolean;
   /** At a hand-over, the field for the meter is filled in with the last reading. */
   readonly isHandOver?: boolean;
 }
 
-/** Times in forms are read in the association's time zone. So they can be asked only if the asset has the same one. */
+/**
+ * Whether a form can ask for the time of an event on this asset. Times in forms are read in the association's time
+ * zone, so the asset has to be in that zone too.
+ */
 export const canSayWhen = ({ who }: MemberVisit, { timeZone }: Asset): boolean =>
   timeZone === who.association?.timeZone;
 
@@ -33,7 +38,10 @@ export const WhenField = ({ asset, isLate }: InputsProps) => {
   );
 };
 
-/** The fields of a hand-over or a return. Members pay by the hour, so whoever records it later can say when it was. */
+/**
+ * The fields of a hand-over or a return. Members pay by the hour, so a person who records the exchange later can enter
+ * its real time.
+ */
 export function ExchangeInputs(props: InputsProps) {
   const { t } = useVisit();
   const { asset } = props;

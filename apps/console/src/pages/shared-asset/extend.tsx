@@ -6,11 +6,13 @@ import type { Booking } from './booked.query';
 import { joinAdjacentSlots, listHours, type Slot } from './hours';
 
 /**
- * Finds the open time after a booking, until something else takes the asset. The asset's free times can't tell this,
- * since they leave out the rest of the day once a return is late.
+ * Finds the period into which a booking can be extended. Returns undefined if there is none. The period is computed
+ * from the opening hours and the calendar's entries. The API's free times can't be used, since they leave out the rest
+ * of the day once a return is late.
  */
 function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefined {
   const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
+  // No booking is extended while maintenance is due, or while a downtime lasts longer than expected.
   if (maintenancePlan?.due || (downtime && downtime.expectedEndAt <= now)) return undefined;
   const days = [...week.days, ...weekAfter.days];
   const openTimes = joinAdjacentSlots(days.flatMap((day) => day.open));
@@ -30,11 +32,15 @@ function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefin
 /** The form that extends a booking. Where bookings need approval, it requests the adjoining time as a new booking. */
 export function Extend({ asset, booking }: AssetProps & { readonly booking: Booking }) {
   const { t, format } = useAssetVisit();
-  const free = findTimeAfter(asset, booking, format.now);
+  const availablePeriod = findTimeAfter(asset, booking, format.now);
   const needsApproval = asset.rules.approval === 'REQUIRED';
-  if (!free || booking.overdueAt || (needsApproval && booking.end < format.now)) return null;
+  // The adjoining booking would begin at this booking's end, which must not lie in the past.
+  const isTooLateToRequest = needsApproval && booking.end < format.now;
+  if (!availablePeriod || booking.overdueAt || isTooLateToRequest) return null;
   const earliestEnd = shift(booking.end, needsApproval ? asset.rules.minimumMinutes * 60_000 : 0);
-  const ends = listHours(free, asset.timeZone).filter((end) => end > free.start && end >= earliestEnd);
+  const ends = listHours(availablePeriod, asset.timeZone).filter(
+    (end) => end > availablePeriod.start && end >= earliestEnd,
+  );
   if (ends.length === 0) return null;
   const newBookingValues = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
   return (

@@ -7,7 +7,10 @@ const moneyFields = graphql(`
   }
 `);
 
-/** Use, income and costs in a period. Null for viewers who may not see totals. */
+/**
+ * Queries an asset's statement, which has its use, income and costs in a period. The statement is null for viewers who
+ * may not see totals. `recovery` is the income divided by the cost. The break-even prices would cover the cost.
+ */
 export const statementDocument = graphql(
   `
     query AssetStatement($id: ID!, $start: DateTime!, $end: DateTime!) {

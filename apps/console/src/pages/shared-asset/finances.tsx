@@ -1,4 +1,4 @@
-// What an asset earns and costs, and how much it is used.
+// The tab that shows what a shared asset earns and costs, and how much it is used. These figures are its statement.
 import { Temporal } from 'temporal-polyfill';
 import { days, Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
@@ -15,19 +15,23 @@ import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
 /**
- * In an asset's first 90 days, few costs are entered and depreciation is tiny. Ratios to its costs would mean nothing.
+ * An asset counts as settled once it has been in service for this long. Before that, few costs are entered and
+ * depreciation is tiny, so ratios to the costs would mean nothing.
  */
 const settlingTime = days(90);
 
-/** Income of more than this many times the costs says only that costs are missing, as for a lent machine. */
+/**
+ * The ratio of income to costs is shown only up to this value. A higher ratio says only that costs are missing, as for
+ * a lent machine.
+ */
 const highestRecovery = 3;
 
-/** A price that would cover the costs needs more than a few uses. */
-const fewestUses = 5;
+/** The price that would cover the costs is shown only after at least this many uses. */
+const fewestUsesForBreakEven = 5;
 
 /**
- * Loads the statement for the last twelve months, including this moment. The API refuses that period to people who may
- * not see each use. They get the last twelve full months instead.
+ * Loads the statement for the twelve months up to and including `asOf`. The API refuses that period to people who may
+ * not see each single use. After a failure, the last twelve full calendar months are loaded instead.
  */
 export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf: string = visit.format.now) {
   const loadYearUntil = async (end: Temporal.ZonedDateTime) => {
@@ -81,7 +85,7 @@ const costLines = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as
 
 /** Describes the price of use that would cover the costs. It is a price per unit of the meter, or else per hour. */
 function describeBreakEven(visit: Visit, asset: Asset, { isSettled, uses, costRecovery }: Statement) {
-  if (!isSettled || uses < fewestUses) return undefined;
+  if (!isSettled || uses < fewestUsesForBreakEven) return undefined;
   const describeRate = (amount: string | null, per: 'HOUR' | 'METER') => {
     if (!amount || Number(amount) <= 0) return undefined;
     const roundedUp = new Decimal(amount).toSignificantDigits(3, Decimal.ROUND_UP).toFixed();

@@ -1,3 +1,5 @@
+// The header of a shared asset's pages. An asset is proposed, funded and acquired, and is then available until it is
+// retired. The phases before it is available are its set-up.
 import { maySend } from '../../api/mutations';
 import { Badge, Notice, PageHeader, ReasonField, Steps, Tabs, type Some } from '../../components';
 import { isStaff, isViewer, useVisit, type MemberVisit } from '../../visit';
@@ -19,16 +21,19 @@ const tones = {
   CALLED_OFF: undefined,
 } as const;
 
-interface Phased extends Pick<Asset, 'phase'> {
+interface AssetWithPhase extends Pick<Asset, 'phase'> {
   readonly acquisition: object | null;
   readonly fundings: readonly { readonly outcome: string | null }[];
 }
 
 /** Whether the asset was given up before it was acquired. */
-export const isCalledOff = ({ phase, acquisition }: Phased): boolean => phase === 'RETIRED' && !acquisition;
+export const isCalledOff = ({ phase, acquisition }: AssetWithPhase): boolean => phase === 'RETIRED' && !acquisition;
 
-/** The phase that people see. The API's phase stays `FUNDING` after the funding has ended. */
-export function getPhase(asset: Phased): keyof typeof tones {
+/**
+ * Returns the phase that people see. The API's phase stays `FUNDING` after the funding has ended. People then see
+ * `FUNDED` if the funding reached its target, and `PROPOSED` again if it did not.
+ */
+export function getPhase(asset: AssetWithPhase): keyof typeof tones {
   if (isCalledOff(asset)) return 'CALLED_OFF';
   const { phase, fundings } = asset;
   const outcome = fundings.at(-1)?.outcome;
@@ -36,13 +41,13 @@ export function getPhase(asset: Phased): keyof typeof tones {
   return outcome === 'REACHED' ? 'FUNDED' : 'PROPOSED';
 }
 
-export const PhaseBadge = ({ of: asset }: { readonly of: Phased }) => (
+export const PhaseBadge = ({ of: asset }: { readonly of: AssetWithPhase }) => (
   <Badge tone={tones[getPhase(asset)]}>{useVisit().t(`equipment.phases.${getPhase(asset)}`)}</Badge>
 );
 
 export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
 
-const isSetUp = (asset: Asset): boolean => !isBeingSetUp(asset) && !isCalledOff(asset);
+const hasFinishedSetUp = (asset: Asset): boolean => !isBeingSetUp(asset) && !isCalledOff(asset);
 
 const setUpStages = ['funding', 'purchase', 'price', 'use'] as const;
 
@@ -60,14 +65,16 @@ function listFurtherTabs(visit: MemberVisit, asset: Asset) {
   });
   const isOfficer = isStaff(visit);
   const isOfficerOrCustodian = isOfficer || asset.custodians.some((custodian) => isViewer(who, custodian));
+  // An asset with shares has the funding tab unless it was called off. Any other asset has the tab once it is acquired,
+  // and members get the tab only if money was raised.
   const showsFunding = asset.shareCapital
     ? !isCalledOff(asset)
     : asset.acquisition && (isOfficer || asset.fundings.length > 0);
   return [
-    isSetUp(asset) && tab('uses'),
-    isSetUp(asset) && isOfficer && tab('finances'),
-    isSetUp(asset) && isOfficerOrCustodian && tab('upkeep'),
-    isSetUp(asset) && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
+    hasFinishedSetUp(asset) && tab('uses'),
+    hasFinishedSetUp(asset) && isOfficer && tab('finances'),
+    hasFinishedSetUp(asset) && isOfficerOrCustodian && tab('upkeep'),
+    hasFinishedSetUp(asset) && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
     showsFunding && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
@@ -89,7 +96,7 @@ export function Header({ asset }: AssetProps) {
   ];
   const firstTab = {
     href: linkTo('equipment', id),
-    label: t(isSetUp(asset) ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp'),
+    label: t(hasFinishedSetUp(asset) ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp'),
   };
   const furtherTabs = listFurtherTabs(visit, asset);
   return (

@@ -1,3 +1,4 @@
+// Computes the start and end times that the booking forms of a shared asset offer. All times are ISO texts.
 import { Temporal } from 'temporal-polyfill';
 
 export interface Slot {
@@ -5,7 +6,10 @@ export interface Slot {
   readonly end: string;
 }
 
-/** The times at which a booking can begin or end in a period: its start, each full local hour, and its end. */
+/**
+ * Lists the times at which a booking can begin or end in a period: the period's start, each full local hour, and the
+ * period's end. For 9:30 to 12:00, these are 9:30, 10:00, 11:00 and 12:00.
+ */
 export function listHours({ start, end }: Slot, timeZone: string): string[] {
   const hours = [start];
   const first = Temporal.Instant.from(start).toZonedDateTimeISO(timeZone);
@@ -38,25 +42,31 @@ export interface Limits {
 /** A period in which a booking can begin, with the times to choose from. */
 export interface Choice extends Slot {
   readonly starts: readonly string[];
-  /** Can be on a later day, if the asset is free until then. */
+  /** An end can be on a later day, if the asset is free until then. */
   readonly ends: readonly string[];
 }
 
 /**
- * Builds the times to choose from for a booking that begins in `part`, such as one day's free time. The booking ends in
- * `whole`, which contains `part` and can reach into later days. The result is undefined if the shortest booking that
- * the rules allow does not fit.
+ * Builds the times to choose from for a booking that begins in `startSlot`, such as one day's free time. The booking
+ * ends in `enclosingSlot`, which contains `startSlot` and can reach into later days. Returns undefined if the shortest
+ * booking that the rules allow does not fit.
  */
-export function buildChoice(part: Slot, whole: Slot, limits: Limits, timeZone: string): Choice | undefined {
+export function buildChoice(
+  startSlot: Slot,
+  enclosingSlot: Slot,
+  limits: Limits,
+  timeZone: string,
+): Choice | undefined {
   const { minimumMinutes, maximumMinutes } = limits;
-  const starts = listHours(part, timeZone)
+  const starts = listHours(startSlot, timeZone)
     .slice(0, -1)
-    .filter((start) => minutesBetween(start, whole.end) >= minimumMinutes);
+    .filter((start) => minutesBetween(start, enclosingSlot.end) >= minimumMinutes);
   const first = starts[0];
   const last = starts.at(-1);
   if (first === undefined || last === undefined) return undefined;
-  const ends = listHours({ start: first, end: whole.end }, timeZone).filter(
+  // An end is offered if it is late enough for the first start, and early enough for the last start.
+  const ends = listHours({ start: first, end: enclosingSlot.end }, timeZone).filter(
     (end) => minutesBetween(first, end) >= minimumMinutes && minutesBetween(last, end) <= maximumMinutes,
   );
-  return ends.length > 0 ? { ...part, starts, ends } : undefined;
+  return ends.length > 0 ? { ...startSlot, starts, ends } : undefined;
 }

@@ -48,6 +48,8 @@ export const equipment = route({ '': assetList, new: forCoordinators(addMachine)
 async function assetList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const assets = await loadAll(async (after) => (await visit.query(document, { after })).sharedAssets);
+  // A book holds the accounts of one owner, such as a consortium. An asset that was called off is listed only for the
+  // officers of its owner.
   const books = await loadBooks(visit);
   const rows = assets.filter((listed) => seesAsOfficer(visit, books, listed.id) || !isCalledOff(listed));
   const title = t('equipment.title');

@@ -1,4 +1,5 @@
-// The forms that plan, record and mend the maintenance of an asset.
+// Describes the forms that plan, record and correct the maintenance of a shared asset. The page shows each form as a
+// link that opens it. In the lists of forms, `false` stands for a form that the viewer does not get.
 import { maySend } from '../../api/mutations';
 import { Input, type Some } from '../../components';
 import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
@@ -39,7 +40,8 @@ export const listUpkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenanceP
         <Input name="evidence" label={t('field.evidence')} />,
       ],
     },
-    // The API lists this action as refused with `PLAN_EMPTY`, because it checks it without intervals.
+    // The API tries this command without any intervals, and so lists it as refused with `PLAN_EMPTY`. `hasRightTo`
+    // ignores that refusal.
     hasRightTo(asset, 'setMaintenancePlan', 'PLAN_EMPTY') && {
       ...sharedProps,
       ...titled(t(maintenancePlan ? 'equipment.upkeep.editPlan' : 'equipment.upkeep.setPlan')),
@@ -86,14 +88,15 @@ export function listWorkForms(
       values: { maintenanceId },
       fields: <SlotFields asset={asset} slot={work} />,
     },
+    // The people who may schedule runs may also change a title, even after the asset is retired.
     hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED') && titleForm(visit, asset.id, maintenanceId, work.title ?? ''),
     { ...mendingWords(visit, 'callOff', name), mutation: 'cancelMaintenance', values: { maintenanceId } },
   ];
 }
 
 /**
- * Only a report of damage, whose id begins with `damage_`, can be withdrawn. A member's report of a breakdown is listed
- * as damage too, but it is dismissed by ending the downtime.
+ * Lists the form that withdraws a report of damage, whose id begins with `damage_`. A member's report of a breakdown is
+ * listed as damage too, but gets no form. It is dismissed by ending the downtime.
  */
 export const listDamageForms = (visit: MemberVisit, asset: Asset, damageId: string, name: string): Some<RowForm> => [
   damageId.startsWith('damage_') &&

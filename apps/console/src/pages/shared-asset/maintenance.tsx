@@ -1,4 +1,4 @@
-// The maintenance plan of an asset, what was done and is scheduled, and its damage.
+// Shows the maintenance plan of a shared asset, and a table of its scheduled work, finished work and reported damage.
 import { sortBy } from 'es-toolkit';
 import { Card, EmptyState, Facts, Table } from '../../components';
 import { FormLinks, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';

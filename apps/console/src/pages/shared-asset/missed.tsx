@@ -12,34 +12,34 @@ import { useAssetVisit } from './asset-visit';
 export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
   isCoordinator(visit) || custodians.some((custodian) => isViewer(visit.who, custodian));
 
-/** Custodians and coordinators decide on a booking, unless they act for its member. */
+/** Whether the viewer may decide on this booking. Keepers may, unless they act for the member that booked. */
 export const decidesOn = (visit: MemberVisit, asset: Asset, { enterprise }: Pick<Booking, 'enterprise'>): boolean =>
   isKeeper(visit, asset) && !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
 
 /**
- * The bookings since last week that count as missed or as given back late, for the people who hand the asset over. If
- * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member.
+ * Shows keepers the bookings of the past week that count as missed, or that were cancelled late. If a keeper only
+ * forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member.
  */
 export function Missed({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { missed, released } = asset;
-  // A booking was not collected if the member did not come, or if it was displaced by somebody's late return.
-  const notCollected = missed.nodes
+  // A booking was not collected if the member did not come, or if somebody else's late return displaced the booking.
+  const uncollectedBookings = missed.nodes
     .filter((booking) => decidesOn(visit, asset, booking))
     .filter(({ displacement }) => !displacement?.cause || displacement.cause === 'LATE_RETURN');
-  const noShows = notCollected.filter(({ displacement }) => !displacement);
+  const noShows = uncollectedBookings.filter(({ displacement }) => !displacement);
   const lateReleases = released.nodes.filter(({ ending }) => ending?.late);
-  const toExcuse = [...noShows, ...lateReleases].filter(
+  const excusableBookings = [...noShows, ...lateReleases].filter(
     (booking) => !booking.excused && decidesOn(visit, asset, booking),
   );
   return (
     <>
       {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings bookings={notCollected} textsAt="equipment.missed" mutation="recordHandOver">
+        <Bookings bookings={uncollectedBookings} textsAt="equipment.missed" mutation="recordHandOver">
           <ExchangeInputs asset={asset} isLate />
         </Bookings>
       )}
-      <Bookings bookings={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
+      <Bookings bookings={excusableBookings} textsAt="equipment.excuse" mutation="excuseBooking">
         <ReasonField />
       </Bookings>
     </>

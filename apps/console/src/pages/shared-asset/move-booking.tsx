@@ -6,17 +6,20 @@ import { SlotFields } from './slot-fields';
 
 interface MoveProps extends AssetProps {
   readonly booking: Booking;
-  /** Whether an officer enters it from the member's signed paper. */
+  /** Whether an officer enters the move from the member's signed paper. */
   readonly isOnPaper?: boolean;
 }
 
-/** Moves a booking that has not begun. A place on the waiting list is for one time, and can't move. */
+/**
+ * The form that moves a booking that has not begun. A place on the waiting list is for one fixed time, and can't be
+ * moved.
+ */
 export function MoveBooking({ asset, booking, isOnPaper }: MoveProps) {
   const { t, format } = useAssetVisit();
   if (booking.status === 'WAITLISTED' || booking.start <= format.now) return null;
   const needsApproval = asset.rules.approval === 'REQUIRED';
-  // A new booking replaces this one, and has only the purpose that is sent.
-  // The form that shortens a booking has the same mutation, and `change` tells the two apart.
+  // The move replaces this booking with a new one, so the purpose has to be sent again. The form that shortens a
+  // booking has the same mutation, and `change` tells the two forms apart.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'move' };
   return (
     <FoldedForm

@@ -34,14 +34,20 @@ const isValidTime = (value: unknown): value is string => typeof value === 'strin
 const isValidReading = (value: unknown): value is string =>
   typeof value === 'string' && /^\d{1,12}(\.\d{1,6})?$/.test(value);
 
-/** Returns undefined if a time is invalid. Saving the form then says what is wrong with it. */
+/**
+ * Reads the start and the end from the form's fields with these names. Returns undefined if a time is invalid. Saving
+ * the form then says what is wrong with that time.
+ */
 function readTimes(form: FormData, { format }: MemberVisit, fields: { readonly start: string; readonly end: string }) {
   const start = format.moment(readText(form, `${fields.start}.at`), 'at');
   const end = format.moment(readText(form, `${fields.end}.at`), 'at');
   return isValidTime(start) && isValidTime(end) ? { start, end } : undefined;
 }
 
-/** Both readings may be left empty. Returns undefined if a reading is invalid, or if there is only one. */
+/**
+ * Reads the meter's first and last reading from the form. Returns an empty object if both fields are empty. Returns
+ * undefined if a reading is invalid, or if there is only one.
+ */
 function readMeter(form: FormData, { format }: MemberVisit) {
   const typedFirst = readText(form, 'firstReading');
   const typedLast = readText(form, 'lastReading');
@@ -65,17 +71,20 @@ async function askAboutNewBill({ query, format }: MemberVisit, correction: Corre
   if (!bill || !quote || Number(quote.amount) < 0) return [];
   const billsAnotherMember = correction.userId !== undefined && correction.userId !== enterprise?.id;
   const values = { name: format.name(enterprise), before: format.money(bill.amount), after: format.money(quote) };
-  // The answer names the user and the amount, so the question is asked again if one of them changes.
+  // The person's confirmation is valid only for this `answer`. It names the enterprise and the amount, so the question
+  // is asked again if either changes.
   const answer = `${correction.userId ?? correction.id}:${quote.amount}`;
   return [question('USE_BILLED_AGAIN', answer, { ...values, user: billsAnotherMember ? 'another' : 'same' })];
 }
 
+/** Asks about the new bill if only the times of a use are corrected. */
 export const showBillOfNewTimes: Ask = (form, visit) => {
   const id = readText(form, 'bookingId');
   const times = readTimes(form, visit, { start: 'start', end: 'end' });
   return id && times ? askAboutNewBill(visit, { id, ...times }) : [];
 };
 
+/** Asks about the new bill if a use is replaced by a new entry, which can have another member and other readings. */
 export const showBillOfNewEntry: Ask = (form, visit) => {
   const ids = { id: readText(form, 'corrects'), userId: readText(form, 'enterpriseId') };
   const times = readTimes(form, visit, { start: 'startsAt', end: 'endsAt' });

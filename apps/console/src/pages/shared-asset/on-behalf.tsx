@@ -1,3 +1,5 @@
+// A coordinator can book a shared asset for a member, from a paper that the member signed. This file has the choice of
+// that member, and the list of such entries that wait for approval.
 import { Badge, Field, LinkButton, Row, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { withParameter, isCoordinator, type Firm, type MemberVisit } from '../../visit';
@@ -23,7 +25,10 @@ export function findChosenMember(visit: MemberVisit, members: ChoiceProps['membe
   return member && { id: member.id, name: visit.format.name(member) };
 }
 
-/** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
+/**
+ * Lets the coordinator choose the member to book for, such as a member without a phone. Until the members are loaded,
+ * it shows only a link that loads them.
+ */
 export function ChooseMember({ members }: ChoiceProps) {
   const visit = useAssetVisit();
   const { t } = visit;
@@ -47,17 +52,17 @@ interface WaitingProps {
   readonly toDecide: readonly { readonly id: string }[];
 }
 
-/** What was entered from signed papers and waits for a second person, so that nobody enters it again. */
+/** Lists the entries from signed papers that wait for a second person's approval, so that nobody enters them again. */
 export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
   // A proposal of the kind `WORD` is a member's command that was entered from a signed paper.
-  const waiting = asset.proposals.filter(
+  const waitingProposals = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),
   );
   return (
     <TaskCard empty={false}>
-      {waiting.map(({ enterprise, terms }) => (
+      {waitingProposals.map(({ enterprise, terms }) => (
         <Task title={format.name(enterprise)} note={termsInWords(visit, terms)}>
           <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>
         </Task>

@@ -1,4 +1,5 @@
-// Who paid for an asset, who owns it, and how its surplus is shared.
+// The funding tab of a shared asset shows who paid for the asset, who owns it, and how its surplus is shared.
+// `FormLinks` shows links to forms, and `OpenedForm` shows the form that the page's address names.
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Input, Table, type Some } from '../../components';
 import {
@@ -97,7 +98,10 @@ interface SharesProps extends OwnershipProps {
 /** The shares of one enterprise, whose id is also the id of the row. */
 type Holding = Ownership['shares'][number] & { readonly id: string };
 
-/** Shares are issued and withdrawn by the officers who may name the asset's custodians. */
+/**
+ * Whether the viewer may issue and withdraw shares. The same officers may name the asset's custodians, so that right is
+ * checked. Nobody issues shares while viewing the page for a `firm`.
+ */
 const mayIssueShares = (firm: Firm | undefined, asset: Asset): boolean => !firm && maySend(asset, 'nameCustodians');
 
 function ShareCountInput({ value }: { readonly value?: number }) {
@@ -122,7 +126,8 @@ function buildIssueForm({ t }: MemberVisit, { asset, members }: SharesProps): Ro
 function listHoldingForms(visit: MemberVisit, { asset, members }: SharesProps, holding: Holding): Some<RowForm> {
   const { t, format, firm } = visit;
   const values = { assetId: asset.id, enterpriseId: holding.id };
-  // Whoever may pledge money for a firm may also transfer its shares.
+  // Whoever may pledge money for a firm may also transfer the firm's shares. So the right to pledge is checked, and a
+  // refusal because the funding is closed is ignored.
   const mayTransfer = holding.id === firm?.id && !asset.retiredAt && hasRightTo(asset, 'pledge', 'FUNDING_CLOSED');
   return [
     mayIssueShares(firm, asset) && {

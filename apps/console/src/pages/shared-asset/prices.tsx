@@ -1,4 +1,6 @@
-// What using an asset costs, and the hire price that this is compared with.
+// Shows and corrects the prices of a shared asset. A tariff is what using the asset costs from a certain day on. The
+// hire price is what hiring such an asset costs elsewhere, and members' savings are measured against it. In a
+// correction, `wrong` is the recorded tariff or hire price.
 import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Hidden, Input, type Some } from '../../components';
@@ -14,15 +16,15 @@ import { correctableSince } from './use-forms';
 type Tariff = Asset['tariffs'][number];
 type HirePrice = Asset['hireBaselines'][number];
 
-/** The price in force, and a later one that waits for a verifier. */
+/** Lists the hire price in force, and a later hire price if one waits for a verifier. */
 function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
-  const verified = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
-  return hireBaselines.filter((hire) => hire === verified || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
+  const priceInForce = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
+  return hireBaselines.filter((hire) => hire === priceInForce || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
 }
 
 /**
- * The API can't tell in advance who may send `setTariff`, because it refuses a tariff without figures. So the form is
- * offered to those who may change the rules, who are the same people.
+ * Builds the form that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
+ * tariff without figures. So the form is offered to those who may change the rules, who are the same people.
  */
 const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false =>
   maySend(asset, 'changeAccessRules') && {
@@ -33,14 +35,17 @@ const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowFo
     fields: <TariffFields asset={asset} wrong={wrong} />,
   };
 
-/** The tariffs before the present one whose uses can still be corrected, each with its end. */
+/**
+ * Lists the past tariffs that ended so recently that their uses can still be corrected. Each gets its `end`, which is
+ * the start of the next tariff.
+ */
 const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
   tariffs.flatMap((tariff, index) => {
     const end = tariffs[index + 1]?.startsAt;
     return end && end <= visit.format.now && end > correctableSince(visit) ? [{ ...tariff, end }] : [];
   });
 
-/** A verified hire price can be corrected by those who may declare one. */
+/** Lists the form that corrects a verified hire price, for the people who may declare hire prices. */
 function listHireCorrections(visit: Visit, asset: Asset, hire: HirePrice): Some<RowForm> {
   const mayCorrect = hire.verifiedAt && hire.basis === 'HIRE_RATE' && maySend(asset, 'declareHireBaseline');
   return [
@@ -112,7 +117,7 @@ export function Prices({ asset }: AssetProps) {
   );
 }
 
-/** What hiring such an asset costs elsewhere. Members' savings are measured against it. */
+/** The fields of a new hire price, or of a correction of the recorded one. */
 export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?: HirePrice }) {
   const { t, format } = useVisit();
   const { currency, tariffs } = asset;

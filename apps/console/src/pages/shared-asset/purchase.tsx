@@ -1,4 +1,4 @@
-// The price of an asset, when it is recorded and when it is corrected.
+// The form fields that record and correct the purchase of a shared asset. Grants may have paid a part of the price.
 import { Decimal } from '@jointly/kernel';
 import { Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
@@ -13,12 +13,16 @@ import type { AssetProps } from './asset.query';
 import { DayField } from './day-field';
 import type { Acquisition } from './ownership.query';
 
-/** `format.read` returns a text only for a number that it can read, and an empty text for an empty field. */
+/**
+ * Whether `format.read` has read an amount. It returns an empty text for an empty field, and no text at all for an
+ * unreadable number.
+ */
 const isAmount = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 /**
- * People type the invoice's total, but the API takes the price without what grants paid. A total of 1,000 with grants
- * of 300 is sent as a price of 700. Grants count at most up to the total.
+ * Subtracts the grants from the typed price before the form is sent. People type the invoice's total, but the API takes
+ * the price without what grants paid. A total of 1,000 with grants of 300 is sent as a price of 700. Grants count at
+ * most up to the total.
  */
 export const takeGrantsOffTotal: Check = (form, { format }) => {
   const read = (name: string) => format.read(readText(form, name), { currency: readText(form, 'price.currency') });
@@ -26,9 +30,9 @@ export const takeGrantsOffTotal: Check = (form, { format }) => {
   const grants = read('granted.amount');
   if (!form.has('isTotal') || !isAmount(total) || !isAmount(grants)) return form;
   const changedForm = toForm([...form]);
-  const granted = Decimal.min(total, grants);
-  changedForm.set('granted.amount', format.typed(granted.toFixed()));
-  changedForm.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
+  const grantedAmount = Decimal.min(total, grants);
+  changedForm.set('granted.amount', format.typed(grantedAmount.toFixed()));
+  changedForm.set('price.amount', format.typed(new Decimal(total).minus(grantedAmount).toFixed()));
   return changedForm;
 };
 
@@ -38,13 +42,16 @@ interface PurchaseProps extends AssetProps {
   readonly wrong?: Acquisition;
 }
 
-/** The fields of a purchase. For a new one, they propose the target and the grants of the fundings that succeeded. */
+/**
+ * The fields of a purchase. For a new purchase, the price is prefilled with the targets of the successful fundings, and
+ * the grants with the grants of those fundings.
+ */
 export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong }: PurchaseProps) {
   const { t } = useVisit();
   const successfulFundings = fundings.filter(({ outcome }) => outcome === 'REACHED');
   const plannedPrice = sum(successfulFundings.map(({ target }) => target));
   const grants = sum(successfulFundings.map(({ granted }) => granted));
-  const granted = wrong ? wrong.granted : grants;
+  const grantedAmount = wrong ? wrong.granted : grants;
   const price = { name: 'price', label: t('equipment.purchasePrice', { currency }), currency };
   return (
     <>
@@ -57,12 +64,12 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
         ]
       )}
       <Hidden values={{ isTotal: 'true' }} />
-      {(isAboveZero(granted) || isAboveZero(grants)) && (
+      {(isAboveZero(grantedAmount) || isAboveZero(grants)) && (
         <Input
           name="granted"
           label={t('equipment.paidByGrants', { currency })}
           currency={currency}
-          value={granted}
+          value={grantedAmount}
           expected={grants ?? null}
         />
       )}

@@ -36,7 +36,10 @@ function readTime(form: FormData, name: string, { format }: Pick<MemberVisit, 'f
   return new Date(text).toISOString();
 }
 
-/** This is asked when the form is sent, since free cancellation may have ended after the page was shown. */
+/**
+ * Asks the person to confirm a late cancellation and its fee. The question is asked when the form is sent, since free
+ * cancellation may have ended after the page was shown.
+ */
 export const askAboutLateRelease: Ask = async (form, { query, format }) => {
   const start = readTime(form, 'start', { format });
   const end = readTime(form, 'end', { format });
@@ -124,26 +127,30 @@ async function loadBillDifferences(form: FormData, visit: MemberVisit) {
 }
 
 /**
- * Asks about doubtful prices, about corrected prices, and about the bills that change. The bills are added to the first
- * question about a corrected price, so that one tick confirms both.
+ * Lists the questions about a tariff's form. They concern a member price that is implausible beside the hire price,
+ * each corrected price, and the bills that change. The changed bills are added to the first question about a corrected
+ * price, so that one tick confirms both.
  */
 export const askAboutNewPrices: Ask = async (form, visit) => {
-  const doubts = await askAboutTariff(form, visit);
+  const plausibilityQuestions = await askAboutTariff(form, visit);
   const allCorrections = await showCorrection(form, visit);
-  // A field has room for only one question.
-  const corrections = allCorrections.filter(({ path }) => !doubts.some((doubt) => doubt.path === path));
-  const bills = await loadBillDifferences(form, visit);
-  if (!bills) return [...doubts, ...corrections];
+  // A field has room for only one question. So a field with a question of plausibility gets none about its correction.
+  const corrections = allCorrections.filter(
+    ({ path }) => !plausibilityQuestions.some((plausibilityQuestion) => plausibilityQuestion.path === path),
+  );
+  const billDifferences = await loadBillDifferences(form, visit);
+  if (!billDifferences) return [...plausibilityQuestions, ...corrections];
 
-  const { answer, differences } = bills;
+  const { answer, differences } = billDifferences;
   const [firstCorrection, ...otherCorrections] = corrections;
-  if (!firstCorrection) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
+  if (!firstCorrection) return [...plausibilityQuestions, question('USES_BILLED_AGAIN', answer, { differences })];
 
-  // The value `follows` is the sentence that says what follows from a correction.
+  // A question's `values` fill the placeholders of its text. The value `follows` is the sentence about the consequences
+  // of the correction, so the changed bills are appended to it.
   const billsText = visit.t('equipment.billedAgain', { differences });
   const values = (firstCorrection.values ?? []).map((value) =>
     value.name === 'follows' ? { ...value, text: `${value.text} ${billsText}` } : value,
   );
   const correctionWithBills = { ...firstCorrection, values, answer: `${firstCorrection.answer}:${answer}` };
-  return [...doubts, correctionWithBills, ...otherCorrections];
+  return [...plausibilityQuestions, correctionWithBills, ...otherCorrections];
 };

@@ -5,7 +5,10 @@ import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
 import { SlotFields } from './slot-fields';
 
-/** A member books the same time every day, week or month. */
+/**
+ * Shows a member the link to the form that books the same time every day, week or month, and that form once it is
+ * opened.
+ */
 export function RecurringBooking({ asset }: AssetProps) {
   const { t, firm } = useAssetVisit();
   if (!firm || !maySend(asset, 'requestRecurringBooking')) return null;

@@ -1,4 +1,5 @@
-// The rules by which members book an asset, in the forms that propose it and change them.
+// The form fields for the rules by which members book a shared asset. The forms ask only for the main rules, and send
+// the other rules unchanged in hidden fields.
 import { uniq, omit } from 'es-toolkit';
 import { CheckboxWithFields, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
@@ -69,7 +70,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
   // A weekday has a row for each of its openings. A day on which the asset is closed has one row that is not ticked.
   const openingRows = weekdays.flatMap((weekday, weekdayIndex) => {
     const openings = rules.openingHours.filter((openingHour) => openingHour.weekday === weekday);
-    return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, place: weekdayIndex, opening }));
+    return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, weekdayIndex, opening }));
   });
   return (
     <>
@@ -77,20 +78,20 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         <legend>{t('equipment.openingDays')}</legend>
         <small>{t('equipment.openingHelp')}</small>
         <Stack isTight>
-          {openingRows.map(({ weekday, place: weekdayIndex, opening }, index) => {
-            // Only the ticked days are sent, each with the times beside it. `splitIntoRequests` reads names with
-            // `each.`.
-            const row = `each.rules.openingHours.${index}.`;
+          {openingRows.map(({ weekday, weekdayIndex, opening }, index) => {
+            // Field names that begin with `each.` form a row, which is sent only if its box is ticked. The box's value
+            // adds the weekday to the row. forms/requests.ts explains such names.
+            const rowPrefix = `each.rules.openingHours.${index}.`;
             const { start, end } = opening ?? workingHours;
             return (
               <CheckboxWithFields
-                name={row}
+                name={rowPrefix}
                 value={`weekday=${weekday}`}
                 checked={opening !== undefined}
                 label={format.dayOfWeek(weekdayIndex)}
               >
-                <Input name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
-                <Input name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
+                <Input name={`${rowPrefix}start`} label={t('equipment.booking.from')} value={start} size={5} />
+                <Input name={`${rowPrefix}end`} label={t('equipment.booking.until')} value={end} size={5} />
               </CheckboxWithFields>
             );
           })}

@@ -35,7 +35,7 @@ export const buildScheduleRunForm = ({ t }: MemberVisit, asset: Asset): RowForm 
     ),
   };
 
-/** The terms of a new run, or the correction of those of the `wrong` one. */
+/** The fields for the terms of a run. In a correction, `wrong` is the recorded run, whose terms fill the fields. */
 function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wrong?: Run }) {
   const { t } = useVisit();
   return (
@@ -68,6 +68,10 @@ function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wro
   );
 }
 
+/**
+ * Lists the forms with which a member joins a run, corrects its quantity or leaves. Whoever may book the asset may
+ * join.
+ */
 export function listMemberRunForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
   const { t, firm } = visit;
   if (!firm || run.status !== 'JOINING' || !maySend(asset, 'requestBooking')) return [];
@@ -91,6 +95,10 @@ export function listMemberRunForms(visit: MemberVisit, asset: Asset, run: Run): 
   ];
 }
 
+/**
+ * Lists the forms that an officer has for a run. In the list, `false` stands for a form that the run's status rules
+ * out.
+ */
 export function listOfficerRunForms(
   visit: MemberVisit,
   asset: Asset,
@@ -131,6 +139,7 @@ export function listOfficerRunForms(
   ];
 }
 
+/** Lists the forms that correct a completed run. */
 function listCorrectionForms(
   visit: MemberVisit,
   asset: Asset,
@@ -141,7 +150,7 @@ function listCorrectionForms(
   const { cost } = run;
   const correction = { ...mendingWords(visit, 'correct', run.title), values: { runId: run.id } };
   const costInput = { name: 'cost', currency: asset.currency };
-  // A cost that waits for approval is not shown yet.
+  // The API does not return a cost that waits for approval. So the form then has an empty field for the cost.
   if (!cost)
     return [
       { ...correction, mutation: 'correctRunCost', fields: <Input {...costInput} expected={run.estimatedCost} /> },
@@ -163,16 +172,16 @@ function listCorrectionForms(
   ];
 }
 
-/** Who is owed the cost, and who did not come. */
+/** Asks who is owed the run's cost, and which members did not come. */
 function PartyFields({ run: { parts, supplier }, suppliers }: Omit<CompletionProps, 'asset'>) {
   const { t } = useVisit();
   const members = compact(parts.map(({ enterprise }) => enterprise));
   const absentParts = parts.filter(({ share }) => share?.attended === false);
-  const absent = compact(absentParts.map(({ enterprise }) => enterprise));
+  const absentMembers = compact(absentParts.map(({ enterprise }) => enterprise));
   return (
     <>
       <CreditorField suppliers={suppliers} recorded={supplier} />
-      <CheckboxList name="absent" label={t('field.absent')} options={members} ticked={absent} />
+      <CheckboxList name="absent" label={t('field.absent')} options={members} ticked={absentMembers} />
     </>
   );
 }

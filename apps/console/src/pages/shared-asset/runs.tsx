@@ -8,7 +8,10 @@ import { loadSuppliersForOfficer } from './set-up';
 
 const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
 
-/** The runs in which several members use the asset together and share the cost. */
+/**
+ * Renders the tab of an asset's joint runs. In a run, several members use the asset together and share the cost. A
+ * viewer who acts for a member (`firm`) gets the members' forms, and anybody else gets the officers' forms.
+ */
 export async function runsTab(visit: MemberVisit, asset: Asset) {
   const { t, format, firm } = visit;
   const { id } = asset;

@@ -1,4 +1,6 @@
-// How an asset is paid for and made ready, and what can be changed later.
+// Two tabs of a shared asset. The set-up tab leads through the funding and the purchase, until the asset can be booked.
+// The settings tab has what can be changed later. `visit.firm` is the member for which the viewer acts, and is
+// undefined on the officers' view. `visit.book` is set if a consortium owns the asset.
 import { graphql } from '../../api/graphql';
 import { Card, CheckboxList, Columns, Notice, Stack, type Some } from '../../components';
 import { VisitContext, type MemberVisit } from '../../visit';
@@ -42,7 +44,7 @@ export async function loadSuppliersForOfficer(visit: MemberVisit) {
   return suppliers;
 }
 
-/** The target, the pledges and the grants, with what the viewer can do about them. */
+/** Renders the funding's target, pledges and grants, with the forms that the viewer has for them. */
 export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers: Suppliers | undefined) {
   const { firm } = visit;
   const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
@@ -73,11 +75,15 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
   const suppliers = await loadSuppliersForOfficer(visit);
   const steps = listStepsBeforeService(asset);
   // A consortium buys with its own money. Only a meeting can call for more.
-  const isMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
+  const mustRaiseMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
   const officerSteps = !visit.firm && (
     <>
       {steps.includes('recordAcquisition') && <FindSupplier of={suppliers} />}
-      <AssetSteps asset={asset} suppliers={suppliers?.nodes} {...(isMoneyFirst ? { also: steps } : { next: steps })} />
+      <AssetSteps
+        asset={asset}
+        suppliers={suppliers?.nodes}
+        {...(mustRaiseMoneyFirst ? { also: steps } : { next: steps })}
+      />
     </>
   );
   return (
@@ -85,13 +91,13 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
-      {visit.firm && !isMoneyFirst && steps.includes('recordAcquisition') && (
+      {visit.firm && !mustRaiseMoneyFirst && steps.includes('recordAcquisition') && (
         <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>
       )}
       <Waiting of={asset} />
-      {!isMoneyFirst && officerSteps}
+      {!mustRaiseMoneyFirst && officerSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset, suppliers?.nodes)}
-      {isMoneyFirst && officerSteps}
+      {mustRaiseMoneyFirst && officerSteps}
     </>
   );
 }
@@ -99,7 +105,7 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
 /** The prices, rules and custodians of an asset. */
 export async function settingsTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
-  // The present custodians stay in the list, whatever else they are.
+  // The people are loaded only while the form is open. The present custodians are always among the options.
   const people = isOpened(visit, 'nameCustodians') ? [...asset.custodians, ...(await loadPeople(visit))] : [];
   const forms: Some<RowForm> = [
     maySend(asset, 'nameCustodians') && {

@@ -7,7 +7,7 @@ interface SlotProps extends AssetProps {
   readonly slot?: { readonly start: string; readonly end: string } | undefined;
 }
 
-/** A start and an end that people type. Times in forms are read in the association's time zone. */
+/** The fields in which people type a start and an end. Times in forms are read in the association's time zone. */
 export function SlotFields({ asset, slot }: SlotProps) {
   const { t } = useAssetVisit();
   return (
@@ -21,6 +21,7 @@ export function SlotFields({ asset, slot }: SlotProps) {
   );
 }
 
+/** Says that typed times are in the association's time zone. The note is shown only if the asset is in another zone. */
 export function ZoneNote({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const zone = visit.who.association?.timeZone ?? '';

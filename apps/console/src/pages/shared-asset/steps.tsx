@@ -1,3 +1,5 @@
+// The forms for the steps that officers take on a shared asset, from recording its purchase to retiring it. A step is
+// named by its mutation. `commissionAsset` puts the asset into service.
 import { maySend } from '../../api/mutations';
 import { Hidden, Input, ReasonField } from '../../components';
 import type { MemberVisit } from '../../visit';
@@ -12,10 +14,13 @@ import { TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
 import { isOpened } from '../../parts/corrections/row-forms';
 
-/** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
+/**
+ * Whether the asset has not been bought yet. The phase stays `FUNDING` until the purchase, also once the funding is
+ * closed.
+ */
 export const isToBeBought = ({ phase }: Asset): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
 
-/** Whether the price of the asset waits for a second person. */
+/** Whether the purchase was entered, and its price waits for a second person's approval. */
 export const priceWaits = (asset: Asset): boolean =>
   isToBeBought(asset) && asset.proposals.some(({ kind }) => kind === 'INVOICE');
 
@@ -54,10 +59,12 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
   const { asset } = props;
   const fields = buildStepFields(visit, props);
   const mayTake = (step: Step): boolean => {
-    // A correction that is open has the same mutation, and its refusal would show in both forms.
+    // A step's form is hidden while a correction with the same mutation is open. A refusal would otherwise show in both
+    // forms.
     if (isOpened(visit, step)) return false;
-    // The API lists these two steps as refused, because it checks them without their input: a higher price needs a
-    // later day, and a meter needs its first reading. They are possible for the same people who may change the rules.
+    // The API tries each step without input, and so lists `setTariff` and `commissionAsset` as refused: a higher price
+    // needs a later day, and a meter needs its first reading. The people who may change the rules may also take these
+    // two steps, so that right is checked instead.
     return maySend(asset, step === 'setTariff' || step === 'commissionAsset' ? 'changeAccessRules' : step);
   };
   return (
@@ -70,7 +77,10 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
   );
 }
 
-/** What a coordinator still does before members can book the asset, the next step first. */
+/**
+ * Lists the steps that remain before members can book the asset, the next step first. `offered` keeps the steps whose
+ * condition is true. `isOpen` means that a funding is still running.
+ */
 export const listStepsBeforeService = (asset: Asset): Step[] =>
   offered({
     recordAcquisition: isToBeBought(asset) && !isOpen(asset) && !priceWaits(asset),

@@ -104,6 +104,10 @@ const listCosts = ({ t }: Visit, { costs }: Asset) =>
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },
   });
 
+/**
+ * Loads the summary of a shared asset: its phase, its main figures, and lists of its latest uses, costs, contributors
+ * and shares. The yearly figures cover the twelve months up to `asOf`.
+ */
 export const assetSummary: LoadSummary = async (visit, id, asOf) => {
   const { t, format } = visit;
   const { sharedAsset: asset } = await visit.query(document, { id });

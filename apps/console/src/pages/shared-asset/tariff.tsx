@@ -1,3 +1,5 @@
+// A tariff is what using a shared asset costs from a certain day on. It has a price for members, a price for
+// non-members, and some fees. This file has the tariff's form fields, and describes prices in words.
 import { Checkbox, Hidden, Input, present } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import type { Money } from '../../texts/formatter';
@@ -9,17 +11,18 @@ export const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
 const amounts = ['nonMember', ...fees] as const;
 
 /**
- * A new tariff replaces every price and fee of the last one. So the form has all of them, filled in with their values.
- * @param wrong the tariff that is corrected
+ * The fields of a tariff. A new tariff replaces every price and fee of the last one, so all fields are prefilled with
+ * the last tariff. In a correction, `wrong` is the recorded tariff, which prefills the fields instead.
  */
 export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: Asset['tariffs'][number] }) {
   const visit = useVisit();
   const { t, format } = visit;
   const { currency, tariffs, rules } = asset;
   const presetTariff = wrong ?? tariffs.at(-1);
-  const hasOnePrice = wrong !== undefined || presetTariff?.member.amount === presetTariff?.nonMember.amount;
-  // Before a new price begins, members get time to cancel their bookings for free: the hours of the cut-off, and one
-  // day. A second day is added, since a price begins at the start of a day.
+  const mayShareOnePrice = wrong !== undefined || presetTariff?.member.amount === presetTariff?.nonMember.amount;
+  // A new price begins late enough for members to cancel their bookings for free. Cancelling is free until
+  // `cutOffHours` before a booking, and members get one more day to react. A second day is added, since a price begins
+  // at the start of a day.
   const noticeHours = rules.cutOffHours + 2 * 24;
   const earliestStart = shift(format.now, noticeHours * 3_600_000);
   const futureStart = wrong && wrong.startsAt > format.now ? wrong.startsAt : undefined;
@@ -52,8 +55,9 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       {renderAmountInput('member')}
       <BasisInput name="basis" asset={asset} value={wrong?.basis} />
       {amounts.map((name) =>
-        name === 'nonMember' && hasOnePrice && !rules.nonMembers ? (
-          // While others can't book, their price is that of members.
+        name === 'nonMember' && mayShareOnePrice && !rules.nonMembers ? (
+          // While non-members can't book, they get the members' price. A field `same.<path>` copies the value of
+          // another field to that path.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (
           renderAmountInput(name)
@@ -80,8 +84,8 @@ interface BasisProps extends AssetProps {
 }
 
 /**
- * Asks what a price is charged for. A tariff (`basis`) can charge per booking, but a hire price elsewhere (`per`)
- * can't.
+ * Asks whether a price is per hour, per unit of the meter, or per booking. The field is named `basis` in a tariff, and
+ * `per` in the price of hiring elsewhere. Only a tariff can charge per booking.
  */
 export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: BasisProps) {
   const { t } = useVisit();

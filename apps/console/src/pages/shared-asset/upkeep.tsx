@@ -1,4 +1,4 @@
-// The meter of an asset and its readings, beside its maintenance.
+// The upkeep tab of a shared asset shows its meter, its maintenance, and the list of meter readings.
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, Figure, Form, Input, loadPage, ReasonField, Table, type Some } from '../../components';
@@ -39,7 +39,7 @@ const readingsDocument = graphql(`
 
 export async function upkeepTab(visit: MemberVisit, asset: Asset) {
   const maintenance = await maintenanceSection(visit, asset);
-  // The meter is null also for viewers who may not see it.
+  // The tab shows only the maintenance if the asset has no meter, or if the viewer may not see the meter's reading.
   if (!asset.meterUnit || asset.meter === null) return maintenance;
   return (
     <>
@@ -67,13 +67,18 @@ function Meter({ asset, reading, unit }: AssetProps & { readonly reading: string
 
 type Reading = NonNullable<ResultField<typeof readingsDocument, 'sharedAsset'>['readings']>['nodes'][number];
 
+/**
+ * Builds the form that corrects a reading. Returns false if the reading is too old, or if the viewer may not correct
+ * it.
+ */
 function buildCorrectionForm(visit: MemberVisit, asset: Asset, { id, at, reading, booking }: Reading): RowForm | false {
   const { t, format } = visit;
   const unit = asset.meterUnit ?? '';
-  // The meter's present reading can be corrected however old it is, unless it belongs to a booking and so to a bill.
+  // Recent readings can be corrected. The meter's present reading can be corrected however old it is, unless it belongs
+  // to a booking and so to a bill.
   const isCorrectable = at >= correctableSince(visit) || (!booking && reading === asset.meter);
   if (!isCorrectable || !decidesOn(visit, asset, booking ?? { enterprise: null })) return false;
-  const figure = {
+  const inputTexts = {
     label: t('equipment.meterReading', { unit }),
     follows: booking ? t('funding.follows.reading') : undefined,
   };
@@ -81,7 +86,7 @@ function buildCorrectionForm(visit: MemberVisit, asset: Asset, { id, at, reading
     ...mendingWords(visit, 'correct', format.dayAndTime(at)),
     mutation: 'correctMeterReading',
     values: { readingId: id },
-    fields: [<CorrectedInput name="reading" unit={unit} value={reading} {...figure} />, <ReasonField />],
+    fields: [<CorrectedInput name="reading" unit={unit} value={reading} {...inputTexts} />, <ReasonField />],
   };
 }
 

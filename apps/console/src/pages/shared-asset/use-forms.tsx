@@ -13,7 +13,9 @@ import { decidesOn, isKeeper } from './missed';
 import { ZoneNote } from './slot-fields';
 import type { Use } from './uses.query';
 
-/** Uses of the last 400 days can still be corrected, and so can their meter readings and their prices. */
+/**
+ * Returns the time 400 days ago. Uses since then can still be corrected, and so can their meter readings and prices.
+ */
 export const correctableSince = ({ format }: Pick<MemberVisit, 'format'>): string => shift(format.now, days(-400));
 
 export const getActualTimes = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
@@ -66,7 +68,7 @@ export const buildPastUseForm = (visit: MemberVisit, asset: Asset, members: read
     fields: <EntryFields asset={asset} members={members} />,
   };
 
-/** The times of a use that was booked are corrected with the member's signature. */
+/** Builds the form that corrects the times of a booked use. The form needs a paper that the member signed. */
 function buildTimesForm(visit: MemberVisit, use: Use): RowForm {
   const { t, format } = visit;
   const { start, end } = getActualTimes(use);
@@ -85,11 +87,15 @@ function buildTimesForm(visit: MemberVisit, use: Use): RowForm {
   };
 }
 
+/**
+ * Lists the forms with which a keeper corrects or withdraws a use, or upholds the record against a member's dispute.
+ */
 function listKeeperForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
   const { t, format } = visit;
   const name = describeUse(visit, use);
   const values = { bookingId: use.id };
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
+  // A keeper is impartial unless they act for the member that used the asset.
   const isImpartial = decidesOn(visit, asset, use);
   const hasTimesForm = !use.enteredAt && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
   const hasOpenDispute = use.dispute?.upheldAt === null;

@@ -1,4 +1,5 @@
-// The past uses of an asset. A member sees its own.
+// The tab that lists the past uses of a shared asset. A member sees only its own uses. Keepers, who are the asset's
+// custodians and the coordinators, also get a table of the disputed uses.
 import { EmptyState, loadPage, Table, type TableColumns } from '../../components';
 import { FormLinks, isOpened, linksColumn, OpenedForm, type FormsOf } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
@@ -19,13 +20,20 @@ const loadUses = (visit: MemberVisit, { id }: Asset) =>
     return { nodes: page.nodes.toReversed(), pageInfo: { hasNextPage, endCursor } };
   });
 
-/** Says how a use was recorded: from the logbook, automatically as it was booked, or at a hand-over. */
+/**
+ * Says how a use was recorded: from the logbook, automatically as it was booked, or at a hand-over. For a booking that
+ * was excused, it says that instead.
+ */
 function describeOrigin({ t }: MemberVisit, { excused, enteredAt, handOver }: Use): string {
   if (excused) return t('memberRecord.results.EXCUSED');
   if (enteredAt) return t('equipment.uses.origins.logbook');
   return t(handOver?.isAsBooked ? 'equipment.uses.origins.asBooked' : 'equipment.uses.origins.handOver');
 }
 
+/**
+ * Describes a member's dispute of a use, with the member's reason. Once the record was found right (`upheldAt`), it
+ * quotes the keeper's answer instead.
+ */
 function describeDispute({ t }: MemberVisit, { dispute }: Use): string | undefined {
   if (!dispute) return undefined;
   const words = (dispute.upheldAt ? dispute.answer : dispute.reason) ?? '–';
@@ -64,20 +72,20 @@ export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { read
     isKeeper(visit, asset) ? query(disputedUsesDocument, { id: asset.id }) : undefined,
     isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
   ]);
-  const disputed = disputeData?.sharedAsset?.disputedUses ?? [];
+  const disputedUses = disputeData?.sharedAsset?.disputedUses ?? [];
   const entryForms = [buildPastUseForm(visit, asset, members)];
   const listRowForms = (use: Use) => listUseForms(visit, asset, use, members);
   return (
     <>
       {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
       <OpenedForm rows={[asset]} formsOf={() => entryForms} />
-      <OpenedForm rows={[...disputed, ...uses.nodes]} formsOf={listRowForms} />
-      {disputed.length > 0 && (
+      <OpenedForm rows={[...disputedUses, ...uses.nodes]} formsOf={listRowForms} />
+      {disputedUses.length > 0 && (
         <Table
           id="disputed"
           title={t('equipment.uses.disputedTitle')}
-          rows={disputed}
-          columns={listColumns(visit, disputed, listRowForms)}
+          rows={disputedUses}
+          columns={listColumns(visit, disputedUses, listRowForms)}
         />
       )}
       <Table
