@@ -8,7 +8,7 @@ import { useMemberVisit } from '../../visit';
 
 interface ActivitiesProps {
   readonly clusterId: string;
-  /** With the cluster, each activity shows whether members would take part. Reports leave it out. */
+  /** If the cluster is given, each activity shows whether members would take part. Reports don't pass it. */
   readonly cluster?: Cluster;
   readonly plan: Plan | undefined;
   /** `result` is what came of a joint action. Only reports show it. */
@@ -16,7 +16,10 @@ interface ActivitiesProps {
   readonly trainings: readonly Training[];
 }
 
-/** The planned activities, each with its joint actions and trainings. What belongs to no activity follows below. */
+/**
+ * Shows the activities of a cluster's plan, each with its joint actions and trainings. The joint actions and trainings
+ * that belong to no activity follow in a last card.
+ */
 export function Activities({ clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
   const { t, format, linkTo } = useMemberVisit();
   const activities = plan?.activities ?? [];

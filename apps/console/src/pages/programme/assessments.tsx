@@ -1,4 +1,5 @@
-// The parts of a study that are lists of rows: what buyers ask for, and what support institutions can do.
+// A cluster's diagnostic study has two lists of rows. `demand` says what buyers ask for, and `capacities` says what
+// support institutions can do. This file shows both lists, and has their form fields.
 import { Facts } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';

@@ -1,3 +1,5 @@
+// A cluster has two governing bodies: its commission and its steering committee. A planner is a person who may change
+// the cluster's plan, and also records the seats and the meetings of these bodies.
 import { Card, Facts, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -6,7 +8,7 @@ import type { Cluster, ClusterProps } from './query';
 import { FieldRows } from './text-rows';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 
-/** The commission and the steering committee: who has a seat, what they decided, and the forms for both. */
+/** Shows a card for each body, with its seats and the minutes of its meetings. */
 export function Bodies({ cluster, isPlanner }: ClusterProps) {
   const { t } = useVisit();
   const namesByBody = t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE']);
@@ -42,7 +44,7 @@ interface MeetingMinutesProps extends FormProps {
   readonly isPlanner: boolean;
 }
 
-/** What one meeting decided. A planner can correct or withdraw it. */
+/** Shows what one meeting decided. A planner can correct or withdraw the minutes. */
 function MeetingMinutes({ minutes, values, seats, isPlanner }: MeetingMinutesProps) {
   const { t, format } = useVisit();
   return (
@@ -72,7 +74,7 @@ interface FormProps {
   readonly seats: Cluster['bodies'][number]['seats'];
 }
 
-/** Who has a seat, with empty rows for more. */
+/** The form that says who has a seat. It has empty rows for more seats. */
 function SeatsForm({ seats, values }: FormProps) {
   const { t } = useVisit();
   return (
@@ -95,7 +97,7 @@ function SeatsForm({ seats, values }: FormProps) {
   );
 }
 
-/** Records the minutes of a meeting, or corrects the `wrong` ones. */
+/** The form that records the minutes of a meeting. If `wrong` is given, the form corrects those minutes. */
 function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Minutes }) {
   const { t, format } = useVisit();
   return (

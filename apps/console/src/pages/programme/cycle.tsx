@@ -1,3 +1,5 @@
+// The page about a cluster's "virtuous cycle", in which governance, joint action, benefits and trust each make the next
+// one easier. The page compares the cluster's figures in two months, and shows how many members work together.
 import { orThrow } from '@jointly/kernel';
 import { Temporal } from 'temporal-polyfill';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -9,9 +11,10 @@ import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { ClusterHeader, type ChosenCluster } from './header';
 
 /**
- * `ties` counts the members that joint actions link. `withoutAgent` leaves out joint actions in which a development
- * agent had a part. `withoutFirst` leaves out the member that took part in most joint actions. `enterprises` is
- * empty for viewers who may not see names, and `places` are positions in it.
+ * In `ties`, `linked` counts the members that joint actions link with others. `withoutAgent` is that count without the
+ * joint actions in which a development agent had a part. `withoutFirst` is that count without the member that took part
+ * in most joint actions. The `places` of a joint action are the indexes of its members in `enterprises`. That list is
+ * empty for viewers who may not see names.
  */
 const document = graphql(`
   query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
@@ -47,7 +50,7 @@ const document = graphql(`
   }
 `);
 
-/** The figures of the virtuous cycle: governance, joint action, benefits and trust. Each makes the next one easier. */
+/** Each of these monthly figures is a row of the table. */
 const figures = [
   'members',
   'plans',
@@ -63,13 +66,13 @@ const figures = [
 
 type Cluster = ResultField<typeof document, 'cluster'>;
 
-/** What the cluster had reached by the end of the first month, and of the last. */
+/** Shows what the cluster had reached by the end of the period's first month, and by the end of its last month. */
 function Months({ months }: { readonly months: NonNullable<Cluster['months']> }) {
   const { t, format } = useVisit();
   const column = (month: (typeof months)[number]) => ({
     // The API gives a month by the first moment after it.
     label: format.dayAndYear(lastMomentBefore(month.asOf)),
-    // Attendance is null if nobody counted. 0 % would mean that nobody came.
+    // Attendance is null if nobody counted. It stays null, since 0 % would mean that nobody came.
     value: (figure: (typeof figures)[number]) => month[figure] && Math.round(Number(month[figure])),
   });
   const firstMonth = months.length > 1 && months[0];
@@ -91,8 +94,8 @@ function Months({ months }: { readonly months: NonNullable<Cluster['months']> })
 function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
   const { t, format, linkTo } = useMemberVisit();
   const formatShare = (linked: number) => ({ linked: format.number(linked), members: format.number(ties.members) });
-  const linkedPlaces = new Set(ties.actions.flatMap(({ places }) => places));
-  const unlinked = ties.enterprises.filter((_, place) => !linkedPlaces.has(place));
+  const linkedIndexes = new Set(ties.actions.flatMap(({ places }) => places));
+  const unlinkedMembers = ties.enterprises.filter((_, index) => !linkedIndexes.has(index));
   return (
     <>
       <Card title={t('programme.cycle.linked', formatShare(ties.linked))}>
@@ -104,11 +107,11 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
           ]}
         />
       </Card>{' '}
-      {unlinked.length > 0 && (
+      {unlinkedMembers.length > 0 && (
         <Table
           pageSize={10}
-          title={t('programme.cycle.notLinked', { count: unlinked.length })}
-          rows={unlinked}
+          title={t('programme.cycle.notLinked', { count: unlinkedMembers.length })}
+          rows={unlinkedMembers}
           columns={{ name: { label: t('common.member'), value: format.name, href: ({ id }) => linkTo('members', id) } }}
         />
       )}

@@ -1,3 +1,5 @@
+// A duty is a task that a partner of a cluster, such as a bank or a university, has agreed to do by a certain day.
+// Partners are stored as suppliers.
 import { Badge, FoldedForm, Input, Task, TaskCard } from '../../components';
 import { PaperLink } from './paper-link';
 import type { ClusterProps, Programme } from './query';
@@ -11,6 +13,7 @@ type Duty = ClusterProps['cluster']['duties'][number];
 
 function DutyFields({ partners, duty }: { readonly partners: readonly Named[]; readonly duty?: Duty }) {
   const { t } = useVisit();
+  // The duty's own partner stays a choice, even if it is not among the loaded partners.
   const options = duty?.supplier ? [duty.supplier, ...partners] : partners;
   return (
     <>
@@ -22,7 +25,7 @@ function DutyFields({ partners, duty }: { readonly partners: readonly Named[]; r
   );
 }
 
-/** What partners of a cluster have to do, whether they did it, and the forms for both. */
+/** Lists the duties with their outcomes. Planners also get the forms that add, edit and settle a duty. */
 export function Duties({
   cluster: { id: clusterId, duties },
   suppliers,

@@ -8,21 +8,24 @@ import { useMemberVisit, useVisit } from '../../visit';
 interface FiguresProps {
   readonly clusterId: string;
   readonly plan: Plan | undefined;
-  /** The figures reported so far. They are null for a viewer who is no planner. */
+  /** The figures reported so far. They are null unless the viewer is a planner, who may change the cluster's plan. */
   readonly figures: Cluster['figures'];
 }
 
-/** The figures that people count and report because Jointly can't compute them, and the form for the next one. */
+/**
+ * Some targets of a cluster's plan have figures that Jointly can't compute, so people count and report them. This card
+ * lists the reported figures, and has the form that reports another one.
+ */
 export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const { t, format, who } = useMemberVisit();
-  // Targets with an indicator are computed, and not reported. Planners, who get `figures`, report any other target, and
-  // other people only those that name them as reporter.
+  // A target with an indicator is computed, so nobody reports it. Planners can report all other targets. Anybody else
+  // can report only the targets that name them as reporter.
   const isPlanner = Boolean(figures);
-  const reportable = (plan?.targets ?? []).filter(({ indicator, reporter }) => {
+  const reportableTargets = (plan?.targets ?? []).filter(({ indicator, reporter }) => {
     const isReporter = reporter && reporter.id === who.me?.person?.id;
     return !indicator && (isPlanner || isReporter);
   });
-  if (!isPlanner && reportable.length === 0) return null;
+  if (!isPlanner && reportableTargets.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
       {figures?.map((figure) => (
@@ -39,7 +42,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
             values={{ clusterId, corrects: figure.id }}
             submit={t('mend.saveCorrection')}
           >
-            <FigureFields targets={reportable} wrong={figure} />
+            <FigureFields targets={reportableTargets} wrong={figure} />
           </FoldedForm>
           <FormWithReason title={t('mend.withdraw')} mutation="voidClusterFigure" values={{ figureId: figure.id }} />
         </div>
@@ -51,7 +54,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
         values={{ clusterId, corrects: '' }}
         submit={t('programme.figures.submit')}
       >
-        <FigureFields targets={reportable} />
+        <FigureFields targets={reportableTargets} />
       </FoldedForm>
     </Card>
   );
@@ -65,7 +68,7 @@ interface FigureFieldsProps {
 
 function FigureFields({ targets, wrong }: FigureFieldsProps) {
   const { t, format } = useVisit();
-  // The wrong figure may belong to a target of an earlier plan.
+  // The figure to correct may belong to a target of an earlier plan, so its name is added to the options.
   const names = (wrong ? [...targets, wrong] : targets).map(({ name }) => ({ id: name, name }));
   return (
     <>

@@ -1,3 +1,5 @@
+// Queries the yearly reports of a cluster's member firms, and the totals of these reports. In the totals, `answers`
+// counts the firms that gave each figure. `declined` is queried only to learn whether the viewer may see totals.
 import { graphql, type ResultField } from '../../api/graphql';
 
 export const totalsFields = graphql(`

@@ -101,6 +101,7 @@ function OwnReport({ values: clusterAndYear, reports, enterpriseId }: YearProps 
   );
 }
 
+/** The forms with which a coordinator corrects or withdraws a firm's report, from a paper that the firm gave. */
 function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { readonly report: FirmReport }) {
   const { t } = useVisit();
   const reportValues = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };
@@ -200,15 +201,16 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
 
 export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent> {
   const { t, format, address, firm } = visit;
-  const lastYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
-  const years = [lastYear, lastYear - 1, lastYear - 2];
-  const year = years.find((candidate) => String(candidate) === address.searchParams.get('year')) ?? lastYear;
+  const previousYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
+  const years = [previousYear, previousYear - 1, previousYear - 2];
+  const year = years.find((candidate) => String(candidate) === address.searchParams.get('year')) ?? previousYear;
   const data = await visit.query(firmsDocument, { id: cluster.id, year });
   const { declined, firmTotals, firmReports: reports } = orThrow(data.cluster, 'the chosen cluster');
   const values = { clusterId: cluster.id, year };
   // `declined` is null for viewers who may not see totals of all members.
   const seesTotals = declined !== null;
   const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
+  // A coordinator can enter and correct members' reports until the totals are published. `members` is loaded only then.
   const members = !totals && isCoordinator(visit) ? await membersByName(visit, cluster.id) : undefined;
   const tabs = years.map((tabYear) => ({
     href: withParameter(visit, 'year', String(tabYear)),

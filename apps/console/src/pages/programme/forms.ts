@@ -1,3 +1,6 @@
+// Declares the forms of the cluster programme, each by its mutation. `checks` change or refuse a form before it is
+// sent. `questions` ask the person to confirm something first. `replacesRecord` marks a form that begins with a
+// record's values and saves them as a whole, so that changes which others made meanwhile have to be merged in.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';

@@ -25,7 +25,10 @@ const document = graphql(`
   }
 `);
 
-/** Whoever was trained in any cluster can come again, or lead a later training. */
+/**
+ * Loads the guests and trainers of all clusters' trainings, sorted by name. Each of these people can come again, or
+ * lead a later training.
+ */
 export async function loadTrainedPeople(visit: MemberVisit): Promise<Named[]> {
   const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
   const people = compact(trainings.flatMap(({ guests, trainer }) => [guests, trainer].flat()));

@@ -21,7 +21,7 @@ import { Study } from './study';
 import { trainingPage } from './training';
 import { Twins } from './twins';
 
-/** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
+/** Chooses the page for a path below `/clusters`. Without a cluster's id, the first cluster is shown. */
 export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   const listing = await visit.query(clustersDocument);
   const allClusters = listing.clusters?.nodes ?? [];
@@ -29,25 +29,26 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
 
   const cluster = clusterId === undefined ? allClusters[0] : allClusters.find(({ id }) => id === clusterId);
   if (!cluster) return undefined;
-  const chosen: ChosenCluster = {
+  const chosenCluster: ChosenCluster = {
     ...cluster,
     others: allClusters.filter((candidate) => candidate !== cluster),
+    // `clusterSelection` is null unless the viewer has a role over all clusters.
     seesAll: listing.clusterSelection !== null,
   };
-  if (part === 'firms') return firmsPage(visit, chosen);
-  if (part === 'cycle') return cyclePage(visit, chosen);
-  if (part === 'report') return reportPage(visit, chosen);
-  if (part === 'training') return trainingPage(visit, chosen.id, trainingId);
-  return clusterPage(visit, chosen, part === 'organisation' ? 'organisation' : 'plan');
+  if (part === 'firms') return firmsPage(visit, chosenCluster);
+  if (part === 'cycle') return cyclePage(visit, chosenCluster);
+  if (part === 'report') return reportPage(visit, chosenCluster);
+  if (part === 'training') return trainingPage(visit, chosenCluster.id, trainingId);
+  return clusterPage(visit, chosenCluster, part === 'organisation' ? 'organisation' : 'plan');
 };
 
 async function clusterPage(
   visit: MemberVisit,
-  chosen: ChosenCluster,
+  chosenCluster: ChosenCluster,
   tab: 'plan' | 'organisation',
 ): Promise<PageContent> {
   const { t, linkTo, address } = visit;
-  const { id } = chosen;
+  const { id } = chosenCluster;
   const version = Number(address.searchParams.get('version')) || null;
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   const cluster = orThrow(data.cluster, 'the chosen cluster');
@@ -67,15 +68,15 @@ async function clusterPage(
       )}
     </>
   );
-  // The plan's form offers everybody who acts for a member, which can be thousands. So it is loaded only on request, or
-  // if there is no plan yet.
+  // The plan's form lists everybody who acts for a member, which can be thousands of people. So these people are loaded
+  // only if the address asks for the form, or if there is no plan yet.
   const wantsForm = address.searchParams.has('revise') || cluster.plans.length === 0;
   const people = isPlanner && tab === 'plan' && wantsForm ? await loadPeople(visit) : undefined;
   const jointActions = data.jointActions?.nodes ?? [];
   const badge = <Badge>{t(`code.${cluster.stage}`)}</Badge>;
   const body = (
     <>
-      <ClusterHeader cluster={chosen} seesTotals={seesTotals} badge={badge} actions={headerLinks} />
+      <ClusterHeader cluster={chosenCluster} seesTotals={seesTotals} badge={badge} actions={headerLinks} />
       {tab === 'organisation' ? (
         <OrganisationTab cluster={cluster} isPlanner={isPlanner} suppliers={data.suppliers} />
       ) : (

@@ -13,7 +13,7 @@ interface PlanTabProps extends ClusterProps {
   readonly actions: readonly Action[];
   /** The version of the plan that the address names. It is null for the current plan. */
   readonly version: number | null;
-  /** Those who can be named to report a target. If they are not loaded, a link replaces the plan's form. */
+  /** The people who can be named to report a target. If they are not loaded, a link replaces the plan's form. */
   readonly people: readonly Named[] | undefined;
 }
 
@@ -59,7 +59,10 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
   );
 }
 
-/** The same form writes the first plan, adopts an earlier version again, or revises the current one. */
+/**
+ * Chooses the title of the plan's form, which writes the first plan, adopts an earlier version again, or revises the
+ * current one.
+ */
 function chooseFormTitle({ t }: MemberVisit, plan: Plan | undefined, version: number | null): string {
   if (!plan) return t('programme.plan.write');
   return t(version ? 'programme.plan.adoptAgain' : 'programme.plan.revise');

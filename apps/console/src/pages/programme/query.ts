@@ -73,10 +73,10 @@ export const trainingFields = graphql(`
 `);
 
 /**
- * A cluster with its plan, its figures and its joint actions. `plans` are all versions of the plan, the current one last.
- * `readiness` is who would take part in an activity, and `declined` is why members declined joint actions. Of a target,
- * `first` is the figure when the plan started, and `reached` is the latest one. `networks` only tells whether there are
- * any.
+ * Queries a cluster with its plan, its figures and its joint actions. `plans` lists all versions of the plan, the
+ * current one last. `readiness` says which members would take part in an activity. `declined` counts the reasons for
+ * which members declined joint actions. `twins` are partner clusters elsewhere. A target's `first` is its figure when
+ * the plan started, and `reached` is its latest figure. `networks` is queried only to learn whether any exist.
  */
 export const programmeDocument = graphql(
   `

@@ -1,3 +1,5 @@
+// The report on a cluster for a period. Each target has three figures: `first` at the start of the period, `reached` at
+// its end, and the `value` to reach.
 import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Table, Download } from '../../components';
@@ -80,13 +82,14 @@ export async function reportPage(visit: MemberVisit, chosen: ChosenCluster): Pro
   const data = await visit.query(document, { id, start, end });
   const cluster = orThrow(data.cluster, 'the chosen cluster');
   const { targets, results, attendance } = cluster;
-  // To people who may not see totals of all members, the API answers null, and there is no page for them.
+  // These fields are null for people who may not see totals of all members. Such people get no report.
   if (!targets || !results || !attendance) return undefined;
 
   const isBeforeEnd = (time: string): boolean => !end || time < end;
   const plan = cluster.plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt));
   const trainings = cluster.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && isBeforeEnd(heldAt));
-  // The totals are those of the latest year that was over by the end of the period, as in the targets.
+  // The firms' totals are those of the latest year that was over by the end of the period. The targets use the same
+  // year.
   const totals = cluster.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
   const lastDay = end ? format.lastDay(end) : format.day(format.now);
   const period = start ? `${format.day(start)} – ${lastDay}` : lastDay;
@@ -162,7 +165,7 @@ function buildPracticeRows({ t }: MemberVisit, totals: Cluster['firmTotals'][num
   ]);
 }
 
-/** Each target with its figure at the start of the period, at its end, and the one to reach. */
+/** Lists each target with its figure at the start of the period, its figure at the end, and the figure to reach. */
 function TargetsTable({ targets }: { readonly targets: readonly Target[] }) {
   const visit = useMemberVisit();
   const { t } = visit;

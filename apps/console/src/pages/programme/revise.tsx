@@ -10,7 +10,7 @@ interface ReviseProps {
   readonly clusterId: string;
   readonly plan: Plan | undefined;
   readonly actions: readonly Action[];
-  /** Those who can be named to report a target. */
+  /** The people who can be named to report the figure of a target. */
   readonly people: readonly Named[];
 }
 
@@ -44,7 +44,10 @@ export function Revise({ title, clusterId, plan, actions, people }: ReviseProps)
   );
 }
 
-/** The planned activities, with empty rows for more. */
+/**
+ * Renders the fields of the planned activities, and empty rows for more. The placeholder `showsNextRow` makes the style
+ * sheet hide the next row until this row has a name.
+ */
 function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>) {
   const { t } = useMemberVisit();
   // A joint action that the plan names stays a choice, even if it is not among the loaded `actions`.

@@ -1,4 +1,5 @@
-// The fields of a plan's targets.
+// The form fields for the targets of a cluster's plan. A target is a figure to reach, such as 200 jobs. Jointly
+// computes the figure of a target that has an `indicator`. People count and report the figures of other targets.
 import { mapKeys } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
@@ -30,7 +31,10 @@ const computedFigures = {
   EXPORTS: 'IMPACT',
 } as const;
 
-/** What a target can be computed from. A practice counts the firms that report it, and is an outcome. */
+/**
+ * The indicators from which a target can be computed. The indicator of a good practice counts the firms that report the
+ * practice, and its level is "outcome".
+ */
 export const indicators = [...(Object.keys(computedFigures) as (keyof typeof computedFigures)[]), ...practices];
 
 type Indicator = (typeof indicators)[number];
@@ -43,8 +47,8 @@ interface TargetRowProps {
   readonly people: readonly Named[];
 }
 
-/** Whom a target is for, who reports it, and how often. */
-function Measuring({ row, target, people }: TargetRowProps) {
+/** Asks whom a target is for, who reports its figure, and how often. */
+function MeasuringFields({ row, target, people }: TargetRowProps) {
   const { t, format } = useVisit();
   const reporters = format.namesById(people.concat(target?.reporter ?? []));
   const intervals = t.labels('programme.intervals', ['MONTH', 'QUARTER', 'HALF_YEAR', 'YEAR']);
@@ -80,7 +84,8 @@ const emptyRowCount = 5;
 /** Has a field for each computed figure, followed by rows for the figures that people count themselves. */
 export function TargetFields({ present: currentTargets, people }: TargetFieldsProps) {
   const { t } = useVisit();
-  // The field of a computed figure shows its first target. A second target for it gets a row, like a counted figure.
+  // Each indicator has one field, which shows the plan's first target with that indicator. Any further target with the
+  // same indicator gets a row among the counted targets.
   const computedTargets = indicators.map((indicator) =>
     currentTargets.find((target) => target.indicator === indicator),
   );
@@ -149,7 +154,7 @@ function CountedTargetFields({ row, target, people }: TargetRowProps) {
         value={target?.level ?? 'IMPACT'}
       />
       <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} expected={null} />
-      <Measuring row={row} target={target} people={people} />
+      <MeasuringFields row={row} target={target} people={people} />
     </FieldGroup>
   );
 }

@@ -1,3 +1,6 @@
+// Shows how far a cluster has come towards the targets of its plan. A target with an `indicator` is computed by
+// Jointly, and people report the others. `first` is a target's figure when the plan started, `reached` is its latest
+// figure, and `value` is the figure to reach.
 import { orThrow } from '@jointly/kernel';
 import { Card, Meter } from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
@@ -51,13 +54,14 @@ export function computeProgress(
   const from = Number(first ?? 0);
   const current = Number(reached);
   const to = Number(target);
-  // More is better for every computed figure, also if it began above its target.
+  // For a computed figure, more is always better. If such a figure began at or above its target, the progress is
+  // measured from zero.
   if (indicator && from >= to && to > 0) return current / to;
   if (from === to) return current >= to ? 1 : 0;
   return (current - from) / (to - from);
 }
 
-/** Each target with its figure when the plan started, the one now, and the one to reach. */
+/** Shows the progress of each target, in a card for each level of the plan. */
 export function Targets({ targets, results, isRounded }: TargetsProps) {
   const { t } = useMemberVisit();
   const rows = targets.map((target, index) => ({ ...target, ...results?.[index] }));
@@ -84,7 +88,8 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
   const { t } = visit;
   const { indicator, first, reached, forWhom, reporter, every } = target;
   const withUnit = (value: string) => formatFigure(visit, target, value);
-  // KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading.
+  // The goal usually reads like "120 of 200". KEPT is the percentage of obligations that were met, and "90 % of 95 %"
+  // would mislead. So that goal is named as a target instead.
   const goalKey = reached && indicator !== 'KEPT' ? 'common.ofTotal' : 'programme.target';
   const hasRoundingNote = isRounded && (indicator === 'SAVED' || indicator === 'KEPT');
   return (

@@ -1,6 +1,6 @@
 import { FieldGroup, Input, showsNextRow, type GivenFigure, type InputProps } from '../../components';
 
-/** The present rows of a list, with empty ones for more. */
+/** Returns the rows, followed by `undefined` for each empty row that a form offers. */
 export const withEmptyRows = <Row,>(rows: readonly Row[] = [], emptyRowCount = 3): readonly (Row | undefined)[] => [
   ...rows,
   ...Array<undefined>(emptyRowCount),
@@ -30,7 +30,10 @@ interface FieldRowsProps {
   readonly fields: Readonly<Record<string, Omit<InputProps, 'name'>>>;
 }
 
-/** The fields of a list of objects. Each row is hidden until the one before it is filled in. */
+/**
+ * Renders the fields for a list of objects. The placeholder `showsNextRow` makes the style sheet hide each row until
+ * the first field of the row before it is filled in.
+ */
 export const FieldRows = ({ name, rows, more: emptyRowCount, fields }: FieldRowsProps) =>
   withEmptyRows(rows, emptyRowCount).map((row, index) => (
     <fieldset class="inline">

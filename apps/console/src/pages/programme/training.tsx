@@ -10,7 +10,7 @@ import type { Attendance, Training } from './query';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { joinWithDots } from '../../texts/join';
 
-/** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
+/** Describes who came, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
 export function describeAttendance({ t, format }: MemberVisit, attendance: Attendance): string {
   const groups = ['members', 'guests', 'women', 'men', 'sexUnknown', 'under35'] as const;
   const counts: string[] = [];
@@ -77,7 +77,7 @@ const trainingDocument = graphql(`
   }
 `);
 
-/** Records who came to a training or a visit, or corrects or removes what was recorded. */
+/** Shows the page that records a training or a visit. With an `id`, the page corrects or removes that training. */
 export async function trainingPage(
   visit: MemberVisit,
   clusterId: string,
@@ -88,7 +88,7 @@ export async function trainingPage(
   const training = cluster?.trainings.find((candidate) => candidate.id === id);
   if (!cluster || (id && !training)) return undefined;
   const members = await membersByName(visit, clusterId);
-  const known = await loadTrainedPeople(visit);
+  const trainedPeople = await loadTrainedPeople(visit);
   const clusterLink = linkTo('clusters', clusterId);
   return {
     title: t('programme.training.record'),
@@ -103,7 +103,7 @@ export async function trainingPage(
         </PageHeader>
         <Card>
           <TrainingForm clusterId={clusterId} cluster={cluster} training={training} members={members}>
-            <GuestFields known={known} training={training} />
+            <GuestFields known={trainedPeople} training={training} />
           </TrainingForm>
         </Card>
         {training && (
@@ -130,7 +130,10 @@ interface TrainingFormProps {
   readonly children: ComponentChildren;
 }
 
-/** What the training was about, and who came. Members that came are first in the list, even if they have left since. */
+/**
+ * The form that asks what the training was about, and who came. The members that came are listed first, even if they
+ * have left since.
+ */
 function TrainingForm({ clusterId, cluster, training, members, children }: TrainingFormProps) {
   const { t, format, linkTo } = useMemberVisit();
   const attendees = training?.enterprises ?? [];

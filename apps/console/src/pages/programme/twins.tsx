@@ -1,4 +1,5 @@
-// A cluster's twins are its partner clusters elsewhere. This shows them, with the results of each partnership.
+// A cluster's twins are its partner clusters elsewhere. This shows them, with the results of each partnership. A result
+// is something that the two clusters did together, such as a visit or a joint venture.
 import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';

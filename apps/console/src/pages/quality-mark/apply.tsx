@@ -1,3 +1,5 @@
+// The forms with which a member applies for a quality mark. A member whose application is approved gets a licence to
+// use the mark on its products. The hidden field `form` tells apart the forms that share a mutation.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, Notice, showsNextRow, SignedPaperInput } from '../../components';
 import type { Holder, Mark } from './query';
@@ -8,7 +10,10 @@ interface OfMark {
   readonly mark: Mark;
 }
 
-/** Names the mark and the latest version of its criteria. Versions are numbered from 1, so that is their number. */
+/**
+ * Builds the hidden values that name the mark and the latest version of its criteria. Versions are numbered from 1, so
+ * the count of versions is the number of the latest.
+ */
 const buildMarkValues = ({ id, criteria }: Mark) => ({ markId: id, criteriaVersion: criteria.length });
 
 const emptyProductRows = 10;
@@ -35,9 +40,9 @@ export function Apply({ mark }: OfMark) {
   const holder = mark.holders.find(({ enterprise }) => enterprise?.id === firm.id);
   const application = holder?.application;
   const values = { ...buildMarkValues(mark), enterpriseId: firm.id };
-  const isHeld = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
+  const holdsLicence = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
   const notice = holder && findOpenNotice(holder, format.now);
-  const newApplicationTitle = isHeld ? 'qualityMark.apply.renew' : 'qualityMark.apply.title';
+  const newApplicationTitle = holdsLicence ? 'qualityMark.apply.renew' : 'qualityMark.apply.title';
   const withdrawalTitle = t(application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
@@ -67,11 +72,11 @@ export function Apply({ mark }: OfMark) {
         done={application ? t('qualityMark.apply.edited') : undefined}
       >
         <small>{t('qualityMark.apply.help')}</small>
-        {isHeld && <small>{t('qualityMark.editLicence.askOfficer')}</small>}
+        {holdsLicence && <small>{t('qualityMark.editLicence.askOfficer')}</small>}
         <ProductFields products={(application ?? holder?.licences.at(-1))?.products} />
       </FoldedForm>
       {/* Without products, the mutation withdraws the application or gives the licence up. */}
-      {(isHeld || application) && (
+      {(holdsLicence || application) && (
         <FoldedForm
           title={withdrawalTitle}
           mutation="applyForMark"
@@ -109,6 +114,7 @@ interface EditProps extends OfMark {
   readonly products: readonly string[];
 }
 
+/** The form by which a coordinator changes the products of a member's application, from the member's signed paper. */
 export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
   const { t } = useVisit();
   return (
@@ -127,8 +133,8 @@ export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
 }
 
 /**
- * A notice is an audit after which the licence may be suspended or revoked. Finds one to which the member can still
- * reply, which is possible until `decidableAt`.
+ * Finds a notice to which the member can still reply. A notice is an audit after which the licence may be suspended or
+ * revoked. The member can reply until `decidableAt`.
  */
 function findOpenNotice({ audits }: Holder, now: string) {
   for (const audit of audits ?? []) {

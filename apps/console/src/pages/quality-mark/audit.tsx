@@ -1,4 +1,5 @@
-// Checks of members' products: the form for a new one, and the list in which an auditor corrects one.
+// An audit checks whether a member's products meet the criteria of a quality mark. This file has the form for a new
+// audit, and the list of audits, in which an auditor can correct their own.
 import { orderBy, uniq } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FoldedForm, Input, Table } from '../../components';
@@ -13,30 +14,39 @@ interface OfMark {
 
 type RecordedAudit = NonNullable<Holder['audits']>[number] & Pick<Holder, 'enterprise'>;
 
-/** This uses `actionsOnOthers`, since `viewerActions` are about the viewer's own firm, which they never check. */
+/**
+ * Whether the viewer may record audits. Nobody audits their own firm, and the mark's `viewerActions` are about that
+ * firm. So this reads `actionsOnOthers`, which lists what the viewer may do about other firms.
+ */
 const mayAudit = ({ actionsOnOthers }: Mark) => maySend({ viewerActions: actionsOnOthers }, 'recordMarkAudit');
 
-/** Nobody checks a member for which they act. Applications that wait for a check come first. */
+/**
+ * Finds the members that the viewer can audit, which excludes those for which the viewer acts. The members whose
+ * application waits for an audit come first.
+ */
 function findCandidates({ who }: MemberVisit, mark: Mark) {
   const otherFirms = mark.holders.filter(
     ({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id),
   );
   const applicants = otherFirms.filter(({ application }) => application?.isChecked === false);
-  const licensed = otherFirms.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing ?? ''));
+  const licenceHolders = otherFirms.filter(({ standing }) =>
+    ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing ?? ''),
+  );
   return {
     hasApplicants: applicants.length > 0,
-    members: uniq([...applicants, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []),
+    members: uniq([...applicants, ...licenceHolders]).flatMap(({ enterprise }) => enterprise ?? []),
   };
 }
 
-/** The fields of a new audit or, in a correction, of the `wrong` one. */
+/** The fields of an audit. In a correction, `wrong` is the recorded audit, whose values fill the fields. */
 function AuditFields({ mark, wrong }: OfMark & { readonly wrong?: RecordedAudit }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { hasApplicants, members } = findCandidates(visit, mark);
-  // A decision on dangerous products need not wait for the member's answer. So a failed audit that could be decided at
-  // once was marked as dangerous.
-  const endangers = wrong?.passed === false && wrong.decidableAt === wrong.auditedAt;
+  // The query does not say whether the recorded audit marked the products as dangerous, so that is inferred. A decision
+  // on dangerous products need not wait for the member's answer. So a failed audit that could be decided at once was
+  // marked as dangerous.
+  const wasMarkedDangerous = wrong?.passed === false && wrong.decidableAt === wrong.auditedAt;
   return (
     <>
       <Input name="enterpriseId" options={wrong?.enterprise ? [wrong.enterprise, ...members] : members} />
@@ -54,7 +64,7 @@ function AuditFields({ mark, wrong }: OfMark & { readonly wrong?: RecordedAudit 
       />
       <Input name="findings" label={t('qualityMark.audit.findings')} value={wrong?.findings} />
       <EarlierPaper of={wrong?.evidence} label={t('qualityMark.audit.report')} />
-      <Checkbox name="endangers" checked={endangers}>
+      <Checkbox name="endangers" checked={wasMarkedDangerous}>
         {t('qualityMark.audit.endangers')}
       </Checkbox>
     </>

@@ -17,14 +17,19 @@ import { mayWithdrawLicence, WithdrawLicence } from './withdraw-licence';
 import { withHeader } from '../../parts/page-content';
 import { nameColumn } from '../../parts/members/member-column';
 
-/** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
+/**
+ * Shows the page of a quality mark. It lists who holds the mark and until when, and has the forms to apply for the
+ * mark, to audit products, and to give the mark up.
+ */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, firm } = visit;
-  const loadPage = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
-  const { qualityMark, proposals, waiting } = await loadPage(null);
+  const queryMarkPage = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
+  const { qualityMark, proposals, waiting } = await queryMarkPage(null);
   if (!qualityMark) return undefined;
   // The mark came with the first page of its holders, so only the later pages are loaded here.
-  const holders = await loadAll(async (after) => (after ? (await loadPage(after)).qualityMark : qualityMark)?.holders);
+  const holders = await loadAll(
+    async (after) => (after ? (await queryMarkPage(after)).qualityMark : qualityMark)?.holders,
+  );
   const loadedMark = { ...qualityMark, holders };
   const { requirements, evidence } = orThrow(loadedMark.criteria.at(-1), 'the latest criteria of the mark');
   // Coordinators can apply for any member that signed a paper.
@@ -71,7 +76,10 @@ interface ListedHolder extends Pick<Holder, 'code' | 'standing'> {
   readonly licences: readonly { readonly products: readonly string[]; readonly endsAt: string }[];
 }
 
-/** An application that was withdrawn or has failed leaves nothing to show. Nor does a licence that was given by mistake. */
+/**
+ * Whether a member belongs in the list of holders. It does if it has an open application, or has or had a licence. A
+ * licence with the standing `WITHDRAWN` was given by mistake, and does not count.
+ */
 export const isListed = ({ application, standing }: ListedHolder): boolean =>
   application !== null || (standing !== null && standing !== 'WITHDRAWN');
 
@@ -102,7 +110,10 @@ export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>
   };
 }
 
-/** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
+/**
+ * Lists the members that have the mark, had it or applied for it. The viewer can enter signed papers for the `members`.
+ * A licence has a code, which leads to its public page.
+ */
 function Holders({ mark, members }: { readonly mark: Mark; readonly members: readonly Named[] }) {
   const { title } = mark;
   const holders = mark.holders.filter(isListed);

@@ -10,7 +10,10 @@ interface OfMark {
   readonly mark: Mark;
 }
 
-/** The corrected words for a version of the requirements, while they wait for approval. */
+/**
+ * Finds the corrected wording of this version of the requirements among the changes that wait for approval. Each change
+ * lists its fields, and `after` is a field's proposed value.
+ */
 function findWaitingWording(waiting: WaitingChanges, version: number): string | undefined {
   for (const { changes } of waiting) {
     const proposedTexts = new Map(changes?.map(({ field, after }) => [field, after[0]?.text]));
@@ -20,13 +23,14 @@ function findWaitingWording(waiting: WaitingChanges, version: number): string | 
   return undefined;
 }
 
+/** The card with the forms that set a new version of the mark's criteria, or correct the wording of a version. */
 export function Criteria({ mark, waiting }: OfMark & { readonly waiting: WaitingChanges }) {
   const { t } = useVisit();
-  const latest = mark.criteria.at(-1);
-  if (!latest || !maySend(mark, 'changeMarkCriteria')) return null;
-  const corrected = findWaitingWording(waiting, latest.version);
+  const latestCriteria = mark.criteria.at(-1);
+  if (!latestCriteria || !maySend(mark, 'changeMarkCriteria')) return null;
+  const proposedWording = findWaitingWording(waiting, latestCriteria.version);
   return (
-    <Card title={t('field.requirements')} note={t('qualityMark.criteria.lasts', { years: latest.years })}>
+    <Card title={t('field.requirements')} note={t('qualityMark.criteria.lasts', { years: latestCriteria.years })}>
       <FoldedForm
         title={t('mend.edit')}
         mutation="changeMarkCriteria"
@@ -35,10 +39,10 @@ export function Criteria({ mark, waiting }: OfMark & { readonly waiting: Waiting
         look="plain"
       >
         <small>{t('qualityMark.criteria.help')}</small>
-        {corrected && <Notice tone="wait">{t('qualityMark.criteria.hasCorrection')}</Notice>}
-        <Input name="requirements" type="textarea" value={corrected ?? latest.requirements} />
-        <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latest.years} />
-        <EarlierPaper of={latest.evidence} label={t('qualityMark.create.paper')} />
+        {proposedWording && <Notice tone="wait">{t('qualityMark.criteria.hasCorrection')}</Notice>}
+        <Input name="requirements" type="textarea" value={proposedWording ?? latestCriteria.requirements} />
+        <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latestCriteria.years} />
+        <EarlierPaper of={latestCriteria.evidence} label={t('qualityMark.create.paper')} />
       </FoldedForm>
       {maySend(mark, 'editMarkRequirements') &&
         mark.criteria.map((criterion) => <EditWording mark={mark} criteria={criterion} />)}
@@ -82,7 +86,10 @@ export function CallOff({ mark }: OfMark) {
   );
 }
 
-/** Nobody edits the licence of an enterprise that they act for. */
+/**
+ * Whether the viewer may edit this holder's licence. Nobody edits the licence of an enterprise that they act for.
+ * `actionsOnOthers` lists what the viewer may do about other enterprises.
+ */
 export const mayEditLicence = ({ who }: MemberVisit, mark: Mark, { standing, enterprise }: Holder): boolean =>
   (standing === 'VALID' || standing === 'SUSPENDED') &&
   maySend({ viewerActions: mark.actionsOnOthers }, 'editMarkProducts') &&
@@ -113,6 +120,7 @@ export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder
   );
 }
 
+/** The form that moves the last day of a licence. Its mutation also takes the products, which are sent unchanged. */
 export function MoveLicenceEnd({ mark, holder }: OfMark & { readonly holder: Holder }) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -133,7 +141,10 @@ export function MoveLicenceEnd({ mark, holder }: OfMark & { readonly holder: Hol
   );
 }
 
-/** Without products, the mutation withdraws the application. */
+/**
+ * The form that withdraws a member's application, from the member's signed paper. It sends `applyForMark` without
+ * products, which means a withdrawal.
+ */
 export function WithdrawOnPaper({ mark, enterpriseId }: OfMark & { readonly enterpriseId: string }) {
   const { t } = useVisit();
   const values = { markId: mark.id, enterpriseId, criteriaVersion: mark.criteria.length, form: 'withdraw' };

@@ -11,7 +11,8 @@ import { useVisit } from '../../visit';
  */
 export function markPage(request: Request, result: Licence | NoLicence): Response {
   const address = new URL(request.url);
-  // The cookie is ignored, since shared caches may keep one page for everybody with the same `accept-language`.
+  // The language comes from the address or the browser, and never from the cookie. Shared caches may keep one page for
+  // everybody with the same `accept-language`.
   const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
   const visit = { address, t, format: new Formatter(t, 'UTC', new Date().toISOString()) };
@@ -38,7 +39,8 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
 
 function LicenceDetails({ licence }: { readonly licence: Licence }) {
   const { t, format, address } = useVisit();
-  // An address with a date shows the licence at that time. It may have changed since, so it is not shown in green.
+  // An address with a date shows the licence as it was at that time. The licence may have changed since, so a valid
+  // licence is shown in green only for today.
   const isToday = !address.searchParams.has('at');
   const validTone = isToday ? 'good' : undefined;
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;

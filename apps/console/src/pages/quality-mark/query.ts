@@ -3,9 +3,10 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 
 /**
- * A quality mark with its holders and applicants, and what the viewer can do with it for the member `firm`. `standing`
- * is the status of a holder's licence. After an audit that speaks against a member, nobody decides before
- * `decidableAt`, so that the member can reply.
+ * Queries a quality mark with its holders and applicants. `viewerActions` is what the viewer can do for the member
+ * `firm`, and `actionsOnOthers` is what the viewer can do about other members. `standing` is the status of a holder's
+ * licence. After an audit that speaks against a member, nobody decides before `decidableAt`, so that the member can
+ * reply. `waiting` lists the changes of the mark that wait for approval.
  */
 export const markDocument = graphql(
   `

@@ -32,6 +32,7 @@ const document = graphql(`
   }
 `);
 
+/** Loads the summary of a quality mark, which has its stage and the list of its holders. */
 export const markSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
   const loadPage = async (after: string | null) => (await visit.query(document, { id, after })).qualityMark;

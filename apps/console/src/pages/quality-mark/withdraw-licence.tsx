@@ -4,7 +4,10 @@ import { FoldedForm, ReasonField, SignedPaperInput } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Holder, Mark } from './query';
 
-/** Nobody withdraws the licence of an enterprise that they act for. */
+/**
+ * Whether the viewer may withdraw this holder's licence. Nobody withdraws the licence of an enterprise that they act
+ * for. `actionsOnOthers` lists what the viewer may do about other enterprises.
+ */
 export const mayWithdrawLicence = ({ who }: MemberVisit, mark: Mark, { isWithdrawable, enterprise }: Holder): boolean =>
   isWithdrawable &&
   maySend({ viewerActions: mark.actionsOnOthers }, 'withdrawMarkLicence') &&

@@ -55,6 +55,10 @@ const document = graphql(
 );
 type YearRecord = ResultField<typeof document, 'associationRecord'>;
 
+/**
+ * These ratios are computed for each quarter. `QuarterRecord` in the API's schema defines them. For example,
+ * `membersPaid` is the share of refunds and proceeds that members got within 30 days.
+ */
 const measures = [
   'pricesHeld',
   'delivered',
@@ -71,7 +75,10 @@ export const loadAssociationRecord = async (
   year: number | null = null,
 ): Promise<YearRecord | null> => (await query(document, { year })).associationRecord;
 
-/** Shows a row for each measure that has a figure, and a column for each finished quarter. */
+/**
+ * Shows a row for each measure that has a figure, and a column for each finished quarter. Two yearly ratios follow: the
+ * members that took part again (`returning`), and those of them that committed more money (`growingStakes`).
+ */
 export function AssociationRecord({ of: { year, quarters, returning, growingStakes } }: { readonly of: YearRecord }) {
   const { t, format } = useVisit();
   const describeRatio = (ratio: YearRecord['returning']) => ratio && t('results.share', ratio);

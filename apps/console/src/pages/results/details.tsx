@@ -56,7 +56,7 @@ interface Props {
   readonly of: ResultField<typeof document, 'results'>;
 }
 
-/** Returns undefined if the viewer's role is limited to another cluster. */
+/** Loads and renders the details. Returns undefined if the viewer's role is limited to another cluster. */
 export async function loadDetails(visit: MemberVisit, selection: Selection) {
   const data = await visit.query(document, selection);
   const details = unlessWithheld(() => data.results);
@@ -79,6 +79,10 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
   );
 }
 
+/**
+ * Shows how the saving is calculated. `hardShare` is the share of the compared spending for which the price alone is
+ * proven.
+ */
 function Savings({ of: { total, hardShare } }: Props) {
   const { t, format } = useVisit();
   return (
@@ -94,9 +98,9 @@ function Savings({ of: { total, hardShare } }: Props) {
 function Trust({ of: { total, keptByKind } }: Props) {
   const { t, linkAs } = useMemberVisit();
   if (total.kept.n === 0) return null;
-  const weakestFirst = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
+  const memberRecordsLink = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (
-    <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={weakestFirst}>
+    <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={memberRecordsLink}>
       <Facts of={keptByKind.map(({ kind, kept }) => [t(`memberRecord.kinds.${kind}`), t('results.share', kept)])} />
     </Card>
   );
@@ -106,7 +110,7 @@ function InactiveMembers({ of: { byMember, inactive } }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = byMember.filter(({ actions }) => actions === 0);
-  const answers = new Map(
+  const answerTextByMember = new Map(
     inactive.map(({ enterprise, responded: k, invited: n }) => [
       enterprise?.id,
       n > 0 ? t('results.answeredOf', { k, n }) : t('results.notInvited'),
@@ -122,7 +126,7 @@ function InactiveMembers({ of: { byMember, inactive } }: Props) {
         name: memberColumn(visit),
         answered: {
           label: t('results.answered'),
-          value: ({ enterprise }) => answers.get(enterprise?.id),
+          value: ({ enterprise }) => answerTextByMember.get(enterprise?.id),
           place: 'key',
         },
       }}

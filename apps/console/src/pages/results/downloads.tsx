@@ -71,8 +71,9 @@ const document = graphql(
 type Files = ResultField<typeof document, 'results'>;
 
 /**
- * Sends the file that the address asks for. A parameter such as `members0.download` asks for each member's savings on
- * one basis. Its number is the position of that basis among the proven savings.
+ * Returns an element that sends the file for which the address asks, or null if it asks for none. The parameter
+ * `download` asks for the sheet of joint actions. A parameter such as `members0.download` asks for each member's
+ * savings on one basis. Its number is the index of that basis among the proven savings, whose class is `HARD`.
  */
 export async function loadDownloads(visit: MemberVisit, selection: Selection) {
   const position = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
@@ -85,9 +86,12 @@ export async function loadDownloads(visit: MemberVisit, selection: Selection) {
   return <Download sheet={() => buildSheet(visit, { ...results, savings: provenSavings })} />;
 }
 
-/** What the association bore of a joint action has a row of its own, so that the savings add up to the page's total. */
+/**
+ * Builds the spreadsheet, with a row for each joint action. Costs that the association bore get a second row, so that
+ * the savings add up to the page's total.
+ */
 function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
-  const rows = byAction.flatMap(({ action, account, borneByAssociation: borne, ...row }) => {
+  const rows = byAction.flatMap(({ action, account, borneByAssociation: borneCost, ...row }) => {
     const { baselineCost, jointCost, saving } = toComparison(row);
     const zero = priced({ ...saving, amount: '0' });
     const bases = savings
@@ -100,14 +104,18 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
       note,
     ];
     const membersRow = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
-    if (isZero(borne)) return [membersRow];
-    const associationRow = toCells([zero, borne, negate(borne), zero], t('results.borne'));
+    if (isZero(borneCost)) return [membersRow];
+    const associationRow = toCells([zero, borneCost, negate(borneCost), zero], t('results.borne'));
     return [membersRow, associationRow];
   });
   const download = byAction.some(hasIncome) ? 'results.sales' : 'results';
   return { name: t('results.title'), head: listHeadings(t, download), rows };
 }
 
+/**
+ * Lists what each member saved on one basis. The basis `gatePrice` belongs to joint sales, which have labels of their
+ * own.
+ */
 function MembersOnBasis({ id, of: group }: { readonly id: string; readonly of: Files['savings'][number] }) {
   const visit = useVisit();
   const { t, format } = visit;

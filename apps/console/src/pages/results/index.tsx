@@ -17,7 +17,9 @@ import { Choice, chosenPeriod, kinds } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
 import { ByAction, ByMember } from './tables';
 
-/** What joint actions saved in a period, who took part, and how well commitments were kept. */
+/**
+ * The page of results shows what joint actions saved in a period, who took part, and how well commitments were kept.
+ */
 export const results: Page = async (visit, part) => {
   const { t, address, who, linkAs } = visit;
   if (!keepsBooks(visit)) return undefined;
@@ -28,10 +30,10 @@ export const results: Page = async (visit, part) => {
   const kind = kinds.find((name) => name === address.searchParams.get('kind'));
   const period = chosenPeriod(visit, foundedAt);
   const selection = period && { ...period, clusterId: cluster?.id ?? null, kind: kind ?? null };
-  const isDetails = part === 'details';
-  const loadContent = isDetails ? loadDetails : loadReport;
+  const showsDetails = part === 'details';
+  const loadContent = showsDetails ? loadDetails : loadReport;
   const content = selection && (await loadContent(visit, selection, foundedAt));
-  const header = isDetails
+  const header = showsDetails
     ? { title: t('common.details'), back: [linkAs(undefined, 'results') + address.search, t('results.title')] as const }
     : { title: t('results.title'), actions: content && <Actions /> };
   const subject = cluster?.name ?? who.association?.name;
@@ -64,24 +66,29 @@ function Actions() {
   );
 }
 
-/** Returns undefined if the viewer's role is limited to another cluster. */
+/**
+ * Loads and renders the main report, which compares the period with the one before it. Returns undefined if the
+ * viewer's role is limited to another cluster.
+ */
 async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: string): Promise<ComponentChildren> {
   const { t, format, query } = visit;
   const data = await query(resultsDocument, selection);
   const figures = unlessWithheld(() => data.results);
   if (!figures) return undefined;
-  const earlier = periodBefore(visit, selection);
-  const didAssociationExist = Date.parse(foundedAt) < Date.parse(earlier.end);
-  const before = didAssociationExist
-    ? (await query(totalDocument, { ...selection, ...earlier })).results?.total
+  const previousPeriod = periodBefore(visit, selection);
+  const didAssociationExist = Date.parse(foundedAt) < Date.parse(previousPeriod.end);
+  const previousTotal = didAssociationExist
+    ? (await query(totalDocument, { ...selection, ...previousPeriod })).results?.total
     : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
   const { reportedSales } = figures.uncounted;
   return (
     <Report>
-      <Headline of={figures} savedLabel={t('results.saved')} before={before} isUnfinished={isUnfinished} />
+      <Headline of={figures} savedLabel={t('results.saved')} before={previousTotal} isUnfinished={isUnfinished} />
       <small>
-        {before ? t('results.before', { figure: describeDays(visit, earlier) }) : t('results.nothingBefore')}
+        {previousTotal
+          ? t('results.before', { figure: describeDays(visit, previousPeriod) })
+          : t('results.nothingBefore')}
       </small>
       <ByAction of={figures} />
       <Unproven of={figures.uncounted} />

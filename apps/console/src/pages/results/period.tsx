@@ -1,4 +1,5 @@
-// The period, the cluster and the kind whose results are shown. They are part of the address.
+// The viewer chooses the period, the cluster and the kind of joint action whose results are shown. The page's address
+// holds these choices.
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { readPeriod, PeriodForm } from '../../parts/pickers/period';
 import { getStartOfDay, lastTwelveMonths, type Period } from '../../parts/results/months';
@@ -6,13 +7,16 @@ import { Field, Tabs } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
-/** Reads the period from the address, and cuts it to the days from the founding to today. Undefined if none is left. */
+/**
+ * Reads the period from the address, and limits it to the days from the association's founding to today. Returns
+ * undefined if no day remains. Without a choice, the period is the last twelve months.
+ */
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
-  const requested = readPeriod(visit);
-  const usual = lastTwelveMonths(visit);
-  const first = requested.start ?? (requested.end ? foundedAt : usual.start);
-  const start = Math.max(Date.parse(first), getStartOfDay(visit, foundedAt).epochMilliseconds);
-  const end = Math.min(Date.parse(requested.end ?? usual.end), Date.parse(usual.end));
+  const requestedPeriod = readPeriod(visit);
+  const defaultPeriod = lastTwelveMonths(visit);
+  const requestedStart = requestedPeriod.start ?? (requestedPeriod.end ? foundedAt : defaultPeriod.start);
+  const start = Math.max(Date.parse(requestedStart), getStartOfDay(visit, foundedAt).epochMilliseconds);
+  const end = Math.min(Date.parse(requestedPeriod.end ?? defaultPeriod.end), Date.parse(defaultPeriod.end));
   return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
 }
 
@@ -56,6 +60,7 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
   ];
   const isUsualPeriod = tabs.some((periodTab) => periodTab && periodTab.isCurrent);
   const options = { '': t('results.allClusters'), ...format.namesById(clusters) };
+  // The form offers the chosen kind, and the kinds that the association has begun to use.
   const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]));
   const kindOptions = { '': t('results.allKinds'), ...t.labels('results.kinds', usedKinds) };
   return (

@@ -2,6 +2,7 @@ import type { VariablesOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
 import { figureFields, headlineFields } from '../../parts/results/headline';
 
+/** Queries what the filters of the results page need. */
 export const choicesDocument = graphql(`
   query ResultChoices {
     association {
@@ -16,6 +17,10 @@ export const choicesDocument = graphql(`
   }
 `);
 
+/**
+ * Queries the results of a period. `uncounted` has the amounts that are in no total, such as savings without a proven
+ * price to compare with (`softSaved`). Of a member's `n` commitments, `k` were `kept`.
+ */
 export const resultsDocument = graphql(
   `
     query Results($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
@@ -75,6 +80,7 @@ export const resultsDocument = graphql(
   [headlineFields, figureFields],
 );
 
+/** Queries only the totals, for the earlier period with which the results are compared. */
 export const totalDocument = graphql(
   `
     query ResultsBefore($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {

@@ -10,10 +10,10 @@ interface Props {
   readonly of: Results;
 }
 
-/** Most associations print all their rows at once. */
+/** A page is long enough for most associations to print all their rows at once. */
 const pageSize = 300;
 
-const mostWithoutSearch = 20;
+const mostRowsWithoutSearch = 20;
 
 /** The column of commitments, of which `k` out of `n` were kept. */
 const keptColumn = ({ t }: Visit) => ({
@@ -25,9 +25,9 @@ const keptColumn = ({ t }: Visit) => ({
 
 function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColumns<Results['byAction'][number]> {
   const { t, linkTo } = visit;
-  const hasBurden = rows.some(({ borneByAssociation }) => !isZero(borneByAssociation));
+  const hasAssociationBorneCosts = rows.some(({ borneByAssociation }) => !isZero(borneByAssociation));
   const hasUnpaid = rows.some(({ account }) => unlessZero(account?.unpaid));
-  const amount = { total: true, place: 'brief' } as const;
+  const amountColumnOptions = { total: true, place: 'brief' } as const;
   return {
     action: {
       label: t('results.action'),
@@ -37,14 +37,22 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
     },
     members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
     kept: keptColumn(visit),
-    open: hasUnpaid && { ...amount, label: t('results.unpaid'), value: (row) => unlessZero(row.account?.unpaid) },
-    membersSaved: hasBurden && { ...amount, label: t('saving.membersSaved'), value: 'membersSaved' },
-    borne: hasBurden && {
-      ...amount,
+    open: hasUnpaid && {
+      ...amountColumnOptions,
+      label: t('results.unpaid'),
+      value: (row) => unlessZero(row.account?.unpaid),
+    },
+    membersSaved: hasAssociationBorneCosts && {
+      ...amountColumnOptions,
+      label: t('saving.membersSaved'),
+      value: 'membersSaved',
+    },
+    borne: hasAssociationBorneCosts && {
+      ...amountColumnOptions,
       label: t('results.borne'),
       value: (row) => unlessZero(negate(row.borneByAssociation)),
     },
-    saving: { ...amount, label: t('results.saving'), value: 'saved', place: 'key' },
+    saving: { ...amountColumnOptions, label: t('results.saving'), value: 'saved', place: 'key' },
   };
 }
 
@@ -59,7 +67,7 @@ export function ByAction({ of: { byAction } }: Props) {
       rows={byAction}
       sort="-saving"
       sortable={Object.keys(columns)}
-      hasSearch={byAction.length > mostWithoutSearch}
+      hasSearch={byAction.length > mostRowsWithoutSearch}
       pageSize={pageSize}
       columns={columns}
       empty={
@@ -74,7 +82,8 @@ export function ByAction({ of: { byAction } }: Props) {
 export function ByMember({ of: { byMember } }: Props) {
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
-  // A role that is limited to a cluster does not see all that a member got out of the association.
+  // A member's name leads to the page with all its benefits. A viewer whose role is limited to a cluster may not see
+  // all of those. So while a cluster is chosen, the name leads to the member's general page.
   const page = address.searchParams.get('cluster') ? 'members' : 'benefits';
   return (
     <Table
@@ -83,7 +92,7 @@ export function ByMember({ of: { byMember } }: Props) {
       rows={byMember}
       sort="-saving"
       sortable={['member', 'actions', 'kept', 'saving']}
-      hasSearch={byMember.length > mostWithoutSearch}
+      hasSearch={byMember.length > mostRowsWithoutSearch}
       pageSize={pageSize}
       download="memberResults"
       fileCells={{ kept: ({ kept }) => kept.k, due: ({ kept }) => kept.n }}

@@ -62,12 +62,13 @@ const document = graphql(
 );
 
 /**
- * Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source.
- * Officers name the member: `/why/<purchase>/<member>`.
+ * The page that explains a member's saving in a bulk purchase. The saving is what the member would have paid alone,
+ * minus what it paid. The page names the source of each amount. Officers put the member into the path:
+ * `/why/<purchase>/<member>`.
  */
 export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
   const { t, format, firm, linkAs, linkTo } = visit;
-  // The API answers an id with other characters with an error.
+  // An id has only letters, digits, underscores and hyphens. The API would answer any other text with an error.
   if (!memberId || !id || !/^[\w-]{1,80}$/.test(memberId)) return undefined;
   const { enterprise, bulkPurchase: purchase } = await visit.query(document, { id, firm: memberId });
   if (!enterprise || !purchase?.results) return undefined;
@@ -107,8 +108,8 @@ export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
 type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
 /**
- * Lists the sum of each kind of cost. A last line has the adjustments, which are the rest of `cost`. Sums of zero are
- * left out, such as a charge of a wrong invoice that was taken back.
+ * Lists the sum of each kind of cost. If these sums don't add up to `cost`, a last line shows the difference as
+ * adjustments. Sums of zero are left out, such as a charge that was taken back with a wrong invoice.
  */
 function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
   const lines = part?.allocations.flatMap((allocation) => allocation.lines) ?? [];
@@ -150,7 +151,7 @@ function Sources({ purchase, cost, costLabel }: SourcesProps) {
   );
 }
 
-/** A baseline is a verified price that the member would have paid alone. */
+/** Shows one baseline with its source. A baseline is a verified price that the member would have paid alone. */
 function Baseline({
   of: baseline,
   quantity,

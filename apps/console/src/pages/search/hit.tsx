@@ -1,4 +1,5 @@
-// One row of the results. It leads to the page that the viewer has for what was found.
+// Renders one row of the search results. The row links to the page on which this viewer can see what was found. An
+// `Item` is an entry on an account, such as a bill or a payment.
 import { Badge, Task } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
 import { isZero } from '../../parts/money/amounts';
@@ -42,8 +43,9 @@ function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
 }
 
 /**
- * An item is an entry on an account, such as a bill or a payment. Its own page is only for people who see its book. So
- * a member is led to the receipt, or to its statement from the item's day on.
+ * Builds the link to an item for a viewer who sees the item only as a member. The item's own page is only for people
+ * who may see the accounts. So a member is led to a payment's receipt, or to the member's statement from the item's day
+ * on. An item that is not posted leads to the member's money page.
  */
 function linkForMember({ linkAs, format }: MemberVisit, item: Subject<'AccountItem'>, firmId: string): string {
   if (item.status !== 'POSTED') return linkAs(firmId, 'money');
@@ -66,7 +68,8 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
   const { id, party, kind, reference, reason, amount, originalAmount } = of;
   const name = entryName(t, { kind, item: of });
   const isReduced = !isZero(amount) && amount.amount !== originalAmount.amount;
-  // The party is the row's title, so the item's name moves to the details. An invoice's number is enough of a name.
+  // If the item has a party, the party is the row's title, and the item's name moves to the details. An invoice with a
+  // number needs no such name.
   const isNumberedInvoice = kind === 'INVOICE' && of.invoiceNumber;
   const details = joinWithCommas(
     party && !isNumberedInvoice && name,

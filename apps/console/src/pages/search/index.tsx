@@ -18,7 +18,7 @@ const groups: readonly Group[] = [
   'OTHER_ITEMS',
 ];
 
-/** The API takes no longer text. */
+/** The API refuses a search text with more characters than this. */
 const maxTextLength = 100;
 
 interface GroupProps {
@@ -67,17 +67,22 @@ async function overviewPage({ t, query }: MemberVisit, text: string): Promise<Pa
 async function groupPage(visit: MemberVisit, text: string, group: Group): Promise<PageContent> {
   const { t, address, query } = visit;
   const { search: hits } = await query(groupDocument, { text, group, after: address.searchParams.get('after') });
-  // The link back to the overview keeps the text and the firm, and drops the group and the page.
+  // The link back to the overview keeps the search text, and the firm for which the viewer acts (`for`). It drops the
+  // group and the page.
   const keptParameters = [...address.searchParams].filter(([name]) => name === 'text' || name === 'for');
-  const overview = new URLSearchParams(keptParameters);
-  const next = hits && linkToNextPage(visit, hits);
+  const overviewParameters = new URLSearchParams(keptParameters);
+  const nextPageLink = hits && linkToNextPage(visit, hits);
   return withHeader(
-    { title: t('search.resultsFor', { text }), back: [`?${overview}`, t('search.allResults')], isNarrow: true },
+    {
+      title: t('search.resultsFor', { text }),
+      back: [`?${overviewParameters}`, t('search.allResults')],
+      isNarrow: true,
+    },
     <>
       {hits?.nodes.length ? <GroupCard group={group} hits={hits} /> : <NoHits title={t('search.nothing')} />}
-      {next && (
+      {nextPageLink && (
         <Row>
-          <LinkButton href={next}>{t('search.next')}</LinkButton>
+          <LinkButton href={nextPageLink}>{t('search.next')}</LinkButton>
         </Row>
       )}
     </>,
@@ -87,9 +92,9 @@ async function groupPage(visit: MemberVisit, text: string, group: Group): Promis
 export const search: Page = (visit, rest) => {
   const { t, address } = visit;
   if (rest !== undefined) return undefined;
-  const typed = (address.searchParams.get('text') ?? '').trim();
+  const typedText = (address.searchParams.get('text') ?? '').trim();
   // The text is cut by code points, so that no character is split.
-  const text = [...typed].slice(0, maxTextLength).join('');
+  const text = [...typedText].slice(0, maxTextLength).join('');
   if (!text) return withHeader({ title: t('search.label'), isNarrow: true }, <NoHits title={t('search.prompt')} />);
   const group = groups.find((name) => name === address.searchParams.get('group'));
   return group ? groupPage(visit, text, group) : overviewPage(visit, text);

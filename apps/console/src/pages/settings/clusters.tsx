@@ -1,4 +1,5 @@
-// The groups of members by trade and area. A joint action is for the members of one of them.
+// The settings page that lists and adds clusters. A cluster is a group of members with the same trade and area. A joint
+// action is for the members of one cluster.
 import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';

@@ -1,3 +1,5 @@
+// Queries what the page of sign-in codes needs. The officers and the members' delegates (`mandates`) can get a code. A
+// sheet is one request for codes. `signInProgress` lists the people who have signed in with a code.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { sheetFields } from '../../parts/approvals/approve-codes';

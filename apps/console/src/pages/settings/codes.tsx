@@ -14,8 +14,9 @@ import { Prepare } from './prepare-codes';
 const wholeCodeLength = 10;
 
 /**
- * The page for sign-in codes. A coordinator or a treasurer chooses who needs one, and another person agrees. Then each
- * of them sends one half of every code, from their own phone or on paper. A sheet is one such request with its codes.
+ * The page for sign-in codes. A coordinator or a treasurer chooses who needs a code, and a second person approves the
+ * request. Each of the two then sends one half of every code, from their own phone or on paper. A sheet is one such
+ * request with its codes.
  */
 export async function codes(visit: MemberVisit): Promise<PageContent> {
   const { t, format, address, who } = visit;
@@ -23,18 +24,19 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
     search: address.searchParams.get('q'),
     after: address.searchParams.get('after'),
   });
-  // Codes that were requested with an API token are not split into halves. They are not shown here.
+  // Codes that were requested with an API token are not split, so their `half` has the length of a whole code. Sheets
+  // with such codes are not shown here.
   const sheets = (data.signInSheets ?? []).filter(({ codes }) => codes?.[0]?.half.length !== wholeCodeLength);
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
   // After a list was imported, the address says how many members it added and changed.
-  const entered = Number(address.searchParams.get('entered'));
-  const updated = Number(address.searchParams.get('updated'));
+  const enteredCount = Number(address.searchParams.get('entered'));
+  const updatedCount = Number(address.searchParams.get('updated'));
   return settingsPage(
     { title: t('people.codes.title') },
     <>
       {address.searchParams.has('entered') && (
-        <Notice tone="good">{t('people.import.done', { entered, updated })}</Notice>
+        <Notice tone="good">{t('people.import.done', { entered: enteredCount, updated: updatedCount })}</Notice>
       )}
       {data.expiredSignInCodes && (
         <Notice>
@@ -59,6 +61,10 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
+/**
+ * The button with which the viewer notes that they have sent their halves, which ends that task. The note is kept in a
+ * cookie of this browser, and `sentSheets` lists the sheets in that cookie.
+ */
 function MarkAsSent({ sheets }: { readonly sheets: readonly Sheet[] }) {
   const { t, sentSheets = [] } = useMemberVisit();
   const ids = sheets
@@ -80,27 +86,28 @@ function MarkAsSent({ sheets }: { readonly sheets: readonly Sheet[] }) {
 function Halves({ sheet }: { readonly sheet: Sheet }) {
   const { t, format, address, who } = useMemberVisit();
   const codes = sheet.codes ?? [];
-  const unused = codes.filter(({ hasSignedIn }) => !hasSignedIn);
-  const failed = unused.filter(({ hasFailed }) => hasFailed).length;
-  const signedIn = codes.length - unused.length;
-  const halves = unused.map(({ half, person, isSent }) => ({
+  const unusedCodes = codes.filter(({ hasSignedIn }) => !hasSignedIn);
+  const failedCount = unusedCodes.filter(({ hasFailed }) => hasFailed).length;
+  const signedInCount = codes.length - unusedCodes.length;
+  const halves = unusedCodes.map(({ half, person, isSent }) => ({
     half,
     isSent,
     person,
     name: format.name(person),
     about: tellApart(t, person, representedBy(sheet, person?.id)),
-    // Several people may share a phone, so the link contains the end of the person's id. It reveals nothing else.
+    // Several people may share a phone, so the link says whose half this is, by the end of the person's id. These
+    // characters reveal nothing else about the person.
     link: `${address.origin}/enter/${half}?of=${person?.id.slice(-6) ?? ''}`,
   }));
   if (halves.length === 0)
-    return <Notice tone="good">{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</Notice>;
+    return <Notice tone="good">{t('people.codes.signedInCount', { count: signedInCount, all: codes.length })}</Notice>;
   return (
     <>
-      {failed > 0 && <Notice tone="bad">{t('people.codes.failed', { count: failed })}</Notice>}
+      {failedCount > 0 && <Notice tone="bad">{t('people.codes.failed', { count: failedCount })}</Notice>}
       <Table
         name={t('people.codes.title')}
         title={t('people.codes.sendHelp', { day: format.lastDay(orThrow(sheet.expiresAt, 'the expiry of the codes')) })}
-        note={signedIn > 0 && t('people.codes.signedInCount', { count: signedIn, all: codes.length })}
+        note={signedInCount > 0 && t('people.codes.signedInCount', { count: signedInCount, all: codes.length })}
         rows={halves}
         pageSize={Infinity}
         columns={{

@@ -1,4 +1,4 @@
-// The browsers and apps in which a person is signed in.
+// The page that lists the browsers and apps in which the viewer is signed in, with buttons to sign out of them.
 import { orderBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, Form, MutationForm, Table } from '../../components';

@@ -1,3 +1,5 @@
+// Declares the forms of the settings, each by its mutation. `replacesRecord` marks a form that begins with a record's
+// values and saves them as a whole, so that changes which others made meanwhile have to be merged in.
 import { defineForm } from '../../forms/define-form';
 
 export const settingsForms = [

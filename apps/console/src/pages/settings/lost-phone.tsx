@@ -1,4 +1,6 @@
-// The page on which two people sign out somebody who has lost their phone, and on which members can object.
+// The page about lost phones. One person reports that an officer has lost their phone, and a second person confirms the
+// report. This signs the officer out. A day later, each of the two people gets one half of a new sign-in code. Members
+// can object on this page.
 import { graphql } from '../../api/graphql';
 import { Card, Figure, Form, Input, LinkButton, Notice, Row } from '../../components';
 import type { PageContent } from '../../frame';
@@ -41,10 +43,10 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
     { title: t('lostPhone.title') },
     <>
       {lostPhones?.map((report) => (
-        <Reported report={report} />
+        <LostPhoneReportCard report={report} />
       ))}
       {printedSignInLinks?.map((link) => (
-        <Printed link={link} />
+        <PrintedLinkCard link={link} />
       ))}
       <Card>
         <p>{t('lostPhone.help')}</p>
@@ -60,7 +62,7 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
 }
 
 /** Tells the viewer that a link to sign in as somebody was printed on the server. */
-function Printed({ link }: { readonly link: PrintedLink }) {
+function PrintedLinkCard({ link }: { readonly link: PrintedLink }) {
   const visit = useMemberVisit();
   const { t, who, linkTo } = visit;
   const isOwn = isViewer(who, link.person);
@@ -78,7 +80,7 @@ function Printed({ link }: { readonly link: PrintedLink }) {
   );
 }
 
-function Reported({ report }: { readonly report: Report }) {
+function LostPhoneReportCard({ report }: { readonly report: Report }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const values = { personId: report.person?.id, reportId: report.id };

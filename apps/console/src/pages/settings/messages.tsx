@@ -29,16 +29,19 @@ const document = graphql(`
   }
 `);
 
-/** The newest message to each person. People whom messages do not reach come first. */
+/**
+ * The page that lists the newest message to each person. An `obstacle` is the reason why messages don't reach a person.
+ * People with an obstacle come first.
+ */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
   const { t, format } = visit;
   const { messages: newestMessages, association } = await visit.query(document);
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
-  const sendsNone = newestMessages?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
+  const hasNoMessageService = newestMessages?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
   return settingsPage(
     { title: t('people.messages.title') },
     <>
-      {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+      {hasNoMessageService && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
       <Table
         name={t('people.messages.title')}
         rows={newestMessages ?? []}
@@ -47,7 +50,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
           name: {
             label: t('common.name'),
             value: ({ person }) => format.name(person),
-            note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
+            note: ({ obstacle }) => !hasNoMessageService && obstacle && t(`people.messages.obstacles.${obstacle}`),
           },
           last: {
             label: t('people.messages.last'),
@@ -58,7 +61,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
           phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
         }}
       />
-      {isCoordinator(visit) && <Language locale={association?.locale ?? 'en'} />}
+      {isCoordinator(visit) && <LanguageForm locale={association?.locale ?? 'en'} />}
     </>,
   );
 }
@@ -67,7 +70,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
  * The form for the association's language. The region of its locale, such as "ET" in "en-ET", stays the same, because
  * telephone numbers are read as numbers of that country.
  */
-function Language({ locale }: { readonly locale: string }) {
+function LanguageForm({ locale }: { readonly locale: string }) {
   const { t } = useVisit();
   const { region } = new Intl.Locale(locale);
   const addRegion = (language: string): string => new Intl.Locale(language, region ? { region } : {}).toString();

@@ -1,4 +1,7 @@
-// A person's own telephone number, e-mail address, language and messages.
+// The page on which a person changes their own telephone number, e-mail address, language and messages. A contact is
+// the telephone number or the e-mail address. In `myMessages`, `offered` lists the contacts to which this installation
+// can send. `stopped` lists those on which the person wants no messages, and `refused` those that turned out not to
+// exist.
 import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
@@ -45,20 +48,23 @@ interface DetailsProps {
 export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { association, me, myMessages } = await visit.query(document);
-  const parts = { person: orThrow(me?.person, 'the viewer'), choice: orThrow(myMessages, 'the choice of messages') };
-  const languageTag = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
+  const detailsProps = {
+    person: orThrow(me?.person, 'the viewer'),
+    choice: orThrow(myMessages, 'the choice of messages'),
+  };
+  const languageTag = findLanguage(detailsProps.choice.language ?? association?.locale) ?? 'en';
   const language = orThrow(languageNames()[languageTag], 'the name of the language');
   return withHeader(
     { title: t('myDetails.title'), note: t('myDetails.help'), isNarrow: true },
     <>
-      <Contact {...parts} contact="PHONE" />
-      <Contact {...parts} contact="EMAIL" />
+      <Contact {...detailsProps} contact="PHONE" />
+      <Contact {...detailsProps} contact="EMAIL" />
       <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language })}>
         <Row>
           <LanguageButtons />
         </Row>
       </Card>
-      <DailyMessage {...parts} />
+      <DailyMessage {...detailsProps} />
     </>,
   );
 }
@@ -67,21 +73,23 @@ function Contact({ person, choice, contact }: DetailsProps & { readonly contact:
   const { t } = useVisit();
   const isPhone = contact === 'PHONE';
   const name = isPhone ? 'phone' : 'email';
-  const present = person[name];
+  const currentContact = person[name];
   // A new contact waits until it is confirmed.
-  const waiting = isPhone ? person.newPhone : person.newEmail;
+  const unconfirmedNewContact = isPhone ? person.newPhone : person.newEmail;
   const label = t(isPhone ? 'people.phone' : 'people.email');
   const isConfirmed = person.confirmedContacts.includes(contact);
   const isStopped = choice.stopped.includes(contact);
   return (
     <Card>
       <Stack>
-        {waiting && <Notice tone="wait">{t('myDetails.waiting', { contact: waiting })}</Notice>}
-        {present && !waiting && !isConfirmed && <Notice>{t('myDetails.unconfirmed')}</Notice>}
-        {present && choice.refused.includes(contact) && <Notice tone="bad">{t('myDetails.refused')}</Notice>}
-        {present && !choice.offered.includes(contact) && <Notice>{t(`myDetails.notOffered.${contact}`)}</Notice>}
-        {present && isStopped && <Notice>{t('myDetails.stopped')}</Notice>}
-        {/* The fixed value tells the forms apart after a refusal. */}
+        {unconfirmedNewContact && (
+          <Notice tone="wait">{t('myDetails.waiting', { contact: unconfirmedNewContact })}</Notice>
+        )}
+        {currentContact && !unconfirmedNewContact && !isConfirmed && <Notice>{t('myDetails.unconfirmed')}</Notice>}
+        {currentContact && choice.refused.includes(contact) && <Notice tone="bad">{t('myDetails.refused')}</Notice>}
+        {currentContact && !choice.offered.includes(contact) && <Notice>{t(`myDetails.notOffered.${contact}`)}</Notice>}
+        {currentContact && isStopped && <Notice>{t('myDetails.stopped')}</Notice>}
+        {/* Both contacts use this mutation. `notice.of` lets a refusal show in the form that was sent. */}
         <Form
           mutation="changeOwnContacts"
           class="inline"
@@ -93,16 +101,16 @@ function Contact({ person, choice, contact }: DetailsProps & { readonly contact:
             name={name}
             type={isPhone ? 'tel' : undefined}
             label={label}
-            value={present ?? ''}
+            value={currentContact ?? ''}
             size={24}
             required
           />
         </Form>
-        {present && (
+        {currentContact && (
           <Form
             mutation="changeOwnContacts"
             values={{ removes: contact }}
-            submit={t('people.members.removeContact', { contact: present })}
+            submit={t('people.members.removeContact', { contact: currentContact })}
             look="plain"
           />
         )}

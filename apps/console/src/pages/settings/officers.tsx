@@ -10,7 +10,10 @@ import { Phone } from '../../parts/members/phone';
 import { joinWithCommas } from '../../texts/join';
 import { settingsPage } from './header';
 
-/** The roles that are given on this page. An auditor is invited in the audit's pages. */
+/**
+ * The roles that are given on this page. `CDA` is a cluster development agent. An auditor is invited in the audit's
+ * pages.
+ */
 const grantedRoles = [
   'COORDINATOR',
   'TREASURER',
@@ -100,7 +103,7 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
     { title: t('people.officers.title') },
     <>
       <Roles {...data} />
-      {isCoordinator(visit) && <Appoint data={data} former={former} />}
+      {isCoordinator(visit) && <AppointmentForms data={data} former={former} />}
     </>,
   );
 }
@@ -145,7 +148,8 @@ function Roles({ association }: Data) {
             (isCoordinator(visit) || person.id === visit.who.me?.person?.id) && (
               <Form
                 mutation="revokeRole"
-                // A person can have a role whose new version still waits. Only the new version is then taken back.
+                // `awaits` means that this grant waits for approval. The person may already hold the role in an earlier
+                // form, so `onlyProposed` takes back only the waiting grant.
                 values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
                 then={isCoordinator(visit) ? `${address.pathname}?former=${person.id}` : visit.linkTo()}
                 submit={t('people.officers.revoke')}
@@ -158,7 +162,10 @@ function Roles({ association }: Data) {
   );
 }
 
-/** Returns the names of the people who can get a role, by id. A search finds only delegates. */
+/**
+ * Returns the names of the people who can get a role, by id. These are the members' delegates and the officers. During
+ * a search, the officers are left out, since the API searches only among members.
+ */
 function nameCandidates(visit: MemberVisit, { data, former }: AppointProps): Record<string, string> {
   const { format, address } = visit;
   const names: Record<string, string> = {};
@@ -176,17 +183,20 @@ function nameCandidates(visit: MemberVisit, { data, former }: AppointProps): Rec
   return names;
 }
 
-/** Gives a role to an officer or delegate, who is found by name, or to a new person. */
-function Appoint({ data, former }: AppointProps) {
+/**
+ * The two forms that give a role. One is for an officer or a delegate, who is found by name. The other is for a new
+ * person.
+ */
+function AppointmentForms({ data, former }: AppointProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
   const isSearched = address.searchParams.has('q');
   const roles = data.association?.roles ?? [];
   const people = nameCandidates(visit, { data, former });
-  // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
-  // selected beforehand, so that nobody gets a role by mistake.
-  const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
-  const holders = format.namesById(roles.flatMap(({ person }) => person ?? []));
+  // The list begins with a blank option, so that nobody gets a role by mistake. The blank is left out if there is only
+  // one person, or if a person's role was just revoked. That person comes first and is selected.
+  const personOptions = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
+  const roleHolderOptions = format.namesById(roles.flatMap(({ person }) => person ?? []));
   const clusters = { '': '–', ...format.namesById(data.clusters?.nodes ?? []) };
   const actions = {
     '': '–',
@@ -195,7 +205,7 @@ function Appoint({ data, former }: AppointProps) {
   const roleFields = (
     <>
       <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-      <Input name="predecessorId" label={t('people.officers.predecessor')} options={holders} blank="–" />
+      <Input name="predecessorId" label={t('people.officers.predecessor')} options={roleHolderOptions} blank="–" />
     </>
   );
   return (
@@ -205,7 +215,7 @@ function Appoint({ data, former }: AppointProps) {
         <Stack>
           <Search found={Object.keys(people).length} label={t('people.officers.search')} />
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
-            <Input name="personId" label={t('people.officers.person')} options={offered} required />
+            <Input name="personId" label={t('people.officers.person')} options={personOptions} required />
             {roleFields}
             {uses(visit, 'clusters') && (
               <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />

@@ -15,27 +15,28 @@ interface PrepareProps {
 }
 
 /**
- * The form to ask for codes. The parameter `all` of the address offers and ticks the `people`, or only the `members`, who
- * have not signed in yet.
+ * The form that requests sign-in codes. The address's parameter `all` narrows the list to those who have not signed in
+ * yet, and ticks them. With `all=people`, the list has officers and members' delegates. With `all=members`, it has only
+ * the delegates.
  */
 export function Prepare({ data, sheets }: PrepareProps) {
   const visit = useMemberVisit();
   const { t, address } = visit;
-  const ticked = address.searchParams.get('all');
-  const signedIn = new Set(data.signInProgress?.persons.map(({ id }) => id));
-  const offered = listPeopleNeedingCodes(visit, data, sheets).filter(
-    ({ isOfficer }) => ticked !== 'members' || !isOfficer,
+  const preselectedGroup = address.searchParams.get('all');
+  const signedInIds = new Set(data.signInProgress?.persons.map(({ id }) => id));
+  const candidates = listPeopleNeedingCodes(visit, data, sheets).filter(
+    ({ isOfficer }) => preselectedGroup !== 'members' || !isOfficer,
   );
-  const notSignedIn = offered.filter(({ id }) => !signedIn.has(id));
-  const rows = ticked ? notSignedIn : offered;
+  const candidatesNotSignedIn = candidates.filter(({ id }) => !signedInIds.has(id));
+  const rows = preselectedGroup ? candidatesNotSignedIn : candidates;
   return (
     <>
       <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
         <Search found={rows.length} />
-        {!ticked && notSignedIn.length > 0 && (
+        {!preselectedGroup && candidatesNotSignedIn.length > 0 && (
           <p>
             <a href={withParameter(visit, 'all', 'people')}>
-              {t('people.codes.selectLacking', { count: notSignedIn.length })}
+              {t('people.codes.selectLacking', { count: candidatesNotSignedIn.length })}
             </a>
           </p>
         )}
@@ -48,7 +49,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
           select={{
             name: 'personIds',
             value: (person) => person.id,
-            isTicked: ticked === 'people' || ticked === 'members',
+            isTicked: preselectedGroup === 'people' || preselectedGroup === 'members',
           }}
           form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
           buttons={
@@ -67,7 +68,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
               label: t('common.name'),
               value: 'name',
               note: (person) =>
-                joinWithCommas(person.description, signedIn.has(person.id) && t('people.codes.hasSignedIn')),
+                joinWithCommas(person.description, signedInIds.has(person.id) && t('people.codes.hasSignedIn')),
             },
           }}
         />
@@ -77,7 +78,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
   );
 }
 
-interface Choosable {
+interface Candidate {
   readonly id: string;
   readonly name: string;
   /** The person's role, or what tells the delegate of a member apart from others. */
@@ -85,14 +86,17 @@ interface Choosable {
   readonly isOfficer: boolean;
 }
 
-/** The people who will get a code, or have one that they have not used. */
+/**
+ * Lists the ids of the people on a sheet who wait for a code, or have an unused one. A sheet is one request for codes,
+ * and has no codes until it is approved.
+ */
 function listIdsWithCode({ codes, persons }: Sheet): string[] {
   if (!codes) return persons.map(({ id }) => id);
   return codes.filter(({ hasSignedIn }) => !hasSignedIn).flatMap(({ person }) => person?.id ?? []);
 }
 
 /** Officers and delegates of members, without the viewer and people who have a code already. */
-function listPeopleNeedingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
+function listPeopleNeedingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Candidate[] {
   const { t, format, who, address } = visit;
   const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(listIdsWithCode)]);
   // The API searches only among members. So the officers are shown only without a search.
@@ -105,7 +109,7 @@ function listPeopleNeedingCodes(visit: MemberVisit, data: Data, sheets: readonly
       isOfficer: false,
     })),
   );
-  const people: Choosable[] = [];
+  const people: Candidate[] = [];
   for (const { person, description, isOfficer } of [...officers, ...delegates]) {
     if (!person || excludedIds.has(person.id)) continue;
     people.push({ id: person.id, name: format.name(person), description, isOfficer });

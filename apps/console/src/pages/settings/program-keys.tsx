@@ -1,4 +1,4 @@
-// The keys with which other programs read the association's events.
+// The settings page for the keys with which other programs read the association's events.
 import { graphql, type ResultRow } from '../../api/graphql';
 import {
   Card,
@@ -39,7 +39,10 @@ type Key = ResultRow<typeof document, 'programKeys'>;
 
 const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE', 'NAMES'] as const;
 
-/** A key whose status has no tone has ended, and can't be revoked or resumed. */
+/**
+ * The colour of the badge for each status. The statuses that are missing here mean that the key has ended. So this
+ * table also tells which keys get buttons.
+ */
 const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 'wait', SUSPENDED: 'bad' };
 
 export async function programKeys(visit: MemberVisit): Promise<PageContent | undefined> {
@@ -63,6 +66,7 @@ export async function programKeys(visit: MemberVisit): Promise<PageContent | und
   );
 }
 
+/** Shows the secret of a key that was just created. */
 function Secret({ secret }: { readonly secret: string }) {
   const { t } = useVisit();
   return (
@@ -117,7 +121,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
   );
 }
 
-/** Revoking can't be undone, so it takes two clicks. */
+/** The buttons that resume and revoke a key. Revoking can't be undone, so its form is folded and takes two clicks. */
 function Actions({ of: { id, name, status } }: { readonly of: Key }) {
   const { t } = useVisit();
   const values = { programKeyId: id };

@@ -1,4 +1,5 @@
-// All rules of the association. Each says which of its changes wait for a second person.
+// The page with all rules of the association, such as limits, fees and deadlines. A coordinator can change them here.
+// The hint below each rule says which changes need a second person's approval.
 import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Form, Input, Notice } from '../../components';
@@ -66,8 +67,8 @@ const waitingDocument = graphql(
 type Rules = ResultField<typeof document, 'association'>['rules'];
 
 /**
- * Each rule has a kind of value, and a hint that says which changes one coordinator may make alone. For example,
- * "lower" means that lowering the value needs no second person.
+ * Each rule has a `kind` of value. `alone` names the hint that says which changes one coordinator may make alone. For
+ * example, "lower" means that lowering the value needs no second person.
  */
 const ruleDefinitions = {
   directAwardLimit: { kind: 'money', alone: 'lower' },
@@ -143,6 +144,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
 /** Shows a group of rules: as fields to a coordinator, and as text to everybody else. */
 function RuleCard({ group, currentRules }: { readonly group: Group; readonly currentRules: Rules }) {
   const visit = useMemberVisit();
+  // The rule `networkNames` is shown only if the association uses clusters, or if the rule differs from its default.
   const showsNetworkNames = uses(visit, 'clusters') || currentRules.networkNames === 'AGENTS_TOO';
   const shownRules = groups[group]
     .filter((name) => name !== 'networkNames' || showsNetworkNames)
@@ -166,12 +168,15 @@ function nameMonths(language: string): Record<string, string> {
   return names;
 }
 
-/** Builds a rule's label, its field and its text. An amount, a fee or a tax that is absent is zero. */
+/**
+ * Builds a rule's label, its form field, and its value as text. An amount or a share that is not set counts as zero,
+ * and a number that is not set counts as one.
+ */
 function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRules: Rules) {
   const { kind, alone: allowedAlone } = ruleDefinitions[name];
   const { currency } = orThrow(who.association, 'the association');
-  const present = currentRules[name] ?? (kind === 'number' ? 1 : '0');
-  const value = typeof present === 'object' ? present.amount : String(present);
+  const currentValue = currentRules[name] ?? (kind === 'number' ? 1 : '0');
+  const value = typeof currentValue === 'object' ? currentValue.amount : String(currentValue);
   const label = t(`change.field.${name}`);
   const props = { name, label, hint: t(`people.settings.alone.${allowedAlone}`), required: true };
   switch (kind) {
@@ -191,8 +196,8 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRu
     case 'choice': {
       const codes = name === 'disclosure' ? (['BANDED', 'OPEN'] as const) : (['BOOKKEEPERS', 'AGENTS_TOO'] as const);
       const options: Readonly<Record<string, string>> = t.labels('code', codes);
-      const chosen = currentRules[name] ? value : codes[0];
-      return { label, field: <Input {...props} options={options} value={chosen} />, text: options[chosen] };
+      const chosenCode = currentRules[name] ? value : codes[0];
+      return { label, field: <Input {...props} options={options} value={chosenCode} />, text: options[chosenCode] };
     }
   }
 }

@@ -1,4 +1,6 @@
-// All clusters side by side, and the strategy that adds up their figures.
+// The page that shows all clusters of the development programme side by side, and the programme's strategy. A target of
+// the strategy adds up a figure over the clusters that the strategy covers. A target's `value` is the figure to reach,
+// and `reached` is the figure so far.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Card, CheckboxList, Facts, FoldedForm, Input, Table } from '../../../components';
@@ -47,7 +49,7 @@ const document = graphql(`
   }
 `);
 
-/** Targets are costly, so they are asked for one cluster at a time. */
+/** A cluster's targets are costly to compute, so they are queried for one cluster at a time. */
 const targetsDocument = graphql(`
   query TargetsOfCluster($id: ID!) {
     cluster(id: $id) {
@@ -63,7 +65,9 @@ const targetsDocument = graphql(`
   }
 `);
 
-/** For any further cluster, the table only says that the targets are on its own page. */
+/**
+ * The table shows the targets of at most this many clusters. For further clusters, it refers to the cluster's own page.
+ */
 const mostClustersWithTargets = 30;
 
 type Strategy = ResultOf<typeof document>['programmeStrategy'];
@@ -78,9 +82,9 @@ function describeProgress(visit: MemberVisit, target: Target): string {
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const { t } = useMemberVisit();
-  // `KEPT` is a percentage, so it can't be added up over clusters.
-  const summable = [...computed.filter((indicator) => indicator !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
-  const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summable) };
+  // `KEPT` is the percentage of obligations that were met, so it can't be added up over clusters.
+  const summableIndicators = [...computed.filter((indicator) => indicator !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
+  const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summableIndicators) };
   return (
     <FoldedForm
       title={t(strategy ? 'programme.all.revise' : 'programme.all.write')}
@@ -112,6 +116,7 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
 export async function overviewPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, format, linkTo, query } = visit;
   const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document);
+  // `clusterSelection` is queried only as a test of rights. It is null unless the viewer has a role over all clusters.
   if (!clusterSelection) return undefined;
   const allClusters = clusters?.nodes ?? [];
   const targetsByCluster = new Map<string, readonly Target[]>();

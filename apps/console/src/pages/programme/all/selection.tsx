@@ -82,7 +82,8 @@ function Ranking(selection: Selection) {
     note: (candidate: Candidate) => findMark(candidate, name)?.source,
   }));
   const formatRankAndName = (candidate: Candidate) => `${candidate.rank}. ${requireCluster(candidate).name}`;
-  // The association names the criteria, so the download inserts their headings after the first of its fixed ones.
+  // This builds the ranking as a spreadsheet. The fixed headings don't include the criteria, since the association
+  // names those. So the criteria's headings are inserted after the first fixed heading.
   const sheet = () => ({
     name: t('programme.selection.ranking'),
     head: listHeadings(t, 'selection').toSpliced(1, 0, ...criterionColumns.map(({ label }) => label)),
