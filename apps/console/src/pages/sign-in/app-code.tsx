@@ -11,11 +11,11 @@ import type { Visit } from '../../visit';
  */
 export function appCodePage(visit: Visit, messages: MessageServer | undefined, form?: FormData): Response {
   const { t } = visit;
-  const to = form && readText(form, 'to');
-  if (to) messages?.sendCodes(to, '/');
+  const contact = form && readText(form, 'to');
+  if (contact) messages?.sendCodes(contact, '/');
   const content = (
     <>
-      {messages && to && (
+      {messages && contact && (
         <Notice tone="good" role="status">
           {t('signIn.app.sent')}
         </Notice>

@@ -3,7 +3,10 @@ import type { PageContent } from '../../frame';
 import { hasRoleOrOffice, type MemberVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 
-/** Stands in place of every page for a leader who has no firm of their own, until they choose whom they act for. */
+/**
+ * Returns a page that asks which firm the person wants to act for, or undefined if no choice is needed. It replaces the
+ * requested page for a person without a role who can act for firms, but has no firm of their own and has chosen none.
+ */
 export function choiceOfFirm(visit: MemberVisit, path: string[]): PageContent | undefined {
   const { t, format, who, firm, linkAs } = visit;
   const { me } = who;

@@ -11,19 +11,19 @@ import { withCookie } from '../../cookies/cookies';
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can
  * be entered in any order. A link or QR code contains one half. A code works once. Messengers open links for a preview,
- * so only the button uses the code.
+ * so opening a link must not use up the code. The person has to press the button.
  */
 export function signInPage({ t, address }: Visit, code = '', extraContent?: ComponentChildren): PageContent {
-  const then = address.searchParams.get('then');
-  const isWhole = code.length === 10;
+  const nextPath = address.searchParams.get('then');
+  const isWholeCode = code.length === 10;
   return withHeader(
     { title: t('signIn.title') },
     <>
       {extraContent}
       <Card>
         <form method="post" action="/enter" class="form">
-          {then && <input type="hidden" name="then" value={then} />}
-          {isWhole ? (
+          {nextPath && <input type="hidden" name="then" value={nextPath} />}
+          {isWholeCode ? (
             <>
               <input type="hidden" name="code" value={code} />
               <p>{t('signIn.linkReady')}</p>
@@ -56,8 +56,8 @@ export function signInPage({ t, address }: Visit, code = '', extraContent?: Comp
 const halfCookieSeconds = 32 * 86_400;
 
 /**
- * The page behind a link. The browser keeps the half in the first link, and the second link completes the code. Links
- * also say whose code it is, since several people may share a phone.
+ * Answers a link that contains half of a code. The half from the first link is stored in a cookie, and the second link
+ * completes the code. The parameter `of` says whose code it is, since several people may share a phone.
  */
 export function enterByLink(visit: Visit, cookies: string | null, half: string): Response {
   const owner = visit.address.searchParams.get('of') ?? '';
@@ -70,14 +70,14 @@ export function enterByLink(visit: Visit, cookies: string | null, half: string):
   return withCookie(page, `half-${owner}=${half}; Path=/enter; Max-Age=${halfCookieSeconds}; HttpOnly; SameSite=Lax`);
 }
 
-/** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */
+/** Signs in with the form's code, and redirects to the form's path `then` if that is within the association. */
 export async function signIn(visit: Visit, server: Server, form: FormData): Promise<Response> {
   const answer = await server.enter(readText(form, 'code'));
   if ('association' in answer) {
     const home = `/${answer.association}`;
-    const then = readText(form, 'then');
-    return sentTo(then.startsWith(`${home}/`) ? then : home);
+    const nextPath = readText(form, 'then');
+    return sentTo(nextPath.startsWith(`${home}/`) ? nextPath : home);
   }
-  const refused = { ...visit, refused: { form, reasons: [answer] } };
-  return renderPage(refused, { ...signInPage(refused), status: 422 });
+  const visitWithRefusal = { ...visit, refused: { form, reasons: [answer] } };
+  return renderPage(visitWithRefusal, { ...signInPage(visitWithRefusal), status: 422 });
 }

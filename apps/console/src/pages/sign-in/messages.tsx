@@ -15,9 +15,10 @@ const noCode = '';
 /** The answer to somebody who opens an association's page without being signed in. They can ask for a code. */
 export function askToSignIn(visit: Visit, messages: MessageServer | undefined): Response {
   const { pathname, search, searchParams } = visit.address;
-  // A text message has room for one link only, so the page behind it offers to stop messages.
+  // A text message has no room for a second link that stops messages, so this page offers that link. The parameter
+  // `text` has the token of the message's short link, `/-/<association>/<token>`.
   const token = searchParams.get('text');
-  const sendCode = messages && (
+  const codeRequestForm = messages && (
     <>
       <SendCode then={pathname + search} />
       {token && (
@@ -29,7 +30,7 @@ export function askToSignIn(visit: Visit, messages: MessageServer | undefined): 
       )}
     </>
   );
-  return renderPage(visit, { ...signInPage(visit, noCode, sendCode), status: 401 });
+  return renderPage(visit, { ...signInPage(visit, noCode, codeRequestForm), status: 401 });
 }
 
 /** Leads from the link in a text message to its page. A link that is too old leads to the home page. */
@@ -52,6 +53,7 @@ export const firstPage = (visit: Visit, messages: MessageServer | undefined): Re
     signInPage(visit, noCode, messages && <SendCode then={visit.address.searchParams.get('then') ?? '/'} />),
   );
 
+/** The form that asks for a sign-in code by message. `then` is the path to open after signing in. */
 function SendCode({ then }: { readonly then: string }) {
   const { address, t } = useVisit();
   const contact = address.searchParams.get('to');
@@ -73,8 +75,8 @@ function SendCode({ then }: { readonly then: string }) {
 }
 
 /**
- * Sends a code to the contact in the form. The answer is the same for an unknown contact. A cookie keeps the next page
- * for an hour.
+ * Sends a code to the contact in the form. The page looks the same if the contact is unknown. For an hour, the cookie
+ * `then` keeps the path to open after signing in.
  */
 export function sendRequestedCode(visit: Visit, messages: MessageServer, form: FormData): Response {
   const then = readText(form, 'then');
@@ -103,7 +105,8 @@ export function withNextPage(form: FormData, { headers }: Request): FormData {
  * `pageId` names the person and proves that the server issued the link.
  *
  * `stopped` lists the channels that are switched off: `PHONE`, `EMAIL`, both or none. Each button sends one such choice
- * together with the hour. The button of the present choice only saves another hour.
+ * together with the hour at which messages are sent. The button of the present choice is labelled "Save", because it
+ * can change only the hour.
  */
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
   const { t } = visit;
@@ -150,7 +153,7 @@ async function buildChoiceWithoutMails(messages: MessageServer, pageId: string) 
   return { stopped: [...stopped.filter((channel) => channel !== 'EMAIL'), 'EMAIL'] };
 }
 
-/** Undefined if the form has no choice that the page offers. An empty `stopped` means that no messages are stopped. */
+/** Reads the stopped channels and the hour from the form. Returns undefined for channels that the page never offers. */
 function readChoice(form: FormData, { t }: Visit) {
   const stopped = form.get('stopped');
   if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;

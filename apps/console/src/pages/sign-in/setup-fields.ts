@@ -23,9 +23,9 @@ export function readFounding(form: FormData): Founding {
   };
 }
 
-const samePerson = 'SAME_PERSON';
+const samePersonCode = 'SAME_PERSON';
 
-/** The end of a phone number is the same with and without its country code. */
+/** Makes contacts comparable. The last eight digits of a phone number are the same with or without a country code. */
 const normalizeContacts = ({ email, phone }: FirstOfficer) => ({
   email: email?.toLowerCase(),
   phone: phone?.replace(/\D/g, '').slice(-8),
@@ -38,15 +38,15 @@ const normalizeContacts = ({ email, phone }: FirstOfficer) => ({
 export function findMistakes({ coordinator, treasurer }: Founding): Refusal[] {
   const coordinatorContacts = normalizeContacts(coordinator);
   const treasurerContacts = normalizeContacts(treasurer);
-  const contacts = (['email', 'phone'] as const).filter(
+  const sharedContacts = (['email', 'phone'] as const).filter(
     (field) => coordinatorContacts[field] && coordinatorContacts[field] === treasurerContacts[field],
   );
-  const fields = isSameName(coordinator.name, treasurer.name) ? ['name', ...contacts] : contacts;
-  return fields.map((field) => ({ code: samePerson, message: '', path: `treasurer.${field}` }));
+  const fields = isSameName(coordinator.name, treasurer.name) ? ['name', ...sharedContacts] : sharedContacts;
+  return fields.map((field) => ({ code: samePersonCode, message: '', path: `treasurer.${field}` }));
 }
 
 /** The text for a mistake in each field, by the last part of the field's name. */
-const mistakes: Readonly<Record<string, Key>> = {
+const mistakeTextKeys: Readonly<Record<string, Key>> = {
   name: 'setup.mistake.name',
   currency: 'setup.mistake.currency',
   timeZone: 'setup.mistake.timeZone',
@@ -56,14 +56,14 @@ const mistakes: Readonly<Record<string, Key>> = {
 };
 
 /** Replaces the API's messages, which are written for programs, with one sentence for each field. */
-export const rewordRefusals = (visit: Visit, refused: readonly Refusal[]): Refusal[] =>
-  uniqBy(refused, ({ path }) => path).map((refusal) => rewordRefusal(visit, refusal));
+export const rewordRefusals = (visit: Visit, refusals: readonly Refusal[]): Refusal[] =>
+  uniqBy(refusals, ({ path }) => path).map((refusal) => rewordRefusal(visit, refusal));
 
 function rewordRefusal({ t }: Visit, refusal: Refusal): Refusal {
   // A path is a field of the association, such as "currency", or of an officer, such as "treasurer.email".
   const [section, field = section] = refusal.path?.split('.') ?? [];
   const samePersonKey = field === 'name' ? 'setup.mistake.samePerson' : 'setup.mistake.sameContact';
-  const key = refusal.code === samePerson ? samePersonKey : mistakes[field ?? ''];
+  const key = refusal.code === samePersonCode ? samePersonKey : mistakeTextKeys[field ?? ''];
   if (!key) return refusal;
   const about = section === 'coordinator' || section === 'treasurer' ? t(`setup.${section}`) : undefined;
   return { code: 'WRONG_FIELD', message: t(key), path: refusal.path ?? null, about };

@@ -14,7 +14,7 @@ function sortByLabel(options: readonly Option[], language: string): Record<strin
   return Object.fromEntries(sorted);
 }
 
-const currencies = memoize((language: string) => {
+const getCurrencyOptions = memoize((language: string) => {
   const names = new Intl.DisplayNames(language, { type: 'currency' });
   const codes = Intl.supportedValuesOf('currency').filter(isCurrency);
   const options = codes.map((code): Option => {
@@ -25,16 +25,16 @@ const currencies = memoize((language: string) => {
 });
 
 /** Time zones are named by their country. A city is named only where a country has several zones. */
-const timeZones = memoize((language: string) => {
+const getTimeZoneOptions = memoize((language: string) => {
   const names = new Intl.DisplayNames(language, { type: 'region' });
   const zones = Intl.supportedValuesOf('timeZone').flatMap((timeZone) => {
     const country = countryOf({ timeZone });
     return country ? [{ timeZone, country }] : [];
   });
-  const counts = countBy(zones, ({ country }) => country);
+  const zoneCountByCountry = countBy(zones, ({ country }) => country);
   const options = zones.map(({ timeZone, country }) => {
     const city = timeZone.replace(/.*\//, '').replaceAll('_', ' ');
-    const citySuffix = counts[country] === 1 ? '' : ` (${city})`;
+    const citySuffix = zoneCountByCountry[country] === 1 ? '' : ` (${city})`;
     return [timeZone, `${names.of(country)}${citySuffix}`] as const;
   });
   return { ...sortByLabel(options, language), UTC: 'UTC' };
@@ -58,7 +58,7 @@ export const setupForm = ({ t }: Visit): PageContent =>
 
 function Association() {
   const { t } = useVisit();
-  const toChoose = { blank: t('setup.choose'), required: true };
+  const requiredChoiceProps = { blank: t('setup.choose'), required: true };
   return (
     <Card title={t('setup.association')}>
       <div class="form">
@@ -67,15 +67,15 @@ function Association() {
           name="timeZone"
           label={t('setup.timeZone')}
           hint={t('setup.timeZoneHelp')}
-          options={timeZones(t.language)}
-          {...toChoose}
+          options={getTimeZoneOptions(t.language)}
+          {...requiredChoiceProps}
         />
         <Field
           name="currency"
           label={t('setup.currency')}
           hint={t('setup.currencyHelp')}
-          options={currencies(t.language)}
-          {...toChoose}
+          options={getCurrencyOptions(t.language)}
+          {...requiredChoiceProps}
         />
         <Field
           name="locale"
@@ -91,18 +91,18 @@ function Association() {
 
 function Officer({ role }: { readonly role: 'coordinator' | 'treasurer' }) {
   const { t } = useVisit();
-  // Each officer has a section of their own, so that a browser does not fill in both with the same person.
-  const field = (name: string, kind = name) => ({
+  // Each officer has a separate autocomplete section, so that a browser does not fill in the same person for both.
+  const fieldProps = (name: string, autocompleteToken = name) => ({
     name: `${role}.${name}`,
-    autocomplete: `section-${role} ${kind}`,
+    autocomplete: `section-${role} ${autocompleteToken}`,
     size: 32,
   });
   return (
     <Card title={t(`setup.${role}`)} note={t(`setup.${role}Help`)}>
       <div class="form" role="group" aria-label={t(`setup.${role}`)}>
-        <Field {...field('name')} label={t('setup.fullName')} required />
-        <Field {...field('email')} label={t('people.email')} hint={t('setup.contactHelp')} inputMode="email" />
-        <Field {...field('phone', 'tel')} label={t('people.phone')} type="tel" />
+        <Field {...fieldProps('name')} label={t('setup.fullName')} required />
+        <Field {...fieldProps('email')} label={t('people.email')} hint={t('setup.contactHelp')} inputMode="email" />
+        <Field {...fieldProps('phone', 'tel')} label={t('people.phone')} type="tel" />
       </div>
     </Card>
   );

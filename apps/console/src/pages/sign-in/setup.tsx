@@ -52,19 +52,23 @@ export async function setupPage(
   const state = await (form ? submit(setup, { secret, browser }, form) : setup.stateOf({ secret, browser }));
   const reasons = state.is === 'OPEN' ? state.refused : undefined;
   const shownVisit = form && reasons ? { ...visit, refused: { form, reasons: rewordRefusals(visit, reasons) } } : visit;
-  const secure = visit.address.protocol === 'https:' ? '; Secure' : '';
-  const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secure}`;
+  const secureAttribute = visit.address.protocol === 'https:' ? '; Secure' : '';
+  const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secureAttribute}`;
   return withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);
 }
 
 async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData): Promise<SetupState> {
   const founding = readFounding(form);
-  const refused = findMistakes(founding);
-  if (refused.length === 0) return setup.submit(visitor, founding);
+  const refusals = findMistakes(founding);
+  if (refusals.length === 0) return setup.submit(visitor, founding);
   const state = await setup.stateOf(visitor);
-  return state.is === 'OPEN' ? { ...state, refused } : state;
+  return state.is === 'OPEN' ? { ...state, refused: refusals } : state;
 }
 
+/**
+ * Chooses the page for the state of the setup. OPEN shows the form, and DONE shows the new officers' links. TAKEN means
+ * that an association exists already. In the remaining state, the link is wrong, has expired or was replaced.
+ */
 function buildPage(visit: Visit, state: SetupState): PageContent {
   const { t } = visit;
   if (state.is === 'OPEN') return { ...setupForm(visit), status: state.refused ? 422 : 200 };
@@ -102,7 +106,7 @@ interface SignInCardProps {
   readonly officer: Founded['officers'][number];
 }
 
-/** Offers both to send an officer's link and to sign in with it, since anybody may have filled in the form. */
+/** Shows an officer's sign-in link. The viewer may be that officer or not, so they can use the link or send it on. */
 function SignInCard({ association, officer }: SignInCardProps) {
   const { t, address } = useVisit();
   const { name, code, roles } = officer;

@@ -4,7 +4,10 @@ import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import type { Visit } from '../../visit';
 
-/** The answer to a form that was sent from another address. It leads to the same page at the right one. */
+/**
+ * The error page for a form that was sent from an address other than the server's `publicUrl`. It links to the same
+ * page at the public address. If the form had a whole sign-in code, the link contains that code.
+ */
 export function wrongAddress({ t, address }: Visit, publicUrl: string | undefined, form?: FormData): PageContent {
   const code = form ? readText(form, 'code').replace(/[^\dA-Z]/gi, '') : '';
   const isWholeCode = code.length === 10;

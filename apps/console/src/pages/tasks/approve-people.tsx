@@ -1,4 +1,4 @@
-// What one person entered about people, for the second person to check.
+// The approval cards for proposals about people, such as a new role. One person enters them, and another approves.
 import { orThrow } from '@jointly/kernel';
 import { partition } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
@@ -11,17 +11,18 @@ import type { Named } from '../../parts/pickers/parties';
 
 type PersonProposal = Proposal & {
   readonly person: Named | null;
+  /** How many proposals were entered from the same signed paper, and how many of them are undecided. */
   readonly samePaper: { readonly total: number; readonly open: number } | null;
 };
 
-const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
+const kindsAboutPeople = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
 
 export const isAboutPerson = ({ kind }: Pick<Proposal, 'kind'>): boolean =>
-  kinds.some((personKind) => personKind === kind);
+  kindsAboutPeople.some((personKind) => personKind === kind);
 
 interface PeopleProps {
   readonly proposals: readonly PersonProposal[];
-  /** The codes that people got or will get. */
+  /** Each sheet lists people who have got a sign-in code or will get one. */
   readonly sheets: readonly Sheet[];
 }
 
@@ -31,10 +32,10 @@ export function ApprovePeople({ proposals, sheets }: PeopleProps) {
   const { t } = visit;
   return groupEnteredTogether(proposals).map((group) => {
     const first = orThrow(group[0], 'the first proposal of a group');
-    const kind = first.kind as (typeof kinds)[number];
-    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;
+    const kind = first.kind as (typeof kindsAboutPeople)[number];
+    const codesForm = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;
     return group.length === 1 ? (
-      <ApprovalCard proposal={first} aside={codes} />
+      <ApprovalCard proposal={first} aside={codesForm} />
     ) : (
       <ApproveTogether
         all={putOwnHandoverLast(visit, group)}
@@ -42,7 +43,7 @@ export function ApprovePeople({ proposals, sheets }: PeopleProps) {
         progress={unlessWithheld(() => first.samePaper)}
         nameOf={(proposal) => (proposal.person ?? proposal.supplier ?? proposal.enterprise)?.name}
       >
-        {codes}
+        {codesForm}
       </ApproveTogether>
     );
   });
@@ -61,19 +62,19 @@ function putOwnHandoverLast({ who }: MemberVisit, proposals: readonly PersonProp
 
 /**
  * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
- * An officer whose role passes to the new one can't do this any more after the confirmation.
+ * An officer who hands over their role can't send a half once the handover is confirmed.
  */
 function CodesFirst({ proposals, sheets }: PeopleProps) {
   const { t, format, linkTo } = useMemberVisit();
   const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
   const newOfficers = proposals.flatMap(({ person }) => person ?? []);
-  const people = newOfficers.filter(({ id }) => !peopleWithCode.has(id));
-  if (people.length === 0) return null;
+  const officersWithoutCode = newOfficers.filter(({ id }) => !peopleWithCode.has(id));
+  if (officersWithoutCode.length === 0) return null;
   const isHandover = proposals.some(({ changes }) => changes?.some(({ field }) => field === 'predecessorId'));
-  const names = format.list(people.map(format.name));
+  const names = format.list(officersWithoutCode.map(format.name));
   return (
     <Form mutation="prepareSignInSheet" then={linkTo('people', 'codes')} submit={t('people.codes.submit')} look="plain">
-      {people.map(({ id }) => (
+      {officersWithoutCode.map(({ id }) => (
         <Hidden values={{ personIds: id }} />
       ))}
       <small>{t(isHandover ? 'people.confirm.codeFirst' : 'people.confirm.codeNeeded', { names })}</small>

@@ -1,4 +1,4 @@
-// Requests that no longer wait, the latest first.
+// The table of requests for approval that were accepted, rejected or withdrawn, or have lapsed, the latest first.
 import { graphql } from '../../api/graphql';
 import { loadPage, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';

@@ -82,7 +82,10 @@ const maxNamedApprovers = 5;
 
 export const tasks = route({ '': ownTasksPage, done: decidedPage, others: othersTasksPage });
 
-/** A role or a mandate that can only be rejected has a card of its own, which says why. */
+/**
+ * Whether a proposal is about a person and can be approved. An `obstacle` is the reason why a proposal can't be
+ * approved. Such a proposal gets a separate card, which shows the reason.
+ */
 const isPersonToApprove = (proposal: Proposal) => isAboutPerson(proposal) && !proposal.obstacle;
 
 /** The number of the viewer's own entries on earlier pages, from the address. It is 0 without a valid number. */
@@ -95,14 +98,14 @@ interface TaskCounts {
   readonly approvals: readonly Proposal[];
   readonly otherTasks: number;
   /** Whether more proposals may wait than the API has listed. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** Says how many approvals and other tasks wait for the viewer. */
-function summarise({ t }: MemberVisit, { approvals, otherTasks, isCut }: TaskCounts): string {
+function summarise({ t }: MemberVisit, { approvals, otherTasks, isTruncated }: TaskCounts): string {
   if (approvals.length === 0) return t('tasks.count', { count: otherTasks });
-  if (!isCut) return t('tasks.summary', { approvals: approvals.length, others: otherTasks });
-  // Each proposal knows how many from the same paper are open, and that can be more than are listed.
+  if (!isTruncated) return t('tasks.summary', { approvals: approvals.length, others: otherTasks });
+  // `samePaper.open` counts the undecided proposals from one signed paper, including those that the API did not list.
   const openByPaper = approvals.map((proposal) => unlessWithheld(() => proposal.samePaper)?.open ?? 0);
   return t('tasks.summaryAtLeast', { approvals: Math.max(approvals.length, ...openByPaper), others: otherTasks });
 }
@@ -117,15 +120,15 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const sheets = signInSheets ?? [];
   const skip = readSkippedEntries(visit);
   const entries = await loadOwnEntries(visit, { skip });
-  const isCut = proposals?.length === maxProposals;
+  const isTruncated = proposals?.length === maxProposals;
   const body = (
     <>
-      <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isCut })} />
+      <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
       <ApprovePeople proposals={approvals.filter(isPersonToApprove)} sheets={sheets} />
       <ApproveCodes all={approvals} sheets={sheets} />
       <ProposalsToDecide
         all={approvals.filter((proposal) => !isPersonToApprove(proposal) && proposal.kind !== 'SIGN_IN')}
-        asideOf={(proposal) => <About proposal={proposal} waiting={waiting} />}
+        asideOf={(proposal) => <ProposalContext proposal={proposal} waiting={waiting} />}
       />
       {(toDos.length > 0 || approvals.length === 0) && (
         <Card title={approvals.length > 0 && t('tasks.others')} isFlush>
@@ -141,13 +144,14 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
 async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { stuck, proposals } = await visit.query(othersDocument);
-  // `stuck` has only the tasks of officers. Requests that wait for nobody, or for a member's contact person, are shown
-  // as notices above them.
+  // `stuck` lists the tasks of other officers that are overdue or have no deadline. It lacks the requests that nobody
+  // can approve, and those that wait for a member's contact person. These are shown as notices above the tasks.
   const listedIds = new Set(stuck?.map(({ subject }) => subject?.id));
   // Requests that wait for the viewer are on the viewer's own list.
   listedIds.add(visit.who.me?.person?.id);
   const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor }) => {
     const isListedElsewhere = listedIds.has(id) || waitsFor.some((person) => listedIds.has(person.id));
+    // `noApprover` is a message if nobody can approve the request, and null otherwise.
     return noApprover ?? (waitsFor.length > 0 && !isListedElsewhere);
   });
   const othersTasks = listOthersTasks(visit, stuck);
@@ -207,13 +211,13 @@ function Header({ note }: { readonly note: string }) {
   );
 }
 
-interface AboutProps {
+interface ProposalContextProps {
   readonly proposal: Proposal;
   readonly waiting: readonly Waiting[];
 }
 
-/** A link to the joint action, and how the supplier did before. */
-function About({ proposal, waiting }: AboutProps) {
+/** Shows a link to a proposal's joint action, and the record of its supplier. `waiting` has the viewer's tasks. */
+function ProposalContext({ proposal, waiting }: ProposalContextProps) {
   const { t, linkTo } = useMemberVisit();
   const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
   const path = task?.__typename === 'Proposal' ? getDecisionPath(task) : [];

@@ -33,7 +33,7 @@ export function listOthersTasks(visit: MemberVisit, tasks: readonly ResultOf<typ
   const groups = groupBy(rows, ({ title, href, persons }) => JSON.stringify([title, href, persons]));
   return [...groups.values()].map((group) => {
     const firstTask = orThrow(group[0], 'the first task of a group');
-    // Given a whole group, it merges the tasks and adds their number.
+    // Given all tasks of a group, `listToDos` merges them into one entry whose title has their number.
     const [mergedToDo] = listToDos(visit, group);
     const row = { ...firstTask, ...mergedToDo };
     // Only people who keep the accounts can open the pages on which payments are entered and years are closed.

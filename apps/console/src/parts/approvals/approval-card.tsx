@@ -11,9 +11,9 @@ import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from 
 
 /**
  * The possible titles for each kind of question. A title is the text `approval.ask.<name>`, and is listed with the
- * fields that it states. The first title for whose fields the proposal has values is used.
+ * fields whose values appear in it. The first title is used whose fields all have a value in the proposal.
  */
-const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
+const titlesByQuestion: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
   AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
   BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
   BOOKING: { booking: ['enterpriseId'] },
@@ -47,10 +47,11 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
 const isDearer = (changes: readonly Change[]): boolean =>
   Number(getNewValue(changes, 'difference')[0]?.money?.amount) > 0;
 
+/** Returns the card's title, and as `stated` the fields whose values appear in the title and need no repeating. */
 function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
-  for (const [name, stated] of Object.entries(questions[question] ?? {})) {
+  for (const [name, stated] of Object.entries(titlesByQuestion[question] ?? {})) {
     const values = stated.map((field) => [field, valuesInWords(visit, field, getNewValue(changes, field))] as const);
     if (values.some(([, words]) => !words)) continue;
     if (name === 'dearer' && !isDearer(changes)) continue;
@@ -60,7 +61,10 @@ function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: 
   return { title: visit.t(`approval.question.${question}`), stated: [] };
 }
 
-/** Whether it is a term of an agreement or a booking rule that stays as it is. A list stays only if all its rows do. */
+/**
+ * Whether a change is an agreement's term or a booking rule whose value stays the same. A list has one change for each
+ * row, and counts as unchanged only if all its rows are.
+ */
 function isUnchangedTerm({ field }: Change, changes: readonly Change[]): boolean {
   if (!field.startsWith('terms.') && !field.startsWith('rules.')) return false;
   const rows = changes.filter((change) => change.field === field);
@@ -76,9 +80,10 @@ interface CardProps {
 export function ApprovalCard({ proposal, aside }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
+  // An `obstacle` is the reason why the proposal can't be approved at present.
   const { kind, amount, changes, obstacle, warnings = [] } = proposal;
   const { title, stated } = buildTitle(visit, proposal);
-  const number = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
+  const invoiceNumber = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   return (
@@ -89,7 +94,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
       pricesOf={['BASELINE', 'AWARD', 'BUDGET'].includes(kind) ? getAction(proposal)?.id : undefined}
       isImpossible={Boolean(obstacle)}
       isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
-      {...(number && { paper: t('approval.invoicePaper', { number }) })}
+      {...(invoiceNumber && { paper: t('approval.invoicePaper', { number: invoiceNumber }) })}
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
       {obstacle && (

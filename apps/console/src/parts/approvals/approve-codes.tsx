@@ -5,7 +5,10 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Changes } from './changes';
 import type { Proposal } from './decisions';
 
-/** People who will get a code each, and the viewer's half of every code. */
+/**
+ * A sign-in sheet lists people who each get a code to sign in. Two officers each hand out one half of every code.
+ * `half` is the half that the viewer hands out.
+ */
 export const sheetFields = graphql(`
   fragment SheetFields on SignInSheet {
     id
@@ -59,7 +62,7 @@ interface ApproveCodesProps {
   readonly sheets: readonly Sheet[];
 }
 
-/** Codes that another person asked for. The viewer checks who will get one, approves, and sends the other halves. */
+/** Shows a card for each request for sign-in codes. After approving, the viewer goes on to send their halves. */
 export function ApproveCodes({ all: proposals, sheets }: ApproveCodesProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
@@ -82,13 +85,13 @@ export function ApproveCodes({ all: proposals, sheets }: ApproveCodesProps) {
   });
 }
 
-/** A warning about telephone numbers that no second person has checked. It names the people, unless it is about all. */
+/** Warns of phone numbers that no second person has checked. It names the people, unless all numbers are unchecked. */
 function warnOfUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string | undefined {
-  const withPhone = persons.filter(({ phone }) => phone);
-  const unchecked = withPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
-  if (unchecked.length === 0) return undefined;
-  const names = format.list(unchecked.map(format.name));
-  return unchecked.length === withPhone.length
+  const peopleWithPhone = persons.filter(({ phone }) => phone);
+  const uncheckedPeople = peopleWithPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
+  if (uncheckedPeople.length === 0) return undefined;
+  const names = format.list(uncheckedPeople.map(format.name));
+  return uncheckedPeople.length === peopleWithPhone.length
     ? t('people.uncheckedContact')
     : t('people.uncheckedContactOf', { names });
 }

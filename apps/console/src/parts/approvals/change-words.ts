@@ -1,4 +1,6 @@
-// Puts the fields and values of a proposal's changes into words.
+// Puts the fields and values of a proposal's changes into words. A change has a field's values `before` and `after`.
+// A list, such as the lines of an invoice, has one change for each row. The values of such a change are the row's
+// cells, and each cell has a field name of its own.
 import { groupBy } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultRow } from '../../api/graphql';
@@ -63,7 +65,7 @@ export const getLabel = ({ t }: Visit, { field, label }: Pick<Value, 'field' | '
   t.optional(`change.field.${field.split('.').at(-1)}`) ??
   label;
 
-/** A code that means something else in one field has a text for that field. */
+/** Translates a code, such as an enum's value. A text for the code in this field is preferred to its general text. */
 const codeInWords = ({ t }: Visit, field: string, code: string): string =>
   t.optional(`code.${field}.${code}`) ?? t.optional(`code.${code}`) ?? code.toLowerCase().replaceAll('_', ' ');
 
@@ -74,16 +76,16 @@ const partyFieldPattern = /(person|enterprise|supplier|buyer|predecessor|holder|
 const deadlineFieldPattern =
   /(^|[._])(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
 
-/** Digits that name something are no figure: the invoice 008812 is not 8,812. */
+/** Matches the fields whose digits must not be formatted as a number: the invoice 008812 is not 8,812. */
 const nameFieldPattern = /(number|reference|article|code|title|name)$/i;
 
-/** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
+/** Formats a moment. Midnight is written as the day that begins then or, for a deadline, as the day that ends then. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
   if (!format.isMidnight(at)) return format.dayAndTime(at);
   return deadlineFieldPattern.test(field) ? format.lastDay(at) : format.day(at);
 }
 
-/** Returns undefined for a reference to something without a name, since an id says nothing to people. */
+/** Formats one value by its type. Returns undefined for a reference to a nameless thing, as ids don't help people. */
 export function valueInWords(visit: Visit, value: Value): string | undefined {
   const { t, format } = visit;
   const { field, type, text, at, money, unitPrice, quantity } = value;
@@ -108,7 +110,10 @@ export function valuesInWords(visit: Visit, field: string, values: readonly Valu
   return joinWithCommas(...parts);
 }
 
-/** An article reads as "Flour (F1)", and as "Flour" for members. Its quantity has its unit. */
+/**
+ * Merges the cells of a row about an article. The code and the name become "Flour (F1)", or only "Flour" for members.
+ * The quantity and the unit become one cell too. Any other row is returned unchanged.
+ */
 function withArticle(visit: Visit, row: readonly Value[]): Value[] {
   const findText = (fieldName: string) => row.find(({ field }) => field === fieldName)?.text;
   const code = findText('article');
@@ -125,7 +130,10 @@ function withArticle(visit: Visit, row: readonly Value[]): Value[] {
     });
 }
 
-/** "Payment received in cash" stands for the kind, the direction and the account of an entry. */
+/**
+ * Replaces the three changes `kind`, `direction` and `through` of a bookkeeping entry with one change, `entry`, such as
+ * "Payment received in cash". The changes stay as they are if there is no text for their combination.
+ */
 function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Change[] {
   const parts = ['kind', 'direction', 'through'].map((name) => changes.find(({ field }) => field === name));
   const [kind] = parts;
@@ -139,7 +147,7 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   return [name, ...changes.filter((change) => !parts.includes(change))];
 }
 
-/** A time reads "From" and then "Until", with nothing between them. */
+/** Moves the end of a period directly behind its start, so that the reader sees "From" and then "Until". */
 function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   const start = changes.find(({ field }) => field === 'start' || field === 'startsAt');
   const end = changes.find(({ field }) => field === 'end' || field === 'endsAt');
@@ -149,7 +157,7 @@ function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   return changes.filter((change) => change !== end).flatMap((change) => (change === start ? [from, end] : change));
 }
 
-/** The address and the hash of a paper tell a reader nothing. Its page links to the paper. */
+/** Whether a change is the address or the hash of an attached paper. These are hidden, as the page links the paper. */
 const isPartOfPaper = ({ field }: Change): boolean => /\bevidence\.(sha256|uri)$/.test(field);
 
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */

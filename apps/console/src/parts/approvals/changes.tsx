@@ -1,4 +1,6 @@
-// What a proposal changes. Every page on which somebody decides shows this list whole.
+// Shows what a proposal changes. Every page on which somebody decides shows all changes.
+// A change has a field's values `before` and `after`. A list, such as the lines of an invoice, has one change for each
+// row, whose values are the row's cells.
 import { compact } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { Badge, BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
@@ -23,8 +25,8 @@ interface ChangesProps {
 }
 
 /**
- * Each field that takes effect: first what is replaced, then warnings, then what is new. Lists of rows are tables.
- * `stated` are the fields whose new values the heading above has already.
+ * Shows all changes: first the replaced values, then warnings, then new values, and then a table for each list.
+ * `stated` names the fields whose new values already appear in the heading above.
  */
 export function Changes({ of: proposal, stated = [] }: ChangesProps) {
   const visit = useVisit();
@@ -32,23 +34,23 @@ export function Changes({ of: proposal, stated = [] }: ChangesProps) {
   const groups = groupByField(combineChanges(visit, proposal.changes));
   const singleValues = groups.filter((group) => !isList(group)).flat();
   const comparison = findComparison(visit, singleValues);
-  const uncompared = singleValues.filter((change) => !comparison?.shows.includes(change));
+  const otherChanges = singleValues.filter((change) => !comparison?.shows.includes(change));
   const chooseOldLabel = (change: Change) => getOldLabel(change, singleValues);
-  const replaced = uncompared.filter(
+  const replacements = otherChanges.filter(
     (change) => chooseOldLabel(change) === 'change.before' && isReplaced(visit, change),
   );
-  const warned = uncompared.filter((change) => hasOnlyWarnings(visit, change));
+  const warningChanges = otherChanges.filter((change) => hasOnlyWarnings(visit, change));
   const isInHeading = (change: Change) => stated.includes(change.field) && !isReplaced(visit, change);
-  const facts = uncompared.filter(
-    (change) => !replaced.includes(change) && !warned.includes(change) && !isInHeading(change),
+  const facts = otherChanges.filter(
+    (change) => !replacements.includes(change) && !warningChanges.includes(change) && !isInHeading(change),
   );
   return (
     <>
       {comparison && <BeforeAndAfter {...comparison} />}
-      {replaced.map((change) => (
+      {replacements.map((change) => (
         <BeforeAndAfter {...describeSides(visit, change)} isSmall />
       ))}
-      {warned.length > 0 && <Checks of={warned.flatMap((change) => listWarnings(visit, change))} />}
+      {warningChanges.length > 0 && <Checks of={warningChanges.flatMap((change) => listWarnings(visit, change))} />}
       {facts.length > 0 && (
         <Facts of={facts.map((fact) => [getLabel(visit, fact), showOldAndNew(visit, fact, chooseOldLabel(fact))])} />
       )}
@@ -97,13 +99,13 @@ type Sides = Pick<Change, 'field' | 'before' | 'after'>;
 /** The key of the text that introduces an old value. */
 type OldLabel = 'change.before' | 'change.agreed';
 
-/** The lines and the freight of an invoice replace nothing. They stand beside what was agreed. */
+/** Chooses the label of a `before` value. For an invoice's lines and freight, that value is what was agreed. */
 function getOldLabel({ field }: Change, changes: readonly Change[]): OldLabel {
   const isBesideAgreed = ['lines', 'freight'].includes(field) && changes.some((change) => change.field === 'agreed');
   return isBesideAgreed ? 'change.agreed' : 'change.before';
 }
 
-/** Of what was agreed, only the parts from which the line differs are worth reading. */
+/** Removes the agreed values that an invoice's line matches, so that only the differences are shown. */
 function withoutAgreedParts(visit: Visit, change: Change): Change {
   const isKept = (old: Value) =>
     change.after.some((value) => value.field === old.field && valueInWords(visit, value) === valueInWords(visit, old));
@@ -134,7 +136,7 @@ function listWarnings({ t }: Visit, { field, after }: Change) {
 const hasOnlyWarnings = (visit: Visit, change: Change): boolean =>
   change.after.length > 0 && listWarnings(visit, change).length === change.after.length;
 
-/** Returns undefined if there is nothing to read on either side. */
+/** Shows the new value, followed by the old value if that differs. Returns undefined if both are empty. */
 function showOldAndNew(visit: Visit, change: Sides, oldLabel: OldLabel) {
   const after = inWords(visit, change);
   if (!isReplaced(visit, change)) return after || undefined;
@@ -151,33 +153,42 @@ const describeSides = (visit: Visit, change: Change) =>
     after: [visit.t('change.proposed'), inWords(visit, change) || visit.t('change.none')],
   }) as const;
 
-/** The figure that the decision is about: a sum beside what was agreed, or the only amount that is replaced. */
+/**
+ * Finds the two figures to highlight side by side, if there are any. For an invoice, these are the agreed and the
+ * invoiced sum. Otherwise they are the old and the new amount, if one amount is all that the proposal replaces.
+ * `shows` lists the changes that the comparison covers.
+ */
 function findComparison(visit: Visit, changes: readonly Change[]) {
-  const labelled = (change: Change) => [getLabel(visit, change), inWords(visit, change)] as const;
+  const toLabelAndValue = (change: Change) => [getLabel(visit, change), inWords(visit, change)] as const;
   const findNew = (name: string) => changes.find(({ field, before }) => field === name && before.length === 0);
   const agreed = findNew('agreed');
   const invoiced = findNew('invoiced');
   const difference = findNew('difference');
   if (agreed && invoiced && difference) {
     const shows = [agreed, invoiced, difference];
-    return { shows, before: labelled(agreed), after: labelled(invoiced), difference: labelled(difference) };
+    return {
+      shows,
+      before: toLabelAndValue(agreed),
+      after: toLabelAndValue(invoiced),
+      difference: toLabelAndValue(difference),
+    };
   }
-  const replaced = changes.filter((change) => isReplaced(visit, change));
-  const [replacement] = replaced;
-  if (agreed || !replacement || replaced.length > 1) return undefined;
+  const replacements = changes.filter((change) => isReplaced(visit, change));
+  const [replacement] = replacements;
+  if (agreed || !replacement || replacements.length > 1) return undefined;
   const isSingleAmount = replacement.after.length === 1 && replacement.after.every(({ money }) => money);
-  return isSingleAmount ? { shows: replaced, ...describeSides(visit, replacement) } : undefined;
+  return isSingleAmount ? { shows: replacements, ...describeSides(visit, replacement) } : undefined;
 }
 
 /** A field that is a list of rows, such as the lines of an invoice. Only a very long one has pages. */
 function Rows({ rows, oldLabel }: { readonly rows: FieldGroup<Change>; readonly oldLabel: OldLabel }) {
   const visit = useVisit();
   const buildColumn = (part: Value, { isFirst }: { readonly isFirst: boolean }): Column<Change> => {
-    const ofPart = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
+    const valuesInColumn = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
     return {
       label: getLabel(visit, part),
       cell: ({ before, after }) => {
-        const sides = { field: part.field, before: ofPart(before), after: ofPart(after) };
+        const sides = { field: part.field, before: valuesInColumn(before), after: valuesInColumn(after) };
         if (after.length > 0 || oldLabel === 'change.agreed') return showOldAndNew(visit, sides, oldLabel);
         return (
           <>

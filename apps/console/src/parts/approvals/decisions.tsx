@@ -43,7 +43,7 @@ export function RejectForm({ id, title, button, children }: RejectProps) {
   );
 }
 
-type Listed = Pick<Proposal, 'id' | 'proposedAt' | 'proposedBy' | 'evidence' | 'changes'>;
+type ListedProposal = Pick<Proposal, 'id' | 'proposedAt' | 'proposedBy' | 'evidence' | 'changes'>;
 
 interface TogetherProps<Item> {
   readonly all: readonly Item[];
@@ -51,14 +51,17 @@ interface TogetherProps<Item> {
   readonly nameOf: (proposal: Item) => string | null | undefined;
   /** Below a name, such as the member's record. */
   readonly noteOf?: (proposal: Item) => ComponentChildren;
-  /** All proposals from the same list. A long one is shown in parts. */
+  /** The numbers of all and of undecided proposals from the same signed list. A long list is shown in parts. */
   readonly progress?: ProgressProps['of'] | null | undefined;
-  /** Above the table, such as a link to what it is about. */
+  /** Content above the table, such as a link to the joint action. */
   readonly children?: ComponentChildren;
 }
 
-/** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
-export function ApproveTogether<Item extends Listed>({
+/**
+ * A table of the proposals that one person entered from one signed list. The viewer compares the rows with that list,
+ * and approves all ticked rows at once. Each ticked row is sent as one element of the mutation's `decisions`.
+ */
+export function ApproveTogether<Item extends ListedProposal>({
   all: proposals,
   title,
   progress,
@@ -68,12 +71,12 @@ export function ApproveTogether<Item extends Listed>({
   const { t, format } = useVisit();
   const formatName = (proposal: Item) => format.name(props.nameOf(proposal));
   const { proposedBy, proposedAt, evidence } = orThrow(proposals[0], 'the first proposal of the list');
-  const from = t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) });
+  const byline = t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) });
   const names = Object.fromEntries(proposals.map((proposal) => [proposal.id, formatName(proposal)]));
   return (
     <Card
       title={title}
-      note={from}
+      note={byline}
       action={
         <Row>
           {children}
@@ -87,7 +90,7 @@ export function ApproveTogether<Item extends Listed>({
         </RejectForm>
       }
     >
-      {progress && progress.total > proposals.length && <Progress of={progress} shown={proposals.length} />}
+      {progress && progress.total > proposals.length && <Progress of={progress} shownCount={proposals.length} />}
       <Table
         name={title}
         rows={proposals}
@@ -107,16 +110,16 @@ export function ApproveTogether<Item extends Listed>({
 
 interface ProgressProps {
   readonly of: { readonly total: number; readonly open: number };
-  readonly shown: number;
+  readonly shownCount: number;
 }
 
-function Progress({ of: { total, open }, shown }: ProgressProps) {
+function Progress({ of: { total, open }, shownCount }: ProgressProps) {
   const { t } = useVisit();
   return (
     <div class="body stack tight">
       <b>{t('approval.progress', { done: total - open, total })}</b>
       <Meter value={total - open} of={total} isThick />
-      {open > shown && <small>{t('approval.moreFollow', { count: open - shown })}</small>}
+      {open > shownCount && <small>{t('approval.moreFollow', { count: open - shownCount })}</small>}
     </div>
   );
 }
@@ -135,15 +138,15 @@ interface DecisionsProps<Item> {
 }
 
 /**
- * The proposals that wait for the viewer: who asks, all that takes effect, and the papers. A proposal of the kind WORD
- * is a member's answer or a supplier's bid that was recorded from a signed paper. The viewer's own waiting entries
- * about the same joint action follow.
+ * Shows the proposals that wait for the viewer's decision, followed by the viewer's own entries that wait for others.
+ * A proposal of the kind WORD is a member's answer or a supplier's bid that was recorded from a signed paper. Several
+ * such proposals from one paper share a table. Every other proposal gets a card of its own.
  */
 export function ProposalsToDecide<Item extends Proposal>({ all: proposals, asideOf }: DecisionsProps<Item>) {
   const { t } = useVisit();
-  const fromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
-  const lists = groupEnteredTogether(fromPapers).filter((list) => list.length > 1);
-  const inLists = new Set(lists.flat());
+  const proposalsFromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
+  const lists = groupEnteredTogether(proposalsFromPapers).filter((list) => list.length > 1);
+  const proposalsInLists = new Set(lists.flat());
   return (
     <>
       {lists.map((list) => (
@@ -157,7 +160,8 @@ export function ProposalsToDecide<Item extends Proposal>({ all: proposals, aside
         </ApproveTogether>
       ))}
       {proposals.map(
-        (proposal) => !inLists.has(proposal) && <ApprovalCard proposal={proposal} aside={asideOf?.(proposal)} />,
+        (proposal) =>
+          !proposalsInLists.has(proposal) && <ApprovalCard proposal={proposal} aside={asideOf?.(proposal)} />,
       )}
       <OwnEntriesHere />
     </>

@@ -65,12 +65,13 @@ export const findingFields = graphql(`
 `);
 export type Finding = ResultOf<typeof findingFields>;
 
-/** A warning to people who approve has only some of the fields. */
+/** A finding, or a warning before an approval. A warning has only some of a finding's fields. */
 type Figures = Pick<Finding, 'rule' | 'variant'> &
   Partial<Omit<Finding, 'parts'>> & {
     readonly parts: readonly { readonly title: string }[];
   };
 
+/** Formats the old or new value of a changed setting. The finding's `subject` names the setting. */
 function ruleValueInWords({ t, format }: Visit, { rule, subject }: Figures, value: string | null | undefined): string {
   if (rule === 'PAY_TO_CHANGED') return value ?? '';
   if (!value || (subject === 'sealedBidsAbove' && Number(value) === 0)) return t('change.none');
@@ -81,7 +82,7 @@ function ruleValueInWords({ t, format }: Visit, { rule, subject }: Figures, valu
 /** Rounds more than three days to whole days. */
 const roundHours = (hours: number): number => (hours > 72 ? 24 * Math.round(hours / 24) : hours);
 
-/** Each rule has one sentence, which uses only some of these values. */
+/** Puts a finding into words. Each audit rule has one sentence, which uses only some of the values prepared here. */
 export function findingInWords(visit: Visit, finding: Figures): string {
   const { t, format } = visit;
   const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;

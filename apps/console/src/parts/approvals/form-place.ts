@@ -44,14 +44,16 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The address of the form, filled in with the entry. Undefined if its place is not known, and for a correction: this form
- * would enter a second record. A correction is entered again on the row of what it corrects.
+ * Returns the address of the entry's form. The parameter `again` makes the page fill the form with the entry's values.
+ * Returns undefined if the form is not listed above. It does so for a correction too, because the ordinary form would
+ * add a second record. A correction is entered again on the row of the record that it corrects.
  */
 export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
   if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
   const actionPath = getDecisionPath(entry);
   const pathBelowAction = formsOfActions[mutation];
+  // A proposal without a joint action has the path `['tasks']`.
   const isInAction = pathBelowAction && actionPath.length > 1;
   const path = isInAction ? [...actionPath, ...pathBelowAction] : formsOfAssociation[mutation];
   if (!path) return undefined;

@@ -28,8 +28,8 @@ export type OwnEntry = ResultRow<typeof document, 'proposals'>;
 export const entriesPerPage = 20;
 
 /** Loads the newest entries first. It asks for one more than a page shows, to find out whether there are older ones. */
-export async function loadOwnEntries(visit: MemberVisit, only: { readonly about?: string; readonly skip?: number }) {
-  return (await visit.query(document, { ...only, first: entriesPerPage + 1 })).proposals ?? [];
+export async function loadOwnEntries(visit: MemberVisit, filter: { readonly about?: string; readonly skip?: number }) {
+  return (await visit.query(document, { ...filter, first: entriesPerPage + 1 })).proposals ?? [];
 }
 
 const draftDocument = graphql(
@@ -57,8 +57,8 @@ const draftDocument = graphql(
   `,
   [valueFields],
 );
-type Entered = Extract<ResultOf<typeof draftDocument>['node'], { __typename: 'Proposal' }>;
-type EnteredValue = NonNullable<Entered['changes']>[number]['after'][number];
+type EnteredProposal = Extract<ResultOf<typeof draftDocument>['node'], { __typename: 'Proposal' }>;
+type EnteredValue = NonNullable<EnteredProposal['changes']>[number]['after'][number];
 
 const toFormValue = ({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) =>
   type === 'REFERENCE' ? subject?.id : (money ?? unitPrice ?? quantity ?? at ?? text);
@@ -67,7 +67,7 @@ const toFormValue = ({ type, text, at, money, unitPrice, quantity, subject }: En
 const freeLists = ['declareBaseline.schedule', 'recordOffer.tiers', 'proposeCampaignBudget.lines'];
 
 /** Returns the values of a proposal by the names of the form's fields, such as "amount" or "lines.0.name". */
-function collectFormValues(mutation: string, changes: NonNullable<Entered['changes']>) {
+function collectFormValues(mutation: string, changes: NonNullable<EnteredProposal['changes']>) {
   const formValues = new Map<string, ReturnType<typeof toFormValue>>();
   for (const [field, rows] of groupBy(changes, (change) => change.field)) {
     if (freeLists.includes(`${mutation}.${field}`)) {
@@ -83,7 +83,10 @@ function collectFormValues(mutation: string, changes: NonNullable<Entered['chang
   return formValues;
 }
 
-/** Only the viewer's own entry fills a form, so that no link can put another person's values into it. */
+/**
+ * Loads the values of an earlier proposal, to fill its form again. The proposal must be the viewer's own, so that no
+ * link can put another person's values into a form.
+ */
 async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefined> {
   const { node } = await visit.query(draftDocument, { id });
   if (node?.__typename !== 'Proposal' || node.proposedBy?.id !== visit.who.me?.person?.id) return undefined;
@@ -91,10 +94,10 @@ async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefi
   return mutation && changes ? { mutation, values: collectFormValues(mutation, changes) } : undefined;
 }
 
-/** The copies of a visit share `who`, so it is the key of the request. */
+/** The entries loaded for each request. The key is the object `who`, which all copies of a request's visit share. */
 const entriesByRequest = new WeakMap<MemberVisit['who'], readonly OwnEntry[]>();
 
-/** The viewer's waiting entries about what the page shows. */
+/** Returns the viewer's waiting entries about the page's subject, which `withOwnEntries` has loaded before. */
 export const ownEntriesHere = ({ who }: MemberVisit): readonly OwnEntry[] => entriesByRequest.get(who) ?? [];
 
 const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
@@ -102,6 +105,6 @@ const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|c
 /** Prepares a page: loads the entries about the thing with this id, and the draft that `?again=` names. */
 export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {
   if (idWithProposalsPattern.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
-  const again = visit.address.searchParams.get('again') ?? '';
-  return /^proposal_[\w-]+$/.test(again) ? { ...visit, draft: await loadDraft(visit, again) } : visit;
+  const proposalId = visit.address.searchParams.get('again') ?? '';
+  return /^proposal_[\w-]+$/.test(proposalId) ? { ...visit, draft: await loadDraft(visit, proposalId) } : visit;
 }

@@ -9,22 +9,25 @@ import { linkToForm } from './form-place';
 import { entriesPerPage, ownEntriesHere, type OwnEntry } from './own-entries.query';
 import { getQuestion } from './proposal';
 
-/** The button "Correct" withdraws the entry too, since many forms are offered only while nothing waits. */
+/**
+ * The two buttons of an entry. "Correct" withdraws the entry too, and then opens its form with the entered values.
+ * The withdrawal comes first because many forms are offered only while no proposal waits.
+ */
 function WithdrawOrCorrect({ entry }: { readonly entry: OwnEntry }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const values = { 'decisions.0.proposalId': entry.id, 'decisions.0.verdict': 'WITHDRAW' };
   const form = { mutation: 'decide', values, look: 'plain' } as const;
-  const then = linkToForm(visit, entry);
+  const formLink = linkToForm(visit, entry);
   return (
     <Stack isTight>
       <Form {...form} submit={t('mend.withdraw')} done={t('ownEntries.withdrawn')} />
-      {then && (
+      {formLink && (
         <FoldedForm
           {...form}
           title={t('mend.correct')}
           submit={t('ownEntries.enterAgain')}
-          then={then}
+          then={formLink}
           done={t('ownEntries.correctNow')}
         >
           <small>{t('ownEntries.correctHelp')}</small>
@@ -42,13 +45,13 @@ interface OwnEntriesProps {
   readonly older: string;
 }
 
-export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesProps) {
+export function OwnEntries({ entries, namesActions = false, older: olderEntriesLink }: OwnEntriesProps) {
   const { t, format, linkTo } = useMemberVisit();
   if (entries.length === 0) return null;
   const title = t('ownEntries.title');
   const olderButton = entries.length > entriesPerPage && (
     <Row>
-      <LinkButton href={older}>{t('ownEntries.older')}</LinkButton>
+      <LinkButton href={olderEntriesLink}>{t('ownEntries.older')}</LinkButton>
     </Row>
   );
   return (
@@ -78,7 +81,7 @@ export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesP
   );
 }
 
-/** The summary is cut off, because a run of dues has a change for each member. */
+/** The summary shows at most this many changes. A run of dues, for example, has a change for each member. */
 const mostChanges = 8;
 
 function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
@@ -90,7 +93,7 @@ function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
   );
 }
 
-/** More entries are folded. A list of answers from a meeting would push the rest of the page out of sight. */
+/** With more entries than this, the list is folded. A long list would push the rest of the page out of sight. */
 const mostUnfolded = 3;
 
 /** Shows the viewer's waiting entries about the joint action, agreement or dispute of this page. */

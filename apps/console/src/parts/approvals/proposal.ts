@@ -80,13 +80,16 @@ export const isSupplyTerms = ({ subject }: { readonly subject: { readonly __type
 /** The joint action, agreement or dispute of a proposal; null if it is about a person, a payment or a code. */
 export function getAction(proposal: Proposal) {
   const { kind, subject, purchase, round, sale, consortium, asset, campaign, mark } = proposal;
-  const isOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
-  return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (isOwnPage ? subject : null);
+  const subjectHasOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
+  return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (subjectHasOwnPage ? subject : null);
 }
 
 type QuestionFields = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
 
-/** The key of the question in the texts. An asset's invoice is asked about as a cost, since it has no agreed price. */
+/**
+ * Returns the key of the question that the approver is asked, as in the text `approval.question.<key>`. It is usually
+ * the proposal's kind. An invoice for an asset is treated as a cost, since it has no agreed price.
+ */
 export function getQuestion(proposal: QuestionFields) {
   if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
   return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;

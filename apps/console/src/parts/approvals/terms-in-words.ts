@@ -21,7 +21,7 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   if (field === 'most') return t('approval.maximumPrice', { price: value });
   const start = findValue(terms, 'start');
   const end = findValue(terms, 'end');
-  // The hours of a booking are one term in words.
+  // The start and the end of a booking are written together, in the place of the start.
   if (start && end && field === 'end') return '';
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
   if (field === 'maximumLandedUnitPrice') {
@@ -33,15 +33,15 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   // `value` can be any stage, role or count. The casts name one of each, since the types need a key of the texts.
   if (field === 'stage') return t(`code.${value as 'PERFORMING'}`);
   if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);
-  const counted = t.optional(`meeting.counts.${field}`);
-  if (counted) return `${value} ${counted}`;
+  const nameOfCountedThings = t.optional(`meeting.counts.${field}`);
+  if (nameOfCountedThings) return `${value} ${nameOfCountedThings}`;
   if (field === 'command' || field === 'outcome' || field === 'decision') return t.optional(`code.${value}`) ?? value;
   return timestampPattern.test(value) ? format.day(value) : value;
 }
 
 /**
- * A proposal in a few words, for lists of what waits or was rejected. It reads `terms`, since people who see these lists
- * may not see `changes`. Whoever decides sees `Changes` instead.
+ * Describes a proposal in a few words, for lists of waiting or rejected proposals. It reads the proposal's `terms`,
+ * because the readers of these lists may lack the right to see its full `changes`.
  */
 export const termsInWords = (visit: MemberVisit, terms: Terms): string =>
   joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));

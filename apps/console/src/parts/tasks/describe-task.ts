@@ -1,4 +1,5 @@
-// Says what one task is, and on which page it is done.
+// Gives a task from the API (`Waiting`) its title and the path of its page. A task's `command` is the mutation that
+// does it, and its `subject` is what it is about. It has an `enterprise` if the viewer does it for a member.
 import { orThrow } from '@jointly/kernel';
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
@@ -36,8 +37,8 @@ const clusterTabs: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The texts are found by the task's mutation. What a member is asked to do is `request.<mutation>.action`, below the
- * subject's title. Any other task is called `step.<mutation>.title`, as its form is.
+ * Chooses a task's texts by its mutation. A member's task has the subject's name as its title, with the text
+ * `request.<mutation>.action` below it. Any other task has the title of its form, `step.<mutation>.title`.
  */
 function chooseWords({ t }: MemberVisit, task: Waiting): TaskWords {
   const { command, enterprise } = task;
@@ -95,7 +96,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   }
 }
 
-/** The question of a proposal. A change is named after its command, which is its only term. */
+/** Returns the title of an approval task. A proposal of the kind CHANGE has one term: the command to approve. */
 function askApproval({ t }: MemberVisit, proposal: Proposal): string {
   const command = proposal.kind === 'CHANGE' && t.optional(`code.${proposal.terms[0]?.value}`);
   return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
@@ -108,7 +109,7 @@ function askApproval({ t }: MemberVisit, proposal: Proposal): string {
 export const nameDebtor = ({ t, who }: MemberVisit, book?: Waiting['book']): string =>
   t('task.owedBy', { name: book?.title ?? who.association?.name ?? '' });
 
-/** Money that comes in and money that goes out have a list each. */
+/** Returns the title and path of the task to enter payments. Incoming and outgoing payments have separate pages. */
 export const describePayments = (
   { t }: MemberVisit,
   { isPayout, book }: { readonly isPayout: Waiting['isPayout']; readonly book: { readonly id: string } | null },
@@ -117,7 +118,10 @@ export const describePayments = (
   path: ['money', ...(book ? [book.id] : []), isPayout ? 'pay' : 'receive'],
 });
 
-/** Officers enter payments, and take back leavers' charges. Members check their opening balance, and pay their bills. */
+/**
+ * Describes a task about an item on an account. Members check their opening balance (`openDispute`) or pay a bill.
+ * Officers take back a charge to a member that has left (`reverseBatch`) or enter a payment (`enterPayments`).
+ */
 function describeItem(visit: MemberVisit, command: string | null, item: Item): Description {
   const { t, format } = visit;
   if (command === 'openDispute')
@@ -138,7 +142,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   if (item.paymentNotice) return { title: t('task.checkNotice', { member: party ?? '' }), path };
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
-  // A dividend's joint action is the consortium that owes it.
+  // A dividend's joint action is the consortium that owes it, and that name should not be shown twice.
   const action = item.action?.title === item.book?.title ? undefined : item.action?.title;
   return { title, as: action, about: nameDebtor(visit, item.book), path };
 }

@@ -34,9 +34,9 @@ export function ownSteps<Step extends string>(visit: MemberVisit, action: WithDu
 }
 
 /**
- * Shows a notice for each due step that is not the viewer's, with the names of the people who can take it. If there
- * are none, the notice has the text `step.<mutation>.waits`.
- * Payments are recorded on other pages, so a link leads there once they are the viewer's next step.
+ * Shows a notice for each due step that is not the viewer's, with the names of the people who can take it. If nobody
+ * is named, the notice has the text `step.<mutation>.waits`.
+ * If the viewer's own next step is to enter payments, it shows a link to the page on which payments are entered.
  */
 export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
   const visit = useMemberVisit();
@@ -44,12 +44,12 @@ export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
   const viewerSteps = listViewerSteps(visit, action);
   return action.dueSteps.map((step) => {
     const { command, persons } = step;
-    const payments = command === 'enterPayments' && describePayments(visit, step);
-    const title = payments ? payments.title : t.optional(`step.${command}.title`);
-    if (payments && step === viewerSteps[0])
+    const paymentTask = command === 'enterPayments' && describePayments(visit, step);
+    const title = paymentTask ? paymentTask.title : t.optional(`step.${command}.title`);
+    if (paymentTask && step === viewerSteps[0])
       return (
         <NextStepCard title={title} note={t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help')}>
-          <LinkButton href={linkTo(...payments.path)}>{title}</LinkButton>
+          <LinkButton href={linkTo(...paymentTask.path)}>{title}</LinkButton>
         </NextStepCard>
       );
     const names = format.either(persons.map(format.name));

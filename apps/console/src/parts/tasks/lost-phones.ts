@@ -26,7 +26,7 @@ export const lostPhoneFields = graphql(`
 
 export type Report = ResultOf<typeof lostPhoneFields>;
 
-/** What the report says, in one or two sentences. */
+/** Describes the state of a report that a person has lost their phone and needs a new sign-in code. */
 export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, report: Report): string {
   const { status, codeStartsAt: from } = report;
   return t(`lostPhone.status.${status}`, {
@@ -37,7 +37,10 @@ export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, 
   });
 }
 
-/** The reports for the home page: those that the viewer can confirm, object to, or has half a code of. */
+/**
+ * Turns reports of lost phones into tasks. A report is a task if the viewer can confirm it, if it is confirmed and can
+ * be objected to, or if the viewer has one `half` of the new code to hand out.
+ */
 export const lostPhoneToDos = (visit: MemberVisit, reports: readonly Report[] | null): ToDo[] =>
   (reports ?? [])
     .filter(({ status, mayConfirm, half }) => mayConfirm || status === 'CONFIRMED' || half)

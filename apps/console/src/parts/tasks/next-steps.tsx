@@ -7,7 +7,10 @@ import { useVisit } from '../../visit';
 
 type Titled<Name> = Name extends `${infer Step extends Mutation}.title` ? Step : never;
 
-/** A mutation with the text `step.<mutation>.title`. It can have `help`, and `submit` for a button that does not say "Save". */
+/**
+ * A mutation that has the text `step.<mutation>.title`. It can also have the texts `step.<mutation>.help` and
+ * `step.<mutation>.submit`. Without the latter, its button says "Save".
+ */
 export type TitledStep = Titled<NameIn<'step'>>;
 
 interface NextStepsProps<Step> {
@@ -15,7 +18,7 @@ interface NextStepsProps<Step> {
   readonly steps?: readonly Step[];
   /** Other possible actions, which are never the next step. */
   readonly also?: readonly Step[];
-  /** Other words for a step in this place, such as for one that was taken before. */
+  /** Overrides a step's text on this page. `name` is "title", "help", "submit" or "done". */
   readonly textOf?: (step: Step, name: string) => string | undefined;
   /** Values that every form sends. */
   readonly values: Readonly<Record<string, string>>;
@@ -39,8 +42,8 @@ export function NextSteps<Step extends TitledStep>({
   fieldsOf,
 }: NextStepsProps<Step>) {
   const { t } = useVisit();
-  const [next, ...others] = steps;
-  const folded = [...others, ...also];
+  const [nextStep, ...laterSteps] = steps;
+  const foldedSteps = [...laterSteps, ...also];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
   const buildFormProps = (step: Step) => ({
     mutation: step,
@@ -50,14 +53,14 @@ export function NextSteps<Step extends TitledStep>({
   });
   return (
     <>
-      {next && (
-        <NextStepCard title={text(next, 'title')} note={text(next, 'help')}>
-          <Form {...buildFormProps(next)}>{fieldsOf(next)}</Form>
+      {nextStep && (
+        <NextStepCard title={text(nextStep, 'title')} note={text(nextStep, 'help')}>
+          <Form {...buildFormProps(nextStep)}>{fieldsOf(nextStep)}</Form>
         </NextStepCard>
       )}
-      {folded.length > 0 && (
+      {foldedSteps.length > 0 && (
         <Stack isTight>
-          {folded.map((step) => (
+          {foldedSteps.map((step) => (
             <FoldedForm
               title={orThrow(text(step, 'title'), `the title of the step ${step}`)}
               look="plain"

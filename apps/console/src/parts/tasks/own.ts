@@ -45,18 +45,19 @@ const document = graphql(
   [lostPhoneFields, printedLinkFields, toDoFields],
 );
 
-/** Many members never sign in, and answer on paper. So codes that ran out are a task for a week only. */
+/** How long renewing expired codes stays a task. It is short, since many members never sign in and answer on paper. */
 const renewalMs = days(7);
 
 /**
- * The navigation and the page both need the tasks. Their copies of the visit share `who`, so it is the key of the
- * request.
+ * Caches the tasks for one request, since the navigation and the page both need them. The key is the object `who`,
+ * which all copies of a request's visit share.
  */
-const answers = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
+const tasksByRequest = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
 
 function loadTasks(visit: MemberVisit) {
-  const answer = answers.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
-  answers.set(visit.who, answer);
+  const answer =
+    tasksByRequest.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
+  tasksByRequest.set(visit.who, answer);
   return answer;
 }
 
@@ -64,7 +65,7 @@ function loadTasks(visit: MemberVisit) {
 export const hasCard = (proposal: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
   proposal.kind !== 'PAYMENT' && !isSupplyTerms(proposal);
 
-/** The approvals and other tasks on the page of tasks. */
+/** Counts the approvals and the other tasks that the page of tasks shows. */
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
   const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task));
@@ -76,7 +77,10 @@ type OwnTasks = ResultOf<typeof document>;
 /** A `half` of this length is a whole code, which is the viewer's own and needs no sending. */
 const wholeCodeLength = 10;
 
-/** Officers send people one half of their sign-in code each. Only the first sheet with unsent halves is a task. */
+/**
+ * Returns the task to send sign-in codes, if there is one. A sheet lists people who get a code, and two officers each
+ * send one half of every code. Only the first sheet with unsent halves becomes a task.
+ */
 function listCodesToSend({ t, linkTo, sentSheets }: MemberVisit, { signInSheets }: OwnTasks): ToDo[] {
   const unsentSheet = signInSheets?.find((sheet) => {
     if (sentSheets?.includes(identifySheet(sheet))) return false;
@@ -100,16 +104,16 @@ function listCodesToRenew({ t, format, linkTo }: MemberVisit, { expiredSignInCod
 
 /**
  * Returns all tasks of the API as `waiting`, and the entries to show as `toDos`, the most urgent first.
- * @param keeps chooses the tasks of the API that get an entry
+ * @param getsEntry chooses the tasks of the API that get an entry
  */
-export async function loadOwnTasks(visit: MemberVisit, keeps: (task: Waiting) => boolean = () => true) {
+export async function loadOwnTasks(visit: MemberVisit, getsEntry: (task: Waiting) => boolean = () => true) {
   const data = await loadTasks(visit);
   const waiting = data.me?.toDo ?? [];
   const toDos: ToDo[] = [
     ...lostPhoneToDos(visit, data.lostPhones),
     ...printedLinkToDos(visit, data.printedSignInLinks),
     ...listCodesToSend(visit, data),
-    ...listToDos(visit, waiting.filter(keeps)),
+    ...listToDos(visit, waiting.filter(getsEntry)),
     ...listCodesToRenew(visit, data),
   ];
   return { waiting, toDos };

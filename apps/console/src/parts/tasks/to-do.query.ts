@@ -196,4 +196,5 @@ export const toDoFields = graphql(
   [proposalTaskFields],
 );
 
+/** A task that waits for somebody, as the API returns it. */
 export type Waiting = ResultOf<typeof toDoFields>;

@@ -1,4 +1,4 @@
-// Turns the tasks of the API into the entries of a list.
+// Turns the tasks of the API (`Waiting`) into the entries of a to-do list (`ToDo`). Similar tasks share one entry.
 import { sumBy } from 'es-toolkit';
 import { groupBy, orThrow } from '@jointly/kernel';
 import type { IconName } from '../../components';
@@ -46,9 +46,10 @@ const findTerm = ({ subject }: Waiting, name: string): string | undefined =>
 /** How many people would get a code to sign in. */
 const countCodes = (task: Waiting): number => Number(findTerm(task, 'people'));
 
+/** Returns the name of the group whose entry covers this task, or undefined if the task gets an entry of its own. */
 function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' | undefined {
   const { command, subject } = task;
-  // Other payments to enter are for a supplier or for no named party, or were reported by a member.
+  // A payment to enter is a refund if its party is a member, unless the member has reported a payment of its own.
   if (command === 'enterPayments' && subject?.__typename === 'AccountItem')
     return subject.party?.__typename === 'Enterprise' && !subject.paymentNotice ? 'refunds' : undefined;
   if (subject?.__typename !== 'Proposal') return undefined;
@@ -86,7 +87,7 @@ function listRefunds(visit: MemberVisit, refunds: readonly Waiting[]): ToDo[] {
   });
 }
 
-/** A task has an `enterprise` if the viewer acts for a member, and not as an officer. */
+/** Builds one task's entry, or undefined if it has no page. `enterprise` is the member that the viewer acts for. */
 export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
   const { dueAt: due, enterprise, subject } = task;
   const description = describeTask(visit, task);
@@ -98,8 +99,8 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */
 function withoutRepeats(toDos: readonly ToDo[]): ToDo[] {
-  const equal = groupBy(toDos, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
-  return [...equal.values()].map((group) => {
+  const groupsOfEqualToDos = groupBy(toDos, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
+  return [...groupsOfEqualToDos.values()].map((group) => {
     const toDo = orThrow(group[0], 'the first task of a group');
     return group.length === 1 ? toDo : { ...toDo, title: `${toDo.title} (${group.length})` };
   });

@@ -41,12 +41,12 @@ const document = graphql(
 );
 
 /**
- * `/my-day`: what waits for others, since when and whom to call, and how much waits for the person, in all associations
- * in which this browser is signed in.
+ * `/my-day` is an overview of all associations in which this browser is signed in. It shows the number of the person's
+ * tasks in each association, the tasks that wait for other officers, and the totals of a quarter.
  */
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
   const { t } = visit;
-  // Any moment in the quarter selects it.
+  // The API identifies a quarter by any moment within it.
   const quarter = visit.format.noonOf(readDay(visit));
   const signIns = await server.everywhere();
   // Each association gets a visit of its own, with the person's rights in that association.

@@ -4,7 +4,7 @@ import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Money } from '../../../texts/formatter';
 import { unlessWithheld } from '../../../api/withheld';
 
-/** An association with its totals; null if there are none that the person may see. */
+/** The person's visit to one association, and that association's totals. `totals` is null if none may be seen. */
 interface Group {
   readonly member: MemberVisit;
   readonly totals: {
@@ -15,13 +15,14 @@ interface Group {
   } | null;
 }
 
-/** A day in the quarter that the address names, or in the last one that is over. */
+/** Returns a day in the quarter to show: the address's parameter `day`, or else a day in the previous quarter. */
 export function readDay({ address, format }: Visit): string {
   const typedDay = address.searchParams.get('day');
-  // Read in UTC, the first day of a quarter would be the day before in the Americas.
+  // The day is read in local time. Midnight in UTC would still be the day before in the Americas.
+  // `format.moment` returns a timestamp, or an object if it can't read the day.
   const start = typedDay && format.moment(typedDay.slice(0, 10), 'start');
   if (start && typeof start === 'string') return format.field(start);
-  // Three months ago, on the 15th, since not every month has a 31st.
+  // The default is the 15th three months ago, since not every month has a 31st.
   const earlier = new Date(format.now);
   earlier.setUTCMonth(earlier.getUTCMonth() - 3, 15);
   return format.field(earlier.toISOString());
