@@ -1,4 +1,6 @@
-// Shows what a correction changes before it is saved, and asks about a figure that differs from the plan.
+// Asks for confirmation when a typed figure differs from the recorded figure or from the planned one.
+// The page puts the recorded or planned figure into a hidden field. When the form is sent, a question at the end of
+// this file compares the two figures. A form gets its questions where it is declared with `defineForm`.
 import { Decimal } from 'decimal.js';
 import { Hidden, Input, type InputProps } from '../../components';
 import type { Ask } from '../../forms/define-form';
@@ -21,7 +23,10 @@ interface Comparison {
 
 type CorrectedProps = InputProps & Pick<Comparison, 'follows'>;
 
-/** The field of a recorded figure, unless it has no `value` yet. Its form needs the question `showCorrection`. */
+/**
+ * An input that corrects the recorded figure `value`. Without a `value`, it is an ordinary input. Its form needs the
+ * question `showCorrection`.
+ */
 export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   const { name, currency, value } = input;
   if (value === undefined) return <Input {...input} {...(unit && { unit })} />;
@@ -38,13 +43,13 @@ export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   );
 }
 
-/** Hides the recorded figure of the field at `path` in the form. The form needs the question `showCorrection`. */
+/** A hidden field with the recorded figure of the input at `path`. The form needs the question `showCorrection`. */
 export function RecordedFigure({ of: value, ...field }: Omit<Comparison, 'figure'> & { readonly of: GivenFigure }) {
   const recorded: Comparison = { ...field, figure: toDecimal(value) ?? '0' };
   return <Hidden values={{ recordedFigure: JSON.stringify(recorded) }} />;
 }
 
-/** The plan for the amount with this name. Its form needs the question `askAboveTarget` or `askAboutPlannedPrice`. */
+/** A hidden field with the planned amount for the input `name`. `askAboveTarget` or `askAboutPlannedPrice` reads it. */
 export function Planned({ name, amount: { amount, currency } }: { readonly name: string; readonly amount: Money }) {
   const planned: Comparison = { path: `${name}.amount`, figure: amount, currency };
   return <Hidden values={{ plannedFigure: JSON.stringify(planned) }} />;
@@ -55,21 +60,21 @@ const isDecimal = (text: unknown): text is string => typeof text === 'string' &&
 /** Compares the typed figure with the hidden one. Undefined if one is unclear: the API then says what is wrong. */
 function compare(form: FormData, comparison: Partial<Comparison>, { format }: Visit) {
   const { path = '', figure, currency, unit = '', follows = '' } = comparison;
-  const typed = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
-  if (!isDecimal(typed) || !isDecimal(figure)) return undefined;
-  const difference = new Decimal(typed).minus(figure);
+  const typedFigure = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
+  if (!isDecimal(typedFigure) || !isDecimal(figure)) return undefined;
+  const difference = new Decimal(typedFigure).minus(figure);
   const formatFigure = (value: string) => format.quantity({ value, unit: currency ?? unit }).trim();
   const figures = {
     before: formatFigure(figure),
-    typed: formatFigure(typed),
+    typed: formatFigure(typedFigure),
     difference: formatFigure(difference.abs().toFixed()),
   };
   const values = { ...figures, follows, direction: difference.isNegative() ? 'less' : 'more' };
   // The question is asked again if either figure changes.
-  return { difference, path, values, subject: `${path}=${figure}:${typed}` };
+  return { difference, path, values, subject: `${path}=${figure}:${typedFigure}` };
 }
 
-/** A round's delivery shows up to 250 lines. */
+/** The most figures that are compared in one form. The delivery of an order round shows up to 250 lines. */
 const mostCompared = 250;
 
 interface DifferenceRule {
@@ -84,9 +89,9 @@ function askAboutDifferences({ field, code, isAsked }: DifferenceRule): Ask {
   return (form, visit) => {
     const questions: Question[] = [];
     for (const comparison of form.getAll(field).slice(0, mostCompared)) {
-      const compared = compare(form, parsedField(comparison), visit);
-      if (compared && isAsked(compared.difference))
-        questions.push(question(code, compared.subject, compared.values, compared.path));
+      const result = compare(form, parsedField(comparison), visit);
+      if (result && isAsked(result.difference))
+        questions.push(question(code, result.subject, result.values, result.path));
     }
     return questions;
   };

@@ -21,7 +21,10 @@ interface EarlierPaperProps {
   readonly isHidden?: boolean;
 }
 
-/** The form's `evidence`. Its declaration needs the check `citeEarlierPaper`. */
+/**
+ * The input for a correction's `evidence`, with hidden fields that name the earlier paper. The form must be declared
+ * with the check `citeEarlierPaper`, which reads those fields.
+ */
 export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierPaperProps) {
   const visit = useMemberVisit();
   const { t } = visit;

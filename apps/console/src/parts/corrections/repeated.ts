@@ -5,13 +5,13 @@ import { question, type Question } from '../../forms/questions';
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 
-/** A correction replaces its entry, so it repeats nothing. */
+/** Whether the form corrects an earlier entry. A correction replaces that entry, so it is never a repeat. */
 export const isCorrection = (form: FormData): boolean =>
   readText(form, 'corrects') !== '' || readText(form, 'costId') !== '';
 
 /**
- * Whether the field at `path`, such as "amount.amount", has this figure. The API says what is wrong with an unclear
- * one.
+ * Whether the figure typed at `path`, such as "amount.amount", equals the recorded figure. It is false for a figure
+ * that can't be read.
  */
 export function hasFigure(form: FormData, { format }: Visit, path: string, recorded: string): boolean {
   // "price.amount" has its currency in "price.currency", and "weight.value" has its unit in "weight.unit".
@@ -23,8 +23,8 @@ export function hasFigure(form: FormData, { format }: Visit, path: string, recor
 }
 
 /**
- * Asks whether to record an entry again, if `count` such entries exist. `words` describe it. The person's answer holds
- * only for this count, so a further entry is asked about again.
+ * Asks whether to record an entry again, if `count` equal entries exist. `words` describe the entry. The person's
+ * confirmation holds only for this count, so the question returns for each further repeat.
  */
 export const askAboutRepeated = (count: number, ...words: (string | null | undefined)[]): Question[] => {
   const entry = joinWithCommas(...words.map((word) => word ?? undefined));

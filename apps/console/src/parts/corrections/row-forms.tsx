@@ -1,4 +1,5 @@
-// Forms about one row, such as Correct and Withdraw. The row has links, and the address says which form is open.
+// Forms about one row of a table, such as Correct and Withdraw. The row itself has only links. A link reloads the page
+// with `?form=<mutation>&row=<id>`, and `OpenedForm` then shows that one form in a card.
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, Form, present, Row, type Column, type MutationFormProps, type Some } from '../../components';
@@ -8,7 +9,7 @@ export interface RowForm {
   readonly mutation: Mutation;
   /** The text of its link. */
   readonly label: string;
-  /** It names the row, since the form stands apart from it. */
+  /** The form's heading. It should name the row, since the form is shown outside the table. */
   readonly title: string;
   readonly note?: string | undefined;
   readonly values: NonNullable<MutationFormProps['values']>;
@@ -31,9 +32,9 @@ export const isOpened = ({ address }: Visit, mutation: Mutation): boolean =>
   address.searchParams.get('form') === mutation;
 
 /** The page's address with these values for `form` and `row`. Without them, it is the address with no form open. */
-function addressWith({ address }: Visit, opened: Readonly<Record<string, string>> = {}): string {
+function addressWith({ address }: Visit, formParameters: Readonly<Record<string, string>> = {}): string {
   const otherParameters = [...address.searchParams].filter(([name]) => name !== 'form' && name !== 'row');
-  const query = new URLSearchParams([...otherParameters, ...Object.entries(opened)]);
+  const query = new URLSearchParams([...otherParameters, ...Object.entries(formParameters)]);
   return query.size > 0 ? `${address.pathname}?${query}` : address.pathname;
 }
 
@@ -85,7 +86,7 @@ export function OpenedForm<Entry extends Identified>({ rows, formsOf }: OpenedFo
   const form = row && present(formsOf(row)).find(({ mutation }) => isOpened(visit, mutation));
   if (!form) return null;
   const { mutation, label, title, note, values, fields, submit = label, done, isDangerous } = form;
-  const back = addressWith(visit);
+  const addressWithoutForm = addressWith(visit);
   return (
     <Card id="form" title={title} note={note}>
       <Form
@@ -93,8 +94,8 @@ export function OpenedForm<Entry extends Identified>({ rows, formsOf }: OpenedFo
         values={values}
         submit={submit}
         done={done}
-        then={back}
-        cancel={back}
+        then={addressWithoutForm}
+        cancel={addressWithoutForm}
         look={isDangerous ? 'danger' : 'primary'}
       >
         {fields}
@@ -103,7 +104,7 @@ export function OpenedForm<Entry extends Identified>({ rows, formsOf }: OpenedFo
   );
 }
 
-/** The link and the title of a form with one of the usual ways to mend. `name` says what the row is. */
+/** Returns the label, title and look of a `RowForm` that corrects, withdraws or moves the thing called `name`. */
 export const mendingWords = (
   { t }: Visit,
   way: 'correct' | 'edit' | 'withdraw' | 'callOff' | 'moveDate',

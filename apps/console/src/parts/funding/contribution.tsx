@@ -46,7 +46,10 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   );
 }
 
-/** Once the rest of the money went back, the amount is the member's part of the costs, whether it has paid or not. */
+/**
+ * Returns the card's title, which says what the amount below it means. RETURNED means that the unspent money has gone
+ * back to the members. The amount is then the member's final share of the costs, whether it has paid or not.
+ */
 function statusInWords({ t, format }: Visit, pledge: Pledge, funding?: Funding): string {
   const { status, dueAt } = pledge;
   if (funding?.outcome === 'CANCELLED') return t('funding.yourPartOfLoss');

@@ -24,7 +24,7 @@ const hidesPledges = ({ members, pledges }: Funding): boolean =>
 
 interface ContributorsProps {
   readonly action: Funded;
-  /** From `loadFormOptions`. */
+  /** The suppliers or members that the open form offers, from `loadFormOptions`. */
   readonly options?: readonly Named[];
 }
 
@@ -69,7 +69,7 @@ export function Contributors(props: ContributorsProps) {
   const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
   const isPartial = fundings.some(hidesPledges);
   // A list that lacks some pledges shows no totals.
-  const total = isPartial ? undefined : true;
+  const showsTotal = isPartial ? undefined : true;
   const addingForms = [latePledgeForm(visit, action, options), lateGrantForm(visit, action, options)];
   return (
     <>
@@ -91,8 +91,8 @@ export function Contributors(props: ContributorsProps) {
             value: (contributor) => t(`funding.statuses.${contributor.status}`),
             tone: (contributor) => statusTones[contributor.status],
           },
-          pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total, place: 'key' },
-          share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total },
+          pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total: showsTotal, place: 'key' },
+          share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total: showsTotal },
           actions: linksColumn(visit, rows, ({ forms }) => forms),
         }}
       />
@@ -101,7 +101,7 @@ export function Contributors(props: ContributorsProps) {
   );
 }
 
-/** What a funding that was called off did not give back. Its pledges count in no total. */
+/** The table of what contributors lost in cancelled fundings: the money that they paid and did not get back. */
 function LossesOfCalledOff(props: ContributorsProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;

@@ -15,11 +15,11 @@ interface Cost {
 
 /** Leaves out the costs that a correction has replaced. The correction gets the replaced amount as `was`. */
 export function withoutReplaced<Entry extends Cost>(costs: readonly Entry[]) {
-  const amounts = new Map(costs.map(({ id, amount }) => [id, amount]));
-  const replaced = new Set(costs.flatMap(({ status, corrects }) => (status === 'COUNTED' ? corrects : [])));
+  const amountsById = new Map(costs.map(({ id, amount }) => [id, amount]));
+  const replacedIds = new Set(costs.flatMap(({ status, corrects }) => (status === 'COUNTED' ? corrects : [])));
   return costs
-    .filter(({ id }) => !replaced.has(id))
-    .map((cost) => ({ ...cost, was: amounts.get(cost.corrects ?? '') }));
+    .filter(({ id }) => !replacedIds.has(id))
+    .map((cost) => ({ ...cost, was: amountsById.get(cost.corrects ?? '') }));
 }
 
 export const costColumns = ({

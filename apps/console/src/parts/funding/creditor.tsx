@@ -19,7 +19,10 @@ export function CreditorField({ suppliers, recorded }: SuppliersProps) {
   return <Input name="supplierId" label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;
 }
 
-/** A grantor that is on the list of suppliers owes the grant on its account, and somebody can advance it. */
+/**
+ * Asks which supplier gives a grant, if any. The grant is then a debt on that supplier's account, and somebody else can
+ * advance the money until the supplier pays.
+ */
 export function GrantorField({ suppliers }: SuppliersProps) {
   const { t } = useVisit();
   const options = onlyActive(suppliers);

@@ -11,6 +11,7 @@ import { GrantorField, type Suppliers } from './creditor';
 import { canChange, wasCalled, type Funded, type Funding, type Grant } from './query';
 import { hasRightTo } from './rights';
 
+/** A command that is refused only with this code is one that the viewer has the right to send. */
 const fundingClosedCode = 'FUNDING_CLOSED';
 
 /** The forms about the funding as a whole. */
@@ -32,7 +33,7 @@ function deadlineForm(visit: MemberVisit, action: Funded, { outcome, closesAt }:
   };
 }
 
-/** The target can be corrected while the funding is open, and afterwards if it is the latest one and has succeeded. */
+/** The form that corrects the target. It is offered for an open funding, and for the latest one if it has succeeded. */
 function targetForm(visit: MemberVisit, action: Funded, funding: Funding): RowForm | false {
   const { t } = visit;
   const { currency } = action;
@@ -52,21 +53,21 @@ function targetForm(visit: MemberVisit, action: Funded, funding: Funding): RowFo
 }
 
 /**
- * Calls off the latest funding that is open or still holds its money. Without one, the same mutation calculates again
- * what members lost in a funding that was called off after their pledges were called.
+ * The form that cancels the latest funding that is open or still holds its money. If there is no such funding, the same
+ * mutation recalculates the members' losses in a funding that was cancelled after they were asked to pay.
  */
 function callOffForm(visit: MemberVisit, action: Funded, funding: Funding): RowForm | false {
   const { t } = visit;
   if (!maySend(action, 'cancelFunding')) return false;
-  const active = action.fundings.findLast(({ outcome }) => !outcome || outcome === 'REACHED');
+  const activeFunding = action.fundings.findLast(({ outcome }) => !outcome || outcome === 'REACHED');
   const form: RowForm = {
     ...mendingWords(visit, 'callOff', t('equipment.tabs.funding')),
     mutation: 'cancelFunding',
     note: t(funding.outcome ? 'funding.callOffRaisedHelp' : 'funding.callOffHelp'),
-    values: { actionId: action.id, fundingId: active?.id },
+    values: { actionId: action.id, fundingId: activeFunding?.id },
     fields: <ReasonField />,
   };
-  if (active) return form;
+  if (activeFunding) return form;
   const mayHaveLoss = funding.outcome === 'CANCELLED' && wasCalled(funding);
   return mayHaveLoss && { ...form, label: t('funding.recountLoss'), title: t('funding.recountLoss') };
 }
@@ -86,12 +87,12 @@ export function GrantFields({
   readonly suppliers?: Suppliers | undefined;
 }) {
   const { t } = useVisit();
-  const planned = action.fundings.at(-1)?.target;
+  const target = action.fundings.at(-1)?.target;
   return (
     <>
       <Input name="grantor" label={t('funding.grantor')} />
       <Input name="amount" currency={action.currency} />
-      {planned && <Planned name="amount" amount={planned} />}
+      {target && <Planned name="amount" amount={target} />}
       <RepaymentField value="FIRST" />
       <GrantorField suppliers={suppliers} />
       <Input name="evidence" label={t('funding.grantLetter')} />
@@ -99,7 +100,7 @@ export function GrantFields({
   );
 }
 
-/** Adds a grant that was left out before the call. */
+/** The form that adds a grant after the funding was closed. */
 export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: readonly Named[]): RowForm | false =>
   isStaff(visit) &&
   maySend(action, 'addLateGrant') && {
@@ -114,7 +115,7 @@ export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: rea
     ),
   };
 
-/** Whether the grantor still has something to pay: it has not paid, and its share did not end at zero. */
+/** Whether the grantor still has something to pay: it has not paid, and its final share, `borne`, is not zero. */
 const isOutstanding = ({ isPaid, borne }: Grant): boolean => !isPaid && !(borne && isZero(borne));
 
 export function grantForms(visit: MemberVisit, action: Funded, funding: Funding, grant: Grant): Some<RowForm> {
@@ -122,7 +123,7 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
   const { id: grantId, amount, goesBack } = grant;
   if (!isStaff(visit) || !hasRightTo(action, 'recordGrant', fundingClosedCode)) return [];
   const name = format.name({ name: grant.grantor });
-  const follows = t(funding.outcome ? 'funding.follows.calledGrant' : 'funding.follows.grant');
+  const consequenceText = t(funding.outcome ? 'funding.follows.calledGrant' : 'funding.follows.grant');
   return [
     canChange(action, funding) && {
       ...mendingWords(visit, 'correct', name),
@@ -131,7 +132,7 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
       fields: (
         <>
           <Input name="grantor" label={t('funding.grantor')} value={grant.grantor} required={grant.grantor !== null} />
-          <CorrectedInput name="amount" currency={amount.currency} value={amount} follows={follows} />
+          <CorrectedInput name="amount" currency={amount.currency} value={amount} follows={consequenceText} />
           <RepaymentField value={goesBack} />
         </>
       ),
@@ -153,8 +154,9 @@ export const loadAdvancers = async (visit: MemberVisit): Promise<readonly Named[
     : [];
 
 /**
- * Somebody can advance a grant until the grantor pays it, and is then the grant's `bridge`. Officers record that a
- * supplier or nobody does so. Only a member's own delegate can offer the member's money.
+ * The form that says who advances a grant's money until the grantor pays. That party is the grant's `bridge`. Officers
+ * can choose a supplier or nobody. Only a member's own delegate can offer the member's money. The form needs a grantor
+ * with an account, which is the grant's `party`.
  */
 export function advanceForm(
   visit: MemberVisit,

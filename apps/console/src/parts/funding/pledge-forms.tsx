@@ -1,4 +1,5 @@
-// The forms by which a coordinator mends pledges from signed papers. Members mend their own on their card.
+// The forms with which a coordinator corrects, withdraws or adds a member's pledge, based on a paper that the member
+// signed. A funding has no `outcome` while it is open. Once it succeeds, its pledges are called: members must pay them.
 import { uniqBy } from 'es-toolkit';
 import { Checkbox, Hidden, Input, type Some } from '../../components';
 import { isCoordinator, isStaff, useVisit, type MemberVisit } from '../../visit';
@@ -11,7 +12,7 @@ import { canChange, type Funded, type Funding, type Pledge } from './query';
 const mayMend = (visit: MemberVisit, action: Funded, funding: Funding): boolean =>
   canChange(action, funding) && isStaff(visit) && isCoordinator(visit);
 
-/** The members that can have a called pledge. They are loaded only for its form. */
+/** Loads the members to choose from in the form `correctPledge`. The list is empty unless that form is open. */
 export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]> =>
   isCoordinator(visit) && isOpened(visit, 'correctPledge') ? membersByName(visit) : [];
 
@@ -20,9 +21,9 @@ export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]
  * request, and is not taken for a repeat of the earlier one.
  */
 export function SinceLastChange({ action: { fundings } }: { readonly action: Funded }) {
-  const withdrawn = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
-  const ended = fundings.filter(({ outcome }) => outcome);
-  return <Hidden values={{ afterEnded: `${ended.length} ${withdrawn.length}` }} />;
+  const withdrawnPledges = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
+  const endedFundings = fundings.filter(({ outcome }) => outcome);
+  return <Hidden values={{ afterEnded: `${endedFundings.length} ${withdrawnPledges.length}` }} />;
 }
 
 function SignedPledge() {
@@ -44,15 +45,15 @@ export function pledgeForms(
   const note = t('step.pledge.help');
   const values = { actionId: action.id, enterpriseId: enterprise.id };
   const correction = { note, ...mendingWords(visit, 'correct', format.name(enterprise)) };
-  const figure = { name: 'amount', currency: amount.currency, value: amount };
+  const amountProps = { name: 'amount', currency: amount.currency, value: amount };
   // While the funding is open, a new pledge replaces the wrong one.
   const correctOpenPledge = (): RowForm => ({
     ...correction,
     mutation: 'pledge',
     values,
-    fields: [<CorrectedInput {...figure} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
+    fields: [<CorrectedInput {...amountProps} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
   });
-  // Once it is closed, the correction can also move the pledge to another member.
+  // Once the funding is closed, the correction can also move the pledge to another member.
   const correctCalledPledge = (): RowForm => ({
     ...correction,
     mutation: 'correctPledge',
@@ -65,7 +66,7 @@ export function pledgeForms(
         options={uniqBy([...members, enterprise], ({ id }) => id)}
         value={enterprise.id}
       />,
-      <CorrectedInput {...figure} follows={t('funding.follows.pledge')} />,
+      <CorrectedInput {...amountProps} follows={t('funding.follows.pledge')} />,
       <SignedPledge />,
     ],
   });
@@ -82,7 +83,7 @@ export function pledgeForms(
   ];
 }
 
-/** Adds a pledge that was left out before the call. */
+/** The form that adds a forgotten pledge after the funding was closed. */
 export function latePledgeForm(visit: MemberVisit, action: Funded, members: readonly Named[]): RowForm | false {
   const { t } = visit;
   const funding = action.fundings.at(-1);

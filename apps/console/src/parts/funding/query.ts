@@ -4,8 +4,10 @@ import { isAboveZero } from '../money/amounts';
 import type { WithViewerActions } from './rights';
 
 /**
- * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a
- * part of it is `called`. What was spent or lost of it in the end is `borne`.
+ * A funding raises money for a joint action, from members' pledges and from grants. A pledge has three amounts:
+ * - `amount` is the most that the member promises, such as 100.
+ * - `called` is what the member is asked to pay once the target is reached, such as 80.
+ * - `borne` is what was spent or lost of that payment in the end, such as 70.
  */
 export const fundingFields = graphql(`
   fragment FundingFields on Funding {
@@ -85,13 +87,13 @@ export interface Funded extends WithViewerActions {
 }
 
 /**
- * False for a pledge that was withdrawn or not called. It is not called if too little came together, or enough without
- * it.
+ * Whether a pledge counts towards its funding, which it does unless it was withdrawn or not called. A pledge is not
+ * called if the funding misses its target, or reaches the target without this pledge.
  */
 export const counts = ({ status }: Pick<Pledge, 'status'>): boolean =>
   status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
 
-/** A funding takes a contribution as received once nothing of it is open. */
+/** Whether some of the member's debt was written off. The status RECEIVED only says that nothing is owed any more. */
 export const isWrittenOff = ({ charge }: Pledge): boolean => isAboveZero(charge?.writtenOff);
 
 /** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */
@@ -101,6 +103,9 @@ export const latestAmount = ({ borne, called, amount }: Pledge) => borne ?? call
 export const wasCalled = ({ outcome, pledges }: Funding): boolean =>
   outcome === 'REACHED' || pledges.some(({ called }) => called);
 
-/** Whether its pledges and grants can be corrected. What was called for a consortium has become shares. */
+/**
+ * Whether a funding's pledges and grants can be corrected. They can while it is open, and after members were asked to
+ * pay. The exception is a consortium, whose called pledges have become shares.
+ */
 export const canChange = ({ id }: Funded, funding: Funding): boolean =>
   !funding.outcome || (wasCalled(funding) && !id.startsWith('consortium_'));

@@ -20,20 +20,21 @@ export function raisedBy({
   if (!pledged) return undefined;
   // After the funding is closed, members owe no more than is needed, and nothing if it failed or was cancelled.
   const hasFailed = outcome === 'FAILED' || outcome === 'CANCELLED';
-  const needed = hasFailed ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
-  const fromMembers = outcome ? Decimal.min(pledged.amount, needed) : new Decimal(pledged.amount);
+  const neededFromMembers = hasFailed ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
+  const fromMembers = outcome ? Decimal.min(pledged.amount, neededFromMembers) : new Decimal(pledged.amount);
   const decimals = countDecimals(target.amount);
   return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
 }
 
 /**
- * What was raised and not needed for this price. Undefined if that is nothing, or if the viewer may not see the sums.
+ * Returns the amount by which the successful fundings exceed a price. Returns undefined if they don't exceed it, or if
+ * the viewer may not see their sums.
  */
 export function raisedBeyond(price: Money, fundings: readonly Funding[]): Money | undefined {
   const raised = fundings.filter(({ outcome }) => outcome === 'REACHED').map(raisedBy);
   const total = raised.includes(undefined) ? undefined : sum(compact(raised));
-  const beyond = total && subtract(total, price);
-  return isAboveZero(beyond) ? beyond : undefined;
+  const excess = total && subtract(total, price);
+  return isAboveZero(excess) ? excess : undefined;
 }
 
 /** Whether the target is reached, but was corrected so lately that members can still withdraw. */
@@ -52,8 +53,8 @@ export function Raised({ action }: { readonly action: Funded }) {
   const { target, outcome, closesAt } = funding;
   const raised = raisedBy(funding);
   // The target was reached, but the sum has fallen below it since.
-  const isLowered = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
-  const status = !isLowered && (
+  const hasFallenBelowTarget = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
+  const status = !hasFallenBelowTarget && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
       {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
     </Badge>
@@ -66,7 +67,7 @@ export function Raised({ action }: { readonly action: Funded }) {
         {!raised && <small>{t('funding.totalHidden')}</small>}
         {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
         {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
-        {isLowered && <p>{t('funding.lowered')}</p>}
+        {hasFallenBelowTarget && <p>{t('funding.lowered')}</p>}
         <FormLinks row={funding} forms={forms} />
       </Card>
       <OpenedForm rows={[funding]} formsOf={() => forms} />

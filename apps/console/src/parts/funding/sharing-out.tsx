@@ -1,4 +1,5 @@
-// How the surplus of a shared asset is shared, and what was shared so far.
+// Shows the terms by which a shared asset's surplus is shared out, and the distributions so far. The terms name the
+// `reserves` that get a share of the surplus, the `interest` on members' capital, and the method for the `rest`.
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, FieldGroup, Input, showsNextRow, Table, type Some } from '../../components';
@@ -126,13 +127,14 @@ function TermsFields({
 function Distributions({ action, distributions }: { readonly action: Funded } & Pick<Sharing, 'distributions'>) {
   const visit = useVisit();
   const { t, format } = visit;
-  // A distribution that takes another one back shows in that one's status.
+  // A distribution that only undoes an earlier one gets no row. The earlier one has the status TAKEN_BACK.
   const rows = distributions.filter(({ undoes }) => !undoes).toReversed();
-  const latest = rows.find(({ status }) => status === 'APPROVED');
+  const latestApproved = rows.find(({ status }) => status === 'APPROVED');
+  // Undoing uses the same mutation as proposing. These three refusals apply only to a new distribution.
   const mayUndo = hasRightTo(action, 'proposeDistribution', 'NO_SURPLUS', 'NOBODY_TO_SHARE', 'TOO_MANY_PARTS');
   const listForms = (row: (typeof rows)[number]): Some<RowForm> => [
     mayUndo &&
-      row === latest && {
+      row === latestApproved && {
         ...mendingWords(visit, 'withdraw', t('sharing.ofDay', { day: format.shortDay(row.countedAt) })),
         mutation: 'proposeDistribution',
         note: t('sharing.withdrawHelp'),

@@ -38,10 +38,10 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
   const visit = useVisit();
   const { t, format } = visit;
   const { currency } = action;
-  const planned = action.fundings.at(-1)?.target;
+  const currentTarget = action.fundings.at(-1)?.target;
   const amountFields = [
     <Input name="amount" currency={currency} />,
-    planned && <Planned name="amount" amount={planned} />,
+    currentTarget && <Planned name="amount" amount={currentTarget} />,
   ];
   const deadline = format.fieldInDays(14);
   const fields = {
@@ -61,14 +61,17 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     ),
     recordGrant: <GrantFields action={action} suppliers={suppliers} />,
   };
-  const may = (step: keyof typeof fields) => maySend(action, step);
+  const maySendStep = (step: keyof typeof fields) => maySend(action, step);
   const isRaising = isOpen(action);
-  const nextSteps = { openFunding: needsMoney && may('openFunding'), closeFunding: isRaising && may('closeFunding') };
+  const nextSteps = {
+    openFunding: needsMoney && maySendStep('openFunding'),
+    closeFunding: isRaising && maySendStep('closeFunding'),
+  };
   const otherSteps = {
-    // The correction of a pledge has the same mutation, and its refusal would show in both forms.
+    // This form is hidden while a pledge is being corrected. Both forms send `pledge`, so a refusal would show in both.
     pledge: members.length > 0 && !isOpened(visit, 'pledge'),
-    recordGrant: may('recordGrant'),
-    openFunding: !needsMoney && may('openFunding'),
+    recordGrant: maySendStep('recordGrant'),
+    openFunding: !needsMoney && maySendStep('openFunding'),
   };
   return (
     <NextSteps

@@ -62,7 +62,8 @@ export function fundingFigures({ t }: Visit, fundings: readonly Funding[]): Summ
 }
 
 /**
- * `amount` is what a contributor promised. `share` is what it really gives, which is known once the funding is closed.
+ * Lists a funding's grants and pledges as rows. `amount` is what the contributor promised. `share` is known once the
+ * funding is closed: it is first what the contributor must pay (`called`), and later what was spent of it (`borne`).
  */
 const listContributors = ({ grants, pledges, outcome }: Funding) => [
   ...grants.map(({ id, grantor, amount, borne }) => ({

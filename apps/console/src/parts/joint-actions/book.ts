@@ -27,17 +27,17 @@ const document = graphql(`
 
 const kinds = ['purchases', 'rounds', 'equipment', 'sales', 'campaigns'];
 
-/** The pages of a kind that are about no single joint action. In a consortium's book, its id stands before their name. */
+/** The pages that are about no single joint action. For a consortium, their path is `<kind>/<consortium>/<page>`. */
 const pagesOfBook = ['new', 'import', 'prices', 'compare'];
 
-/** The id of whatever belongs to a consortium ends in the consortium's id. */
+/** Extracts the consortium's id from an id. The id of anything that belongs to a consortium ends in that id. */
 export const findConsortiumId = (id: string): string | undefined => /(?:^|_)(consortium_\w{1,60})$/.exec(id)?.[1];
 
 /** Whether a path has the form `<kind>/<consortium>/<page>`, such as `purchases/consortium_1/new`. */
 const namesBook = ([kind = '', id = '', page = '']: readonly string[]): boolean =>
   kinds.includes(kind) && id === findConsortiumId(id) && pagesOfBook.includes(page);
 
-/** `/purchases/<consortium>/new` is the page `/purchases/new`. */
+/** Removes the consortium's id from a path: `purchases/<consortium>/new` becomes `purchases/new`. */
 export const withoutBook = (path: readonly string[]): readonly string[] =>
   namesBook(path) ? path.filter((_part, place) => place !== 1) : path;
 
@@ -69,15 +69,18 @@ export async function withBook(visit: MemberVisit, consortiumId: string | undefi
   return { ...viewer, book, t: speakingOfConsortium(visit.t), linkTo };
 }
 
-/** A text that says what the association pays or keeps has a twin, `inConsortium.<key>`, for a consortium's book. */
+/**
+ * Returns a translator for a consortium's pages. It prefers the text `inConsortium.<key>` to the text `<key>`. Such
+ * variants exist for the texts that say what the association pays or keeps.
+ */
 export function speakingOfConsortium(t: Translate): Translate {
-  const twin: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
-  const optional: Translate['optional'] = (key, values) => twin(key, values) ?? t.optional(key, values);
-  const translate = (...[key, values]: Parameters<Translate>) => twin(key, values) ?? t(key, values);
+  const findVariant: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
+  const optional: Translate['optional'] = (key, values) => findVariant(key, values) ?? t.optional(key, values);
+  const translate = (...[key, values]: Parameters<Translate>) => findVariant(key, values) ?? t(key, values);
   return Object.assign(translate, t, { optional });
 }
 
-/** Whoever acts for the consortium itself is its officer here, and no member. */
+/** Removes the firm from a visit. A person who acts for the consortium itself sees its pages as an officer. */
 function asOfficer(visit: MemberVisit): MemberVisit {
   const address = new URL(visit.address);
   address.searchParams.delete('for');
@@ -98,5 +101,5 @@ async function loadOwner({ query }: MemberVisit, id: string): Promise<BookOwner 
   };
 }
 
-/** For a form whose mutation takes `book`. */
+/** Returns the value of a form's input `book`: the consortium's id, or nothing for the association's own book. */
 export const bookValue = ({ book }: MemberVisit): Record<string, string> => (book ? { book: book.id } : {});

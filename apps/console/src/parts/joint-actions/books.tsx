@@ -1,4 +1,5 @@
-// What the lists of joint actions say about the books of consortia: whose each is, and where the viewer can start one.
+// A joint action is in the book (set of accounts) of the association or of a consortium. The lists of joint actions use
+// this file to name that consortium, and to offer buttons that start a joint action in each book.
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
@@ -37,13 +38,13 @@ export type Books = Awaited<ReturnType<typeof loadBooks>>;
 
 const findOwner = (books: Books, actionId: string) => books.find(({ id }) => id === findConsortiumId(actionId));
 
-/** The note on a row of a list. Rows in the association's own book have none. */
+/** Returns a note that names the consortium of a joint action, or undefined if it is the association's own. */
 export function whoseBook({ t }: Visit, books: Books, actionId: string): string | undefined {
   const owner = findOwner(books, actionId);
   return owner && t('book.of', { name: owner.title });
 }
 
-/** Whether the row leads the viewer to the page for officers. */
+/** Whether the viewer sees this joint action as an officer, of the association or of the consortium that owns it. */
 export const seesAsOfficer = (visit: MemberVisit, books: Books, actionId: string): boolean =>
   isStaff(visit) || Boolean(findOwner(books, actionId)?.viewerRoles.length);
 
@@ -60,17 +61,20 @@ export const starts = {
   campaigns: { page: 'new', text: 'jointActions.start.campaigns' },
 } as const;
 
-/** A button for the association if `isOffered`, and one for each consortium that the viewer runs. False without any. */
+/**
+ * Returns the buttons that start a joint action, or false if there are none. The association gets a button if
+ * `mayStartInAssociation`, and so does each active consortium that the viewer coordinates.
+ */
 export function startButtons(
   visit: MemberVisit,
   kind: keyof typeof starts | 'consortia',
   books: Books,
-  isOffered: boolean,
+  mayStartInAssociation: boolean,
 ) {
   const { t, linkTo, linkAs } = visit;
   const { page, text } =
     kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
-  const associationLinks = isOffered ? [{ href: linkTo(kind, page), label: t(text) }] : [];
+  const associationLinks = mayStartInAssociation ? [{ href: linkTo(kind, page), label: t(text) }] : [];
   const consortiumLinks = books.filter(mayStartIn).map(({ id, title }) => ({
     href: linkAs(undefined, kind, id, page),
     label: t('book.startFor', { action: t(text), name: title }),

@@ -10,7 +10,7 @@ import { loadBooks, seesAsOfficer, startButtons, whoseBook, type Books } from '.
 import { PeriodForm, readPeriod } from '../pickers/period';
 import { withHeader } from '../page-content';
 
-interface Listed {
+interface ListedAction {
   readonly id: string;
   readonly title: string;
   readonly stage: string;
@@ -40,51 +40,51 @@ export const jointActionList =
     kind: Kind,
     icon: IconName,
     document: TadaDocumentNode<{ list: Connection<Row> | null }, { after?: string | null }>,
-    describe: (row: Row, visit: MemberVisit) => Listed,
+    describe: (row: Row, visit: MemberVisit) => ListedAction,
   ) =>
   async (visit: MemberVisit) => {
-    const loaded = await loadAll(async (after) => (await visit.query(document, { after })).list);
+    const nodes = await loadAll(async (after) => (await visit.query(document, { after })).list);
     const books = kind === 'consortia' ? [] : await loadBooks(visit);
-    const rows = loaded.map((row) => describe(row, visit));
-    const shown = rows.filter(({ id, isCalledOff }) => !isCalledOff || seesAsOfficer(visit, books, id));
-    return listPage(visit, kind, icon, shown, books);
+    const rows = nodes.map((row) => describe(row, visit));
+    const visibleRows = rows.filter(({ id, isCalledOff }) => !isCalledOff || seesAsOfficer(visit, books, id));
+    return listPage(visit, kind, icon, visibleRows, books);
   };
 
 /** A longer list gets a search, filters and a choice of period. */
 const longestShortList = 8;
 
-function isOpenedInPeriod({ openedAt }: Listed, { start, end }: ReturnType<typeof readPeriod>): boolean {
+function isOpenedInPeriod({ openedAt }: ListedAction, { start, end }: ReturnType<typeof readPeriod>): boolean {
   if (!openedAt) return true;
   if (start && openedAt < start) return false;
   return !end || openedAt < end;
 }
 
-/** Joint actions that are running come first. */
+/** Builds the page with the table of joint actions. The running ones come first. */
 function listPage(
   visit: MemberVisit,
   kind: Kind,
   icon: IconName,
-  actions: readonly Listed[],
+  actions: readonly ListedAction[],
   books: Books,
 ): PageContent {
   const { t, format, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
-  const start = startButtons(visit, kind, books, mayPropose(visit));
+  const buttons = startButtons(visit, kind, books, mayPropose(visit));
   const isLong = actions.length > longestShortList;
   const period = readPeriod(visit);
   const inPeriod = actions.filter((action) => isOpenedInPeriod(action, period));
   const running = inPeriod.filter(({ isOver }) => !isOver);
   const ended = inPeriod.filter(({ isOver }) => isOver);
-  const hasDays = actions.some(({ openedAt }) => openedAt);
+  const hasOpeningDates = actions.some(({ openedAt }) => openedAt);
   const filters = {
     all: t('jointActions.all'),
-    running: { label: t('jointActions.running'), keeps: (action: Listed) => !action.isOver },
-    ended: { label: t('jointActions.ended'), keeps: (action: Listed) => action.isOver },
+    running: { label: t('jointActions.running'), keeps: (action: ListedAction) => !action.isOver },
+    ended: { label: t('jointActions.ended'), keeps: (action: ListedAction) => action.isOver },
   };
   return withHeader(
-    { title, actions: start },
+    { title, actions: buttons },
     <>
-      {isLong && hasDays && <PeriodForm />}
+      {isLong && hasOpeningDates && <PeriodForm />}
       <Table
         name={title}
         rows={[...running, ...ended]}
@@ -105,7 +105,7 @@ function listPage(
             label: t('common.supplier'),
             value: 'supplier',
           },
-          opened: hasDays && {
+          opened: hasOpeningDates && {
             label: t('jointActions.opened'),
             day: 'openedAt',
           },

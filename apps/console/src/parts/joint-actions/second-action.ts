@@ -30,7 +30,10 @@ const shortestWithMistake = 6;
 
 const keepDigits = (text: string): string => text.replace(/\D/g, '');
 
-/** Titles with other numbers, such as "Week 12" and "Week 13", are meant to differ. */
+/**
+ * Whether two titles are equal except for case, accents, punctuation and one typing mistake. Titles with different
+ * numbers, such as "Week 12" and "Week 13", never count as the same.
+ */
 export function isNearlySame(title: string, otherTitle: string): boolean {
   const simple = simplify(title);
   const otherSimple = simplify(otherTitle);
@@ -39,9 +42,9 @@ export function isNearlySame(title: string, otherTitle: string): boolean {
   if (shorter === longer) return true;
   if (keepDigits(shorter) !== keepDigits(longer) || shorter.length < shortestWithMistake) return false;
   // The titles are compared up to their first difference, and again after the letters that may be mistyped.
-  let sameAtStart = 0;
-  while (shorter[sameAtStart] === longer[sameAtStart]) sameAtStart++;
-  return shorter.endsWith(longer.slice(sameAtStart + mostMistyped));
+  let commonPrefixLength = 0;
+  while (shorter[commonPrefixLength] === longer[commonPrefixLength]) commonPrefixLength++;
+  return shorter.endsWith(longer.slice(commonPrefixLength + mostMistyped));
 }
 
 export const askAboutSecondAction =

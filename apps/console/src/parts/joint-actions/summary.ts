@@ -1,4 +1,5 @@
-// The figures and lists of a joint action, in the words of its own page. A replay shows them and compares two moments.
+// A summary has the main figures and lists of a joint action, labelled as on the joint action's own page. The auditor's
+// replay shows the summary as it was at a past moment, and compares the summaries of two moments.
 import { graphql } from '../../api/graphql';
 import type { Some } from '../../components';
 import type { TableColumns, Value } from '../../components/table/columns';
@@ -25,7 +26,7 @@ export type SummaryFigure = readonly [label: string, value: Value];
 export interface SummaryList<Row = never> {
   readonly title: string;
   readonly rows: readonly Row[];
-  /** The first one names the row. */
+  /** The first column names the row. */
   readonly columns: TableColumns<Row>;
 }
 
@@ -37,15 +38,15 @@ export interface Summary {
 }
 
 /**
- * The visit's `query` answers as of the moment `asOf`, but only about the joint action, its funding and its results.
- * Returns undefined if the joint action did not exist yet.
+ * Loads a joint action's summary at the moment `asOf`, or undefined if the joint action did not exist yet. The visit's
+ * `query` answers as of that moment, but only about the joint action, its funding and its results.
  */
 export type LoadSummary = (visit: MemberVisit, id: string, asOf: string) => Promise<Summary | undefined>;
 
-/** By the beginning of the joint actions' ids. */
+/** The loader for each kind of joint action. The key is the prefix of that kind's ids. */
 export type SummaryLoaders = Readonly<Record<string, LoadSummary>>;
 
-/** Checks that the columns fit the rows, and lets lists of different rows stand together. */
+/** Builds a list whose columns are type-checked against its rows. The cast lets one array hold lists of any rows. */
 export const defineSummaryList = <Row>(
   title: string,
   rows: readonly Row[] | null | undefined,

@@ -8,13 +8,16 @@ type Answer = NonNullable<ListChoices['answers']>[number];
 /** The API remembers at most this many answers for one layout of columns. */
 const mostRemembered = 20;
 
-/** A code can name its subject behind a colon, as "TAX_KEY:2" does. The texts are the same for all subjects. */
+/** Removes the subject from the code of a question: "TAX_KEY:2" becomes "TAX_KEY". */
 export function withoutSubject(code: string): string {
   const [kind = ''] = code.split(':');
   return kind;
 }
 
-/** Whether an answer is one row's exception from a value for all rows. */
+/**
+ * Whether an answer is an exception. A person can give one value for all rows, such as a tax rate. An exception gives
+ * a single row another value.
+ */
 export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
 
 /** Whether a question asks where the table is in the file, or which encoding the file has. */
@@ -44,21 +47,21 @@ export const isLasting = ({ question, answer }: Answer): boolean =>
   !answersForOneList.includes(question) &&
   !answersForOneList.includes(`${withoutSubject(question)} ${answer}`);
 
-/** The next list has other rows, so their exceptions aren't remembered. Only their number is, under this name. */
-const rowExceptions = 'ROW_EXCEPTIONS';
+/** The number of exceptions is remembered under this name. The exceptions themselves don't fit the next list's rows. */
+const exceptionCountKey = 'ROW_EXCEPTIONS';
 
 /** How many rows of an earlier list had an exception from a value for all rows. */
 export const countEarlierExceptions = ({ answers }: ListChoices = {}): number =>
-  Number(answers?.find(({ question }) => question === rowExceptions)?.answer ?? 0);
+  Number(answers?.find(({ question }) => question === exceptionCountKey)?.answer ?? 0);
 
 /** The answers to remember for the next list. An earlier answer stays until it is replaced. */
 export function chooseAnswersToRemember(answers: readonly Answer[], earlier: readonly Answer[] = []): Answer[] {
   const count = answers.filter(({ question }) => isAboutOneRow(question)).length;
-  const exceptions = count > 0 ? [{ question: rowExceptions, answer: `${count}` }] : [];
-  const earlierAnswers = earlier.filter(({ question }) => question !== rowExceptions);
+  const exceptions = count > 0 ? [{ question: exceptionCountKey, answer: `${count}` }] : [];
+  const earlierAnswers = earlier.filter(({ question }) => question !== exceptionCountKey);
   const newestAnswers = uniqBy([...exceptions, ...answers, ...earlierAnswers], ({ question }) => question);
-  const lasting = newestAnswers.filter(isLasting);
+  const lastingAnswers = newestAnswers.filter(isLasting);
   // The answers about the source come first, so that the limit never drops them.
-  const [aboutSource, aboutContent] = partition(lasting, ({ question }) => isAboutSource(question));
+  const [aboutSource, aboutContent] = partition(lastingAnswers, ({ question }) => isAboutSource(question));
   return [...aboutSource, ...aboutContent].slice(0, mostRemembered);
 }

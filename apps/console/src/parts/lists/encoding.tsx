@@ -13,11 +13,13 @@ interface Props extends Encoding {
 /** Shows the same words of a text file in each encoding, so that the person can choose the one with the right letters. */
 export function EncodingChoice({ chosen, guessed, options, rows }: Props) {
   const { t } = useVisit();
-  const damaged = rows.filter(({ cells }) => cells.some((cell) => `${cell}`.includes(replacementCharacter))).length;
+  const damagedRowCount = rows.filter(({ cells }) =>
+    cells.some((cell) => `${cell}`.includes(replacementCharacter)),
+  ).length;
   const labels = options.map(({ name, sample }) => [name, `${sample} (${t(`list.encodings.${name}`)})`] as const);
   return (
     <Card footer={<UpdateButton />}>
-      {damaged > 0 && <Notice tone="wait">{t('list.unreadableLetters', { count: damaged })}</Notice>}
+      {damagedRowCount > 0 && <Notice tone="wait">{t('list.unreadableLetters', { count: damagedRowCount })}</Notice>}
       <ListField
         name="answer.ENCODING"
         label={t('list.encoding')}

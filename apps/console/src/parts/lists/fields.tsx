@@ -9,8 +9,9 @@ import { withoutSubject } from './answers';
 import type { Said } from './said';
 
 /**
- * A field whose change needs a new preview. It shows the value by which the list was read, also after a refusal. A
- * hidden twin, `was.<name>`, sends that value too, so that the server can tell whether the person changed it.
+ * A field whose change needs a new preview. It always shows the value with which the list was read. Other fields show
+ * the typed text again after a refusal, so the refusal is hidden from this one. The hidden field `was.<name>` sends the
+ * shown value too, so that the server can tell whether the person changed it.
  */
 export function ListField({ value = '', isTick, ...field }: FieldProps & { readonly isTick?: boolean }) {
   return (
@@ -45,8 +46,8 @@ export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
 }
 
 /**
- * Translates a remark about a list or a row. It prefers a text for the remark's `subject` to the text for its code. A
- * row that waits for an answer has the question's code, which has no text here, and so gets a general one.
+ * Translates a remark about a list or a row. It prefers a text for the remark's `subject` to the text for its code.
+ * If a row waits for an answer, its remark has the question's code. Such a remark gets the general text OPEN_QUESTION.
  */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
   t.optional(`list.remarks.${code}.${values['subject']}`, values) ??

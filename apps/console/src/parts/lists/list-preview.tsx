@@ -1,4 +1,5 @@
-// The preview of any list: one form with its columns, its questions, its rows, and the button that imports it.
+// The preview of an uploaded or pasted list, such as a price list. It is one form with the list's columns, questions
+// and rows, and the button that imports it. `said` has the settings that the person has made so far (see said.ts).
 import type { ComponentChildren } from 'preact';
 import { partition, sortBy, uniq } from 'es-toolkit';
 import type { ListRow, Remark } from '@jointly/tables';
@@ -75,22 +76,22 @@ export function ListPreview<Value>({
   const { t, isAlone } = useVisit();
   const { rows, said, faults, questions, isConfirmed } = list;
   const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
-  const wrong = withStatus('WRONG');
-  const notImported = [...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')];
-  const taken = sortBy(takenRows(list), [rankRow]);
-  const doubtfulCount = taken.filter(({ remarks }) => remarks.length > 0).length;
+  const wrongRows = withStatus('WRONG');
+  const omittedRows = [...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')];
+  const rowsToImport = sortBy(takenRows(list), [rankRow]);
+  const doubtfulCount = rowsToImport.filter(({ remarks }) => remarks.length > 0).length;
 
-  const isClear =
-    faults.length === 0 && wrong.length === 0 && questions.every((question) => isAnswered(question, said));
-  const isReady = isClear && isConfirmed;
-  const leaveOutAll = Object.fromEntries(wrong.map(({ place }) => [`out.${place}`, 'true']));
+  const hasNoProblems =
+    faults.length === 0 && wrongRows.length === 0 && questions.every((question) => isAnswered(question, said));
+  const isReady = hasNoProblems && isConfirmed;
+  const settingsToOmitWrongRows = Object.fromEntries(wrongRows.map(({ place }) => [`out.${place}`, 'true']));
   const constants = useConstantNames(list);
-  const isShort = taken.length <= mostShownWhole;
+  const isShort = rowsToImport.length <= mostShownWhole;
   const showsAllRowsFirst = isShort && !asksInRows;
   const allRows = (
     <Rows
       group="TAKEN"
-      rows={taken}
+      rows={rowsToImport}
       showsCells={isShort}
       columns={columns}
       said={said}
@@ -116,46 +117,50 @@ export function ListPreview<Value>({
       <Rows group="WAITING" rows={withStatus('WAITING')} said={said} pageSize={5} />
       <Rows
         group="WRONG"
-        rows={wrong}
+        rows={wrongRows}
         constants={constants}
         said={said}
-        action={<UpdateButton says={leaveOutAll}>{t('list.leaveOutAll', { count: wrong.length })}</UpdateButton>}
+        action={
+          <UpdateButton says={settingsToOmitWrongRows}>
+            {t('list.leaveOutAll', { count: wrongRows.length })}
+          </UpdateButton>
+        }
       />
       {showsAllRowsFirst && allRows}
-      {!isShort && <Shapes rows={taken} columns={columns} said={said} />}
+      {!isShort && <Shapes rows={rowsToImport} columns={columns} said={said} />}
       <Card title={title}>
         <KeepingTyped>{children}</KeepingTyped>
         {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
-        {notImported.length > 0 && <Notice>{t('list.notImported', { count: notImported.length })}</Notice>}
-        {!isReady && <Notice tone="wait">{t(isClear ? 'list.notConfirmed' : 'list.notReady')}</Notice>}
+        {omittedRows.length > 0 && <Notice>{t('list.notImported', { count: omittedRows.length })}</Notice>}
+        {!isReady && <Notice tone="wait">{t(hasNoProblems ? 'list.notConfirmed' : 'list.notReady')}</Notice>}
         {!asksInRows && buttons}
       </Card>
       {!showsAllRowsFirst && allRows}
       {asksInRows && buttons}
-      <Rows group="OTHER" rows={notImported} said={said} />
+      <Rows group="OTHER" rows={omittedRows} said={said} />
     </MutationForm>
   );
 }
 
 /** Chooses the notes to show about the list as a whole. The note on unused columns is left to `Mapping`. */
 function chooseNotes({ notes, remembered }: LoadedList<unknown>): Remark[] {
-  const chosen: Remark[] = [];
-  const exceptions = countEarlierExceptions(remembered);
-  if (exceptions > 0) chosen.push({ code: 'EARLIER_EXCEPTIONS', values: { count: exceptions } });
+  const summaryNotes: Remark[] = [];
+  const exceptionCount = countEarlierExceptions(remembered);
+  if (exceptionCount > 0) summaryNotes.push({ code: 'EARLIER_EXCEPTIONS', values: { count: exceptionCount } });
 
   // The notes on other sheets become one note that names them all.
   const sheetNotes = notes.filter(({ code }) => code === 'OTHER_SHEET');
   const sheets = uniq(sheetNotes.map(({ values }) => `${values['sheet']}`));
   if (sheets.length > 0) {
     const text = sheets.join(', ').slice(0, longestSheetNames);
-    chosen.push({ code: 'OTHER_SHEET', values: { count: sheets.length, text } });
+    summaryNotes.push({ code: 'OTHER_SHEET', values: { count: sheets.length, text } });
   }
 
   // The notes on sections come last, so that those of many sheets don't push a warning beyond the limit.
-  const remaining = notes.filter(({ code }) => code !== 'UNUSED_COLUMNS' && code !== 'OTHER_SHEET');
-  const [sectionNotes, otherNotes] = partition(remaining, ({ code }) => code === 'SECTIONS');
-  const limited = [...otherNotes, ...sectionNotes].slice(0, mostNotes);
-  return [...chosen, ...limited];
+  const remainingNotes = notes.filter(({ code }) => code !== 'UNUSED_COLUMNS' && code !== 'OTHER_SHEET');
+  const [sectionNotes, otherNotes] = partition(remainingNotes, ({ code }) => code === 'SECTIONS');
+  const limitedNotes = [...otherNotes, ...sectionNotes].slice(0, mostNotes);
+  return [...summaryNotes, ...limitedNotes];
 }
 
 /** Shows the faults and notes of the list as a whole. */
@@ -175,7 +180,10 @@ function Remarks({ of: list }: { readonly of: LoadedList<unknown> }) {
   );
 }
 
-/** The fields of the mutation keep their texts when the preview is updated, as they do after a refusal. */
+/**
+ * Makes the fields inside it keep their typed texts when the preview is updated. Fields show the sent form's texts only
+ * after a refusal, so this passes them the sent form as a refusal without reasons.
+ */
 export function KeepingTyped({ children }: Pick<MutationFormProps, 'children'>) {
   const visit = useMemberVisit();
   const refused = visit.refused ?? (visit.form && { form: visit.form, reasons: [] });

@@ -44,7 +44,7 @@ export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Sum
   /** With these choices, the API reads the list as the preview shows it. */
   readonly choices: ListChoices;
   readonly said: Said;
-  /** The hidden fields that show this preview again. A browser forgets the file that it sent. */
+  /** The hidden fields that carry the list and its settings to the next request, as a browser sends a file once. */
   readonly carried: Said;
 }
 
@@ -58,8 +58,9 @@ interface Options {
 }
 
 async function readContent(form: FormData) {
-  const sent = form.get('file') ?? form.get('list') ?? '';
-  const file = typeof sent === 'string' ? sent : Buffer.from(await sent.arrayBuffer()).toString('base64');
+  const fileField = form.get('file') ?? form.get('list') ?? '';
+  const file =
+    typeof fileField === 'string' ? fileField : Buffer.from(await fileField.arrayBuffer()).toString('base64');
   // A page that an earlier release rendered sends the text as `cells` or `rows`.
   const text = readText(form, 'text') || readText(form, 'cells') || readText(form, 'rows');
   if (file) return { file };
@@ -77,6 +78,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   known: Known,
   { owner = '', book = null, mostRows = Infinity, isOptional }: Options = {},
 ): Promise<LoadedList<Value, Summary> | string | undefined> {
+  // The server can keep a long list in memory between previews. The form has `isExpired` if that list is gone.
   if (form?.has('isExpired')) return 'EXPIRED';
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
@@ -97,26 +99,31 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
 
   // 2. If the person chose another sheet or heading row, carry their columns over to the new table, unless columns are
   // remembered for it.
-  const carriedOver = firstReading.remembered ? {} : proposeSettingsAfterMove(form, firstReading.columns, kind.several);
-  const proposed = { ...carriedOver, ...saidInForm };
-  const secondReading = isEqual(proposed, saidInForm) ? firstReading : await readWith(proposed);
+  const carriedOverSettings = firstReading.remembered
+    ? {}
+    : proposeSettingsAfterMove(form, firstReading.columns, kind.several);
+  const proposedSettings = { ...carriedOverSettings, ...saidInForm };
+  const secondReading = isEqual(proposedSettings, saidInForm) ? firstReading : await readWith(proposedSettings);
   if ('reason' in secondReading) return secondReading.reason;
 
   // 3. Add the remembered choices and the proposed answers. The API gets them as choices about this very list, so the
   // preview has to read it with them too.
   const said = {
     ...rememberedAsSaid(secondReading),
-    ...adoptProposedAnswers(secondReading.questions, proposed),
-    ...proposed,
+    ...adoptProposedAnswers(secondReading.questions, proposedSettings),
+    ...proposedSettings,
   };
-  const reading = isEqual(said, proposed) ? secondReading : await readWith(said);
+  const reading = isEqual(said, proposedSettings) ? secondReading : await readWith(said);
   if ('reason' in reading) return reading.reason;
   if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
 
   const choices = toChoices(said, kind.meanings);
-  const answered = findAnsweredQuestions(form, said, reading.questions);
-  const questions = uniqBy([...reading.questions, ...secondReading.questions, ...answered], ({ code }) => code);
-  const isConfirmed = !said['unconfirmed'] && isSettled(reading, choices);
+  const answeredQuestions = findAnsweredQuestions(form, said, reading.questions);
+  const questions = uniqBy(
+    [...reading.questions, ...secondReading.questions, ...answeredQuestions],
+    ({ code }) => code,
+  );
+  const isConfirmed = !said['unconfirmed'] && areColumnsSettled(reading, choices);
   const carried = keepLongValues(isAlone, {
     ...content,
     ...(!isConfirmed && { isUnconfirmed: 'true' }),
@@ -131,8 +138,9 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
 }
 
 /**
- * Finds the answered questions of the last preview that stay, so that the person can change the answer. A question goes
- * if its kind is among the current questions, or if it is about a column and the person has chosen other columns.
+ * Returns the answered questions of the last preview, which are shown again so that the person can change an answer.
+ * It drops a question if a current question is of the same kind. It also drops the questions about columns if the
+ * person has chosen other columns.
  */
 function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
   const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
@@ -145,14 +153,14 @@ function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: rea
 }
 
 /**
- * Whether no column is missing or in doubt, and a meaning was chosen for each column that is used or filled. Each one
- * is checked, since earlier releases remembered only the columns that the person changed.
+ * Whether no column is missing or in doubt, and a meaning was chosen for each column that is used or filled. Every
+ * column is checked, since choices that an earlier release remembered cover only the columns that the person changed.
  */
-function isSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
+function areColumnsSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
   if (columns.length === 0) return true;
   if (faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'))) return false;
-  const chosen = new Set(choices.columns?.map(({ column }) => `column.${column}`));
-  return Object.keys(toLayoutSettings(columns)).every((name) => chosen.has(name));
+  const chosenColumns = new Set(choices.columns?.map(({ column }) => `column.${column}`));
+  return Object.keys(toLayoutSettings(columns)).every((name) => chosenColumns.has(name));
 }
 
 /** Turns what a reading took from an earlier list into settings for this one. */

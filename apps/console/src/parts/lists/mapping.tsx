@@ -25,7 +25,8 @@ interface Slot {
   readonly column: ListColumn | undefined;
 }
 
-const shorten = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most)}…` : text);
+const shorten = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
 
 const findColumnQuestion = ({ questions }: Props['of'], meaning: string) =>
   questions.find(({ code }) => code === `COLUMN:${meaning}`);
@@ -33,16 +34,18 @@ const findColumnQuestion = ({ questions }: Props['of'], meaning: string) =>
 function listSlots(list: Props['of']): Slot[] {
   const { meanings, several = [] } = list.kind;
   return meanings.flatMap((meaning) => {
-    const used = findColumnQuestion(list, meaning) ? [] : list.columns.filter((column) => column.meaning === meaning);
-    const hasEmptySlot = used.length === 0 || several.includes(meaning);
-    const columns = hasEmptySlot ? [...used, undefined] : used;
+    const mappedColumns = findColumnQuestion(list, meaning)
+      ? []
+      : list.columns.filter((column) => column.meaning === meaning);
+    const hasEmptySlot = mappedColumns.length === 0 || several.includes(meaning);
+    const columns = hasEmptySlot ? [...mappedColumns, undefined] : mappedColumns;
     return columns.map((column, index) => ({ meaning, index, column }));
   });
 }
 
 /**
- * Whether a slot is shown at once, and not folded away. It is if it has a column, is asked about or is needed, or if
- * its field can have one value for all rows.
+ * Whether a slot is shown at once, and not folded away. A slot is shown if it has a column or an open question. The
+ * first slot of a meaning is also shown if the list still needs that meaning, or if it can have one value for all rows.
  */
 function isInView(list: Props['of'], { meaning, index, column }: Slot): boolean {
   if (column || findColumnQuestion(list, meaning)) return true;
@@ -59,8 +62,8 @@ export function Mapping({ of: list }: Props) {
   const { columns, notes, isConfirmed, remembered } = list;
   const hasSeveralSheets = (list.source?.sheets.length ?? 0) > 1;
   if (columns.length === 0 && !hasSeveralSheets) return null;
-  const unused = notes.find(({ code }) => code === 'UNUSED_COLUMNS');
-  const notice = unused && <Notice tone="wait">{remarkText(t, unused)}</Notice>;
+  const unusedColumnsNote = notes.find(({ code }) => code === 'UNUSED_COLUMNS');
+  const notice = unusedColumnsNote && <Notice tone="wait">{remarkText(t, unusedColumnsNote)}</Notice>;
   if (!isConfirmed)
     return (
       <Card title={t('list.columns')} note={t('list.columnsHelp')}>
@@ -70,7 +73,7 @@ export function Mapping({ of: list }: Props) {
   return (
     <Card title={t('list.columns')} note={remembered && t('list.remembered')}>
       <Summary of={list} />
-      {unused && <p>{remarkText(t, unused)}</p>}
+      {unusedColumnsNote && <p>{remarkText(t, unusedColumnsNote)}</p>}
       <details>
         <summary>{t('list.changeColumns')}</summary>
         <div class="stack">
@@ -114,7 +117,7 @@ function Summary({ of: list }: Props) {
 
 function Fields({ of: list, children }: Props & { readonly children?: ComponentChildren }) {
   const { t } = useVisit();
-  const [inView, rare] = partition(listSlots(list), (slot) => isInView(list, slot));
+  const [visibleSlots, foldedSlots] = partition(listSlots(list), (slot) => isInView(list, slot));
   const grid = (slots: readonly Slot[]) => (
     <div class="mapping">
       {slots.map((slot) => (
@@ -125,12 +128,12 @@ function Fields({ of: list, children }: Props & { readonly children?: ComponentC
   return (
     <>
       {list.source && <SourceFields {...list.source} />}
-      {grid(inView)}
+      {grid(visibleSlots)}
       {children}
-      {rare.length > 0 && (
+      {foldedSlots.length > 0 && (
         <details>
-          <summary>{t('list.moreFields', { count: rare.length })}</summary>
-          {grid(rare)}
+          <summary>{t('list.moreFields', { count: foldedSlots.length })}</summary>
+          {grid(foldedSlots)}
         </details>
       )}
       <Row>

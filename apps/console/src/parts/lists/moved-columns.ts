@@ -1,5 +1,7 @@
 // A move is the choice of another sheet or heading row in the preview of a list. It gives another table, whose columns
-// may have other letters. So the meanings that the person chose are carried over by heading. See said.ts.
+// may have other letters. So the meanings that the person chose are carried over by heading. A column's meaning is the
+// field that it fills, such as "price". `several` lists the meanings that more than one column can have.
+// `Said` is a record of the preview's settings, which said.ts lists.
 import { isEqual, omitBy } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
 import {
@@ -33,8 +35,8 @@ function addMeanings(earlier: Said, headings: Said, layout: Said): Said {
 
 /** Reads the meanings that the person chose in this form and in the forms before it, by heading. */
 function chosenInForm(form: FormData, several: readonly string[]): Said {
-  const fields = listSettingsWithPrefix(readChangedListFields(form), 'field.');
-  const layout = fields.length > 0 ? applyColumnChanges(form, fields, several) : {};
+  const changedColumnFields = listSettingsWithPrefix(readChangedListFields(form), 'field.');
+  const layout = changedColumnFields.length > 0 ? applyColumnChanges(form, changedColumnFields, several) : {};
   return addMeanings(readField(form, 'meanings'), readField(form, 'headings'), layout);
 }
 

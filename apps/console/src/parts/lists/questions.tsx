@@ -15,11 +15,11 @@ const longestHint = 500;
  */
 export function Questions({ of: { questions, said, rows } }: { readonly of: LoadedList<unknown> }) {
   const { t } = useVisit();
-  const shown = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
-  if (shown.length === 0) return null;
+  const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
+  if (generalQuestions.length === 0) return null;
   return (
     <Card title={t('list.questionsTitle')} footer={<UpdateButton />}>
-      {sortBy(shown, ['code']).map((question) => (
+      {sortBy(generalQuestions, ['code']).map((question) => (
         <QuestionField
           {...question}
           answer={said[`answer.${question.code}`]}
@@ -31,8 +31,8 @@ export function Questions({ of: { questions, said, rows } }: { readonly of: Load
 }
 
 /**
- * A question with options gets radio buttons, and any other a text field. Its code has a kind and may have a subject,
- * as in "ALL:tax". The label is the text for both, `list.questions.ALL.tax`, or else the text for the kind.
+ * Shows a question as radio buttons if it has options, and otherwise as a text field. Its code has a kind and may have
+ * a subject, as in "ALL:tax". The label is then the text `list.questions.ALL.tax`, or else `list.questions.ALL`.
  */
 function QuestionField({
   code,

@@ -1,4 +1,6 @@
-// The rows of a preview, a page at a time. Each can be corrected or left out.
+// The rows in the preview of an imported list, a page at a time. Each row can be corrected or left out.
+// A row's `place` is its number in the spreadsheet, and `used` has the indexes of the cells that were read. A corrected
+// row has its `original` cells too. `said` has the settings that the person has made so far (see said.ts).
 import { range } from 'es-toolkit';
 import { columnName, rowText, textIn, type ListRow } from '@jointly/tables';
 import { Card, Row, Table, type CardProps, type TableColumns } from '../../components';
@@ -6,13 +8,13 @@ import { useVisit } from '../../visit';
 import { ListField, remarkTexts, UpdateButton } from './fields';
 import type { Said } from './said';
 
-interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
+interface Props<PreviewRow> extends Pick<CardProps, 'action' | 'note' | 'count'> {
   readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'TAKEN' | 'OTHER';
-  readonly rows: readonly Shown[];
+  readonly rows: readonly PreviewRow[];
   /** Without columns, each row is shown as the file has it. */
-  readonly columns?: TableColumns<Shown>;
+  readonly columns?: TableColumns<PreviewRow>;
   readonly said: Said;
-  /** The names of the fields that have one value for all rows, by their meanings. A row can have another. */
+  /** The names of the fields that have one value for all rows, by their meanings. A row can override the value. */
   readonly constants?: Readonly<Record<string, string>> | undefined;
   readonly pageSize?: number | undefined;
 }
@@ -28,7 +30,7 @@ const longestRowText = 200;
 const endOfLongCell = /(?<=^.{120}).+/s;
 
 /** Selects the rows of the page that the person has turned to. Pages are counted from 0. */
-function selectPage<Shown>({ group, rows, said, pageSize = 50 }: Props<Shown>) {
+function selectPage<PreviewRow>({ group, rows, said, pageSize = 50 }: Props<PreviewRow>) {
   const lastPage = Math.ceil(rows.length / pageSize) - 1;
   const requestedPage = Math.trunc(Number(said[`page.${group}`])) || 0;
   const page = Math.max(0, Math.min(lastPage, requestedPage));
@@ -36,7 +38,7 @@ function selectPage<Shown>({ group, rows, said, pageSize = 50 }: Props<Shown>) {
 }
 
 /** A card with one page of a group's rows, and the buttons that turn the page. */
-export function PagedRows<Shown>(props: Props<Shown>) {
+export function PagedRows<PreviewRow>(props: Props<PreviewRow>) {
   const { t } = useVisit();
   const { group, rows, columns = {}, note, count, action } = props;
   if (rows.length === 0) return null;
@@ -57,22 +59,24 @@ export function PagedRows<Shown>(props: Props<Shown>) {
   );
   return (
     <Card title={title} note={note} count={count ?? total} footer={footer} isFlush>
-      <Table<Shown> isBare name={title} rows={shown} pageSize={Infinity} columns={columns} />
+      <Table<PreviewRow> isBare name={title} rows={shown} pageSize={Infinity} columns={columns} />
     </Card>
   );
 }
 
 /** Shows a group's rows, each with the inputs that correct it or leave it out. */
-export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { readonly showsCells?: boolean }) {
+export function Rows<PreviewRow extends ListRow<unknown>>(
+  props: Props<PreviewRow> & { readonly showsCells?: boolean },
+) {
   const { t } = useVisit();
   const { columns, said, showsCells, constants } = props;
   const isLong = selectPage(props).shown.length > mostRowsWithInputs;
   // The inputs of all rows would make a long page too large.
-  const hasInputs = (row: Shown) => !isLong || row.original || row.remarks.length > 0 || row.place === said.edit;
-  const columnsOfFile: TableColumns<Shown> = {
+  const hasInputs = (row: PreviewRow) => !isLong || row.original || row.remarks.length > 0 || row.place === said.edit;
+  const columnsOfFile: TableColumns<PreviewRow> = {
     cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, longestRowText) },
   };
-  const correction = (row: Shown) => (
+  const correction = (row: PreviewRow) => (
     <>
       {showsCells && <OwnCells row={row} />}
       {hasInputs(row) ? (
@@ -83,7 +87,7 @@ export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { rea
     </>
   );
   return (
-    <PagedRows<Shown>
+    <PagedRows<PreviewRow>
       {...props}
       columns={{
         ...(columns ?? columnsOfFile),
@@ -99,13 +103,13 @@ export function withHeadings({
   headings = [],
   used,
 }: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
-  const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
+  const filledIndexes = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
   const writeCell = (index: number) => {
     const heading = textIn(headings[index]).slice(0, longestHeading);
     const text = textIn(cells[index]).replace(endOfLongCell, '…');
     return heading ? `${heading}: ${text}` : text;
   };
-  return rowText(filled.slice(0, mostDescribedCells).map(writeCell));
+  return rowText(filledIndexes.slice(0, mostDescribedCells).map(writeCell));
 }
 
 export const OwnCells = ({ row }: { readonly row: ListRow<unknown> }) => <small>{withHeadings(row)}</small>;
@@ -154,7 +158,7 @@ function CellInputs({ row, said, constants = {} }: CorrectionProps) {
 function Correction({ row, said, constants }: CorrectionProps) {
   const { t } = useVisit();
   const { place, status, used, original } = row;
-  // An open question is asked once, above the rows. Its answer comes before any row is left out.
+  // A waiting row depends on a question above the rows. Until that is answered, it has no remarks and no "leave out".
   const isWaiting = status === 'WAITING';
   const remarks = isWaiting ? [] : row.remarks;
   return (

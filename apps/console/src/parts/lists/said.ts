@@ -43,7 +43,7 @@ export function readChangedListFields(form: FormData): Said {
   const fields = Object.fromEntries(form) as Said;
   const sentValue = (name: string) => String(fields[name] ?? '');
   const changed = listSettingsWithPrefix(fields, 'was.').filter(
-    ([name, shown]) => sentValue(name).trim() !== shown.trim(),
+    ([name, shownValue]) => sentValue(name).trim() !== shownValue.trim(),
   );
   return Object.fromEntries(changed.map(([name]) => [name, sentValue(name)]));
 }
@@ -66,7 +66,8 @@ export const toLayoutSettings = (columns: readonly ListColumn[]): Said =>
 const meaningOfField = (field: string) => field.split('.')[0] ?? '';
 
 /**
- * Returns the layout that the preview showed, after each changed field has given up its column and taken another.
+ * Applies the person's column changes to the layout that the preview showed, and returns the new layout. If "price"
+ * moves from column C to column D, then C gets the meaning "none" and D gets "price".
  * @param fields the changed fields with their new columns, such as `['price.0', 'D']`
  * @param several the meanings that several columns can have. Such a field gives up only the column that it showed.
  */
@@ -102,18 +103,21 @@ const copyAsOwnAnswers = (changes: Said): Said =>
 /** Matches the settings that hold for another sheet too: the sheet, hidden rows, and the person's own answers. */
 const holdsForOtherSheet = /^answer\.(SHEET|HIDDEN_ROWS)$|^own\./;
 
-/** Matches the settings that hold for another heading row too: own answers, and those on the file, cells and rows. */
+/**
+ * Matches the settings that hold for another heading row too: the answers about the file and about single rows, the
+ * corrected cells, the omitted rows, and the person's own answers.
+ */
 const holdsForOtherHeadingRow = /^answer\.(ENCODING|SHEET|HEADING_ROW|HIDDEN_ROWS|TABS|ROW:.+)$|^(cell|out|own)\./;
 
-/** A move gives another table, so only the settings that don't depend on the old table are kept. */
+/** Returns the settings after a move. A move gives another table, so those that depend on the old table are dropped. */
 function keepAfterMove(earlier: Said, changes: Said): Said {
-  const stays = 'answer.SHEET' in changes ? holdsForOtherSheet : holdsForOtherHeadingRow;
+  const keptSettingsPattern = 'answer.SHEET' in changes ? holdsForOtherSheet : holdsForOtherHeadingRow;
   const said = { ...earlier, ...changes, ...copyAsOwnAnswers(changes) };
-  return Object.fromEntries(Object.entries(said).filter(([name]) => stays.test(name)));
+  return Object.fromEntries(Object.entries(said).filter(([name]) => keptSettingsPattern.test(name)));
 }
 
 /**
- * Adopts the answers that the reader of the list proposes. If the person gave another answer before a move, neither
+ * Returns the answers that the list's parser proposes, as settings. If the person answered otherwise before a move, no
  * answer is safe for the new table, so the question is open again.
  */
 export function adoptProposedAnswers(questions: readonly Question[], said: Said): Said {
@@ -125,7 +129,7 @@ export function adoptProposedAnswers(questions: readonly Question[], said: Said)
   return adopted;
 }
 
-/** An answer that is none of the question's options does not count, since it was given for other cells. */
+/** Whether a question has an answer. One that is not among its options was given for other cells and does not count. */
 export function isAnswered({ code, options }: Question, said: Said): boolean {
   const answer = said[`answer.${code}`] ?? '';
   return options.length > 0 ? options.includes(answer) : answer !== '';
@@ -133,21 +137,21 @@ export function isAnswered({ code, options }: Question, said: Said): boolean {
 
 /**
  * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
- * Whoever changes or confirms the columns has chosen all the other columns as they were shown.
+ * If the person changes or confirms any column, the meanings of all shown columns become settings.
  */
 export function readSaid(form: FormData, several: readonly string[] = []): Said {
   const earlier = readField(form, 'said');
-  const byButton = readField(form, 'ask');
+  const buttonSettings = readField(form, 'ask');
   const changes = readChangedListFields(form);
   if (isMove(changes)) return keepAfterMove(earlier, changes);
   const fields = listSettingsWithPrefix(changes, 'field.');
-  const isAboutColumns = fields.length > 0 || 'unconfirmed' in byButton;
+  const isAboutColumns = fields.length > 0 || 'unconfirmed' in buttonSettings;
   return {
     ...earlier,
     ...(isAboutColumns && { ...applyColumnChanges(form, fields, several), unconfirmed: 'true' }),
     ...Object.fromEntries(Object.entries(changes).filter(([name]) => !name.startsWith('field.'))),
     ...copyAsOwnAnswers(changes),
-    ...byButton,
+    ...buttonSettings,
   };
 }
 

@@ -14,7 +14,7 @@ const shapesOnPage = 60;
  * Chooses the first row of each shape as its sample. Shapes with remarks come first, and then the most frequent. One
  * row of the file can give two rows with the same `place`, as a payment with a fee does. The sample then has both.
  */
-function chooseSamples<Shown extends ListRow<unknown>>(rows: readonly Shown[]) {
+function chooseSamples<PreviewRow extends ListRow<unknown>>(rows: readonly PreviewRow[]) {
   // The prefix keeps the groups in their order, since an object sorts keys that are numbers.
   const rowsByShape = groupBy(rows, ({ shape }) => `shape ${shape}`);
   const shapes = Object.values(rowsByShape).map((rowsOfShape) => ({
@@ -22,22 +22,22 @@ function chooseSamples<Shown extends ListRow<unknown>>(rows: readonly Shown[]) {
     priority: rowsOfShape.some(({ remarks }) => remarks.length > 0) ? 1 : 0,
     alike: uniqBy(rowsOfShape, ({ place }) => place).length,
   }));
-  const samples = orderBy(shapes, ['priority', 'alike'], ['desc', 'desc']).flatMap(({ sample, alike }) =>
-    sample.map((row) => ({ ...row, alike })),
+  const samples = orderBy(shapes, ['priority', 'alike'], ['desc', 'desc']).flatMap(
+    ({ sample, alike: rowCountOfShape }) => sample.map((row) => ({ ...row, alike: rowCountOfShape })),
   );
   return { samples, count: shapes.length };
 }
 
-interface Props<Shown> {
-  readonly rows: readonly Shown[];
-  readonly columns: TableColumns<Shown>;
+interface Props<PreviewRow> {
+  readonly rows: readonly PreviewRow[];
+  readonly columns: TableColumns<PreviewRow>;
   readonly said: Said;
 }
 
-export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: Props<Shown>) {
+export function Shapes<PreviewRow extends ListRow<unknown>>({ rows, columns, said }: Props<PreviewRow>) {
   const { t } = useVisit();
   const { samples, count } = chooseSamples(rows);
-  const inFile = (row: (typeof samples)[number]) => (
+  const renderSourceCells = (row: (typeof samples)[number]) => (
     <>
       <b>{t('list.alike', { row: row.place, count: row.alike - 1 })}</b>
       <OwnCells row={row} />
@@ -57,8 +57,8 @@ export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: 
         rows={samples}
         count={count}
         columns={{
-          ...(columnsWithoutInputs as TableColumns<Shown>),
-          inFile: { label: t('list.inFile'), place: 'full', cell: inFile },
+          ...(columnsWithoutInputs as TableColumns<PreviewRow>),
+          inFile: { label: t('list.inFile'), place: 'full', cell: renderSourceCells },
         }}
         pageSize={shapesOnPage}
         said={said}

@@ -2,7 +2,10 @@ import type { Source } from '@jointly/tables';
 import { useVisit } from '../../visit';
 import { ListField } from './fields';
 
-/** Says in which sheet and row the headings stand. Without a choice, the fields show what was found. */
+/**
+ * The fields in which a person chooses the sheet and the heading row of an imported list. Until they choose, the fields
+ * show the sheet and the row that were detected.
+ */
 export function SourceFields({ chosen, sheet, sheets, headingRow, rows }: Source) {
   const { t } = useVisit();
   const foundRowText =

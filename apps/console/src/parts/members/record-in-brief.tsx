@@ -25,11 +25,14 @@ export const recordFields = graphql(`
 
 type Member = ResultOf<typeof recordFields>;
 
-/** Rounded down, so that 89.6 % does not read as a good record. */
+/** Formats a reliability in whole percent. It rounds down, so that 89.6 % does not look like a good record's 90 %. */
 export const reliabilityInWords = ({ format }: Visit, expected: string): string =>
   format.wholePercent(expected, 'floor');
 
-/** Whether each commitment was kept, the earliest first. As in “Kept on time”, dues and what was excused are left out. */
+/**
+ * Returns for each commitment whether it was kept, the earliest first. Dues (OTHER_DEBT) and excused commitments are
+ * left out, as they are in the figure “Kept on time”.
+ */
 export const listTicks = (latestFirst: readonly Record<'kind' | 'result', string>[]): boolean[] =>
   latestFirst
     .filter(({ kind, result }) => kind !== 'OTHER_DEBT' && result !== 'EXCUSED')

@@ -1,4 +1,5 @@
-// A member's record: what it kept, what was late or broken, and what would raise its reliability.
+// A member's record: which commitments it kept, which were late or broken, and what would raise its reliability.
+// `kept` is a ratio: `k` of `n` commitments. `expected` is the reliability: the share that it is expected to keep.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Checks, Facts, Stack, Table, Ticks, type WithChildren } from '../../components';
@@ -143,32 +144,32 @@ const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !c
 /** Advice on what would raise the member's reliability. */
 function listAdvice(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
   const { t, format } = visit;
-  const { overdueAmount: toPay, afterNextMonth, monthsToGoodRecord } = outlook;
+  const { overdueAmount: amountToPay, afterNextMonth, monthsToGoodRecord } = outlook;
   const writtenOff = sum(notKept.flatMap((entry) => entry.writtenOff ?? []));
   // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
-  const rises =
+  const wouldRise =
     afterNextMonth &&
     reliability.expected &&
     Math.floor(Number(afterNextMonth) * 100) > Number(reliability.expected) * 100;
   const advice: string[] = [];
-  if (toPay) advice.push(t('memberRecord.advice.pay', { amount: format.money(toPay) }));
+  if (amountToPay) advice.push(t('memberRecord.advice.pay', { amount: format.money(amountToPay) }));
   if (writtenOff) advice.push(t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }));
-  if (rises) {
+  if (wouldRise) {
     const figure = reliabilityInWords(visit, afterNextMonth);
-    advice.push(t(toPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', { figure }));
+    advice.push(t(amountToPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', { figure }));
   }
   if (monthsToGoodRecord && kept.n > 0) advice.push(t('memberRecord.advice.months', { count: monthsToGoodRecord }));
   return advice;
 }
 
-/** The value of these commitments is the price of the booked time, which nobody owes. A fee is a bill of its own. */
+/** The table shows no value for these kinds. Their value is the price of the booked time, which nobody owes. */
 const timeCommitmentKinds = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
 
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, format, linkTo } = useMemberVisit();
   const describeWriteOff = (entry: Unpaid) =>
     entry.writtenOff && calculateStillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
-  // The API counts up to the association's last event, which may be days ago.
+  // An unpaid bill's delay is counted here up to today. The API counts only up to the association's last event.
   const countDaysLate = ({ result, dueAt, daysLate }: (typeof notKept)[number]) =>
     result === 'UNPAID' ? countDaysOverdue(format, dueAt) : (daysLate ?? 0);
   return (

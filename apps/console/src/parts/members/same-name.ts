@@ -1,5 +1,5 @@
-const names = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true });
+const collator = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true });
 
-/** Case, accents and punctuation don't count. An erased name equals none. */
+/** Whether two names are equal, ignoring case, accents and punctuation. An erased name (null) never matches. */
 export const isSameName = (name: string | null | undefined, typed: string): boolean =>
-  Boolean(name && names.compare(name, typed) === 0);
+  Boolean(name && collator.compare(name, typed) === 0);

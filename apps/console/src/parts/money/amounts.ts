@@ -31,7 +31,7 @@ export const add = (money: Money, ...others: readonly Money[]): Money => ({
   amount: others.reduce((sum, { amount }) => plus(sum, amount), money.amount),
 });
 
-/** Undefined if there are no amounts. */
+/** Adds up amounts of one currency. Returns undefined for an empty list. */
 export const sum = ([first, ...others]: readonly Money[]): Money | undefined => first && add(first, ...others);
 
 export const negate = (money: Money): Money => ({ ...money, amount: less('0', money.amount) });
@@ -40,7 +40,7 @@ export const withoutSign = (money: Money): Money => ({ ...money, amount: money.a
 
 export const isZero = ({ amount }: Pick<Money, 'amount'>): boolean => Number(amount) === 0;
 
-/** `Facts` and `Table` leave out what is undefined. */
+/** Turns a zero amount into undefined, which the components `Facts` and `Table` leave out. */
 export const unlessZero = (money: Money | undefined): Money | undefined =>
   money && !isZero(money) ? money : undefined;
 

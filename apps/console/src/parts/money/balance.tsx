@@ -1,4 +1,4 @@
-// Where a book stands, in the same figures on every page.
+// The balance of a book (set of accounts): its money, what it is owed, and what it owes. All pages use these figures.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice, Stat } from '../../components';
@@ -47,23 +47,23 @@ export const balanceFields = graphql(`
 type Summary = ResultOf<typeof balanceFields>;
 
 /** The three main figures of a book. Each has the amounts that it does not include, which are shown beside it. */
-const apartFrom = {
+const separateAmountsByFigure = {
   money: [],
   receivables: ['notYetDue', 'settledNextYear'],
   payables: ['paidInAdvance', 'paidForNextYear', 'loans'],
 } as const;
-type Figure = keyof typeof apartFrom;
+type Figure = keyof typeof separateAmountsByFigure;
 
-const listApart = ({ t, format }: Visit, summary: Summary, name: Figure) =>
-  apartFrom[name]
+const listSeparateAmounts = ({ t, format }: Visit, summary: Summary, name: Figure) =>
+  separateAmountsByFigure[name]
     .filter((figure) => !isZero(summary[figure]))
     .map((figure) => [t(`money.apart.${figure}`), format.money(summary[figure])] as const);
 
 /** All figures with their labels. */
 export const listFigures = (visit: Visit, summary: Summary) =>
-  (Object.keys(apartFrom) as Figure[]).flatMap((name) => [
+  (Object.keys(separateAmountsByFigure) as Figure[]).flatMap((name) => [
     [visit.t(`report.books.${name}`), visit.format.money(summary[name])] as const,
-    ...listApart(visit, summary, name),
+    ...listSeparateAmounts(visit, summary, name),
   ]);
 
 export function BalanceStat({
@@ -77,7 +77,9 @@ export function BalanceStat({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const notes = listApart(visit, summary, name).map(([label, amount]) => t('money.apartLine', { label, amount }));
+  const notes = listSeparateAmounts(visit, summary, name).map(([label, amount]) =>
+    t('money.apartLine', { label, amount }),
+  );
   return <Stat label={t(`home.balance.${name}`)} value={summary[name]} href={href} note={joinWithDots(...notes)} />;
 }
 

@@ -1,4 +1,5 @@
-// A joint action knows only what it billed. Disputes and write-offs change that on the member's account.
+// Shows how disputes and write-offs have changed a member's bills for a joint action. These changes are recorded on the
+// member's account, so the joint action's own figures don't include them.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts } from '../../components';
@@ -35,7 +36,7 @@ const document = graphql(
 
 export type BillChanges = ResultOf<typeof changeFields> & Readonly<Record<'actionId' | 'enterpriseId', string>>;
 
-/** Undefined if nothing was changed, or if the page is for no member. */
+/** Loads the changes to a member's bills. Returns undefined if there are none, or if no member is given. */
 export async function loadBillChanges(
   { query }: MemberVisit,
   actionId: string,

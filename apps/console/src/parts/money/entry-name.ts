@@ -12,8 +12,8 @@ interface Entry {
 }
 
 /**
- * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill.
- * So does a correction after a dispute, which has the id of the dispute's outcome.
+ * Returns the name of an account's entry, which is usually the name of its kind. Prepayments have names of their own.
+ * So do corrections after a dispute, which are recognised by an id that begins with "outcome_".
  */
 export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
@@ -25,12 +25,17 @@ export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'it
 interface Days {
   /** When it was booked, which may be on the day of its approval. Until then: when it was recorded. */
   readonly at: string;
+  /** The accounting date, on which the entry counts in the books. */
   readonly datedAt: string;
+  /** The entry's original date, if that lies in a year that was already closed. */
   readonly belongsAt?: string | null;
   readonly status?: string;
 }
 
-/** The day on which an entry counts, with the day in a closed year that it belongs to, or another day of booking. */
+/**
+ * Writes an entry's accounting date. It adds the original date if that lies in a closed year. Otherwise it adds the day
+ * on which the entry was booked or recorded, if that is another day.
+ */
 export function describeDays(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
   { at, datedAt, belongsAt, status = 'POSTED' }: Days,
@@ -62,13 +67,13 @@ const isOneCorrection = (earlier: Entry, later: Entry): boolean =>
  * A correction can be booked in several steps. This joins them into one entry with their sum.
  * @param entries the earliest first
  */
-export function withJoinedSteps<Joined extends Entry>(entries: readonly Joined[]): Joined[] {
-  const joined: Joined[] = [];
+export function withJoinedSteps<AccountEntry extends Entry>(entries: readonly AccountEntry[]): AccountEntry[] {
+  const joined: AccountEntry[] = [];
   for (const entry of entries) {
-    const before = joined.at(-1);
-    if (before && isOneCorrection(before, entry)) {
-      const amount = { ...entry.amount, amount: plus(before.amount.amount, entry.amount.amount) };
-      joined[joined.length - 1] = { ...entry, item: before.item, amount };
+    const previousEntry = joined.at(-1);
+    if (previousEntry && isOneCorrection(previousEntry, entry)) {
+      const amount = { ...entry.amount, amount: plus(previousEntry.amount.amount, entry.amount.amount) };
+      joined[joined.length - 1] = { ...entry, item: previousEntry.item, amount };
     } else {
       joined.push(entry);
     }

@@ -37,20 +37,24 @@ export function Gain({ of: stage, title, comparison, note }: GainProps) {
   const { t, format } = useVisit();
   if (!stage) return null;
   const { baselineCost: alone, jointCost: together, saving } = stage;
-  // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
-  const lower = Math.min(Number(alone.amount), Number(together.amount));
-  const compared = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
+  // The meter shows the saving as a share of the larger amount, which is the lower amount plus the saving. In a
+  // purchase the lower amount is the joint cost, and in a sale it is the income alone.
+  const lowerAmount = Math.min(Number(alone.amount), Number(together.amount));
+  const comparisonText = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
   return (
     <Card title={title} action={<Figure value={saving} />}>
-      {isAboveZero(saving) && <Meter value={saving} of={lower + Number(saving.amount)} tone="gold" isThick />}
+      {isAboveZero(saving) && <Meter value={saving} of={lowerAmount + Number(saving.amount)} tone="gold" isThick />}
       <small>
-        {compared} {note}
+        {comparisonText} {note}
       </small>
     </Card>
   );
 }
 
-/** The gain by members' own bills or proceeds. Undefined until something was compared with a proven price. */
+/**
+ * Turns a row of results into the figures for `Gain`. The joint amount is what members really paid or earned, without
+ * subsidies. Returns undefined until something was compared with a proven price.
+ */
 export function realisedGain(row: Saving | null | undefined): GainProps['of'] {
   if (!row || !isCompared(row)) return undefined;
   return { ...toComparison(row), jointCost: add(row.costTogether, row.incomeTogether) };

@@ -34,10 +34,10 @@ type Item = ResultRow<typeof document, 'accountItems'>;
 /** An item's id begins with what it is, such as "dividend" in "dividend_…". */
 const getItemKind = ({ id }: Item): string => id.replace(/_.*/, '');
 
-function describeStatus({ t, format }: MemberVisit, { kind, open, book, paymentReference }: Item): string {
-  if (!isAboveZero(open)) return t('consortium.own.paid');
+function describeStatus({ t, format }: MemberVisit, { kind, open: openAmount, book, paymentReference }: Item): string {
+  if (!isAboveZero(openAmount)) return t('consortium.own.paid');
   return t(kind === 'CHARGE' ? 'consortium.own.toPay' : 'consortium.own.toGet', {
-    amount: format.money(open),
+    amount: format.money(openAmount),
     isDirect: String(Boolean(book)),
     reference: paymentReference ?? '',
   });

@@ -34,7 +34,7 @@ interface PayToProps {
   readonly association: ResultOf<typeof cashierFields> | null | undefined;
 }
 
-/** Where a member pays to, and the reference of each bill, by which the payment is found on the bank's list. */
+/** Shows the account that a member pays into, and each bill's reference, which identifies the payment at the bank. */
 export function PayTo({ bills, association }: PayToProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
@@ -69,8 +69,8 @@ function PayInCash({ association }: Pick<PayToProps, 'association'>) {
   const { t, format } = useVisit();
   // A role that still awaits confirmation does not count.
   const listHolders = (wantedRole: string): string[] => {
-    const held = (association?.roles ?? []).filter((holder) => holder.role === wantedRole && !holder.awaits);
-    return compact(held.map(({ person }) => person?.name));
+    const confirmedRoles = (association?.roles ?? []).filter((holder) => holder.role === wantedRole && !holder.awaits);
+    return compact(confirmedRoles.map(({ person }) => person?.name));
   };
   const treasurers = listHolders('TREASURER');
   const cashiers = treasurers.length > 0 ? treasurers : listHolders('COORDINATOR');

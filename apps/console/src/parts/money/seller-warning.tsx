@@ -5,16 +5,16 @@ interface SellerWarningProps {
   readonly missing: readonly string[];
 }
 
-/** Says before the first billing what the members' invoices would lack. */
+/** Warns that the seller's details or payment account are `missing`, so that invoices to members would lack them. */
 export function SellerWarning({ missing }: SellerWarningProps) {
   const { t, linkAs, book } = useMemberVisit();
-  const details = `${linkAs(undefined, 'invoices', 'details')}${book ? `?book=${book.id}` : ''}`;
+  const detailsLink = `${linkAs(undefined, 'invoices', 'details')}${book ? `?book=${book.id}` : ''}`;
   if (missing.length === 0) return null;
   return (
     <Notice tone="wait">
       {missing.some((name) => name !== 'paymentAccount') && (
         <p>
-          {t('invoices.missing.details')} <a href={details}>{t('invoices.details.title')}</a>
+          {t('invoices.missing.details')} <a href={detailsLink}>{t('invoices.details.title')}</a>
         </p>
       )}
       {missing.includes('paymentAccount') && (

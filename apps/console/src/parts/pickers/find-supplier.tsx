@@ -2,10 +2,10 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Search } from './search';
 
 /** The parameter of the page's address with the searched name. */
-const name = 'supplier';
+const parameterName = 'supplier';
 
 /** The searched name, for the page's query. */
-export const searchedSupplier = ({ address }: MemberVisit): string | null => address.searchParams.get(name);
+export const searchedSupplier = ({ address }: MemberVisit): string | null => address.searchParams.get(parameterName);
 
 interface FindProps {
   /** The suppliers in the forms below. */
@@ -19,5 +19,5 @@ interface FindProps {
 export function FindSupplier({ of: suppliers }: FindProps) {
   const visit = useMemberVisit();
   if (!suppliers || (!suppliers.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
-  return <Search found={suppliers.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
+  return <Search found={suppliers.nodes.length} name={parameterName} label={visit.t('people.suppliers.search')} />;
 }

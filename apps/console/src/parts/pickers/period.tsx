@@ -3,10 +3,13 @@ import { Field, Hidden, Alert, type WithChildren } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
-/** The days, such as "2026-11-01", of a page whose address names none. */
+/** The default first and last day, such as "2026-11-01". They apply if the page's address names no period. */
 export type UsualDays = Readonly<Partial<Record<'from' | 'until', string>>>;
 
-/** The period of an audit permit, on the pages of books and reports. An auditor's own account is not limited. */
+/**
+ * Returns the period to which an auditor's permit limits the pages of books and reports, or undefined if there is no
+ * limit. The account of the auditor's own firm has none. The navigation's `sections` carry the permit's period.
+ */
 function findLimits({ address: { pathname }, sections, who }: MemberVisit) {
   const isBookOrReport = /^\/[^/]+\/(money|print|audit)/.test(pathname);
   if (!isBookOrReport) return undefined;
@@ -15,27 +18,28 @@ function findLimits({ address: { pathname }, sections, who }: MemberVisit) {
 }
 
 /**
- * Moves a day into the range from `first` to `last`, by taking the middle one of the three. An open start is the empty
+ * Moves a day into the permitted range, by taking the middle one of the three days. An open start is the empty
  * text, which sorts first. An open end is undefined, which sorts last.
  */
-function clampDay(day: string | undefined, first: string, last: string | undefined): string {
-  const [, middle = ''] = [first, day, last].sort();
+function clampDay(day: string | undefined, firstPermittedDay: string, lastPermittedDay: string | undefined): string {
+  const [, middle = ''] = [firstPermittedDay, day, lastPermittedDay].sort();
   return middle;
 }
 
 /**
- * The two days as they were typed, and their moments. A day that can't be read has a refusal instead of a moment. Days
- * outside an audit permit are moved into it, so that a page names the days that its figures are for.
+ * Reads the first and the last day from the address. `moments` has the timestamps at which the period starts and ends,
+ * or a refusal for a day that can't be read. Days outside an auditor's permit are moved into the permitted period, so
+ * that the page names the days that its figures really cover.
  */
 function readTypedPeriod(visit: MemberVisit, usual: UsualDays) {
   const { address, format } = visit;
   const parameters = Object.fromEntries(address.searchParams);
-  const typed = 'from' in parameters || 'until' in parameters ? parameters : usual;
+  const requestedDays = 'from' in parameters || 'until' in parameters ? parameters : usual;
   const { start, end } = findLimits(visit) || {};
-  const first = start ? format.field(start) : '';
-  const last = end ? format.field(lastMomentBefore(end)) : undefined;
-  const from = clampDay(typed.from ?? '', first, last);
-  const until = clampDay(typed.until || last, first, last);
+  const firstPermittedDay = start ? format.field(start) : '';
+  const lastPermittedDay = end ? format.field(lastMomentBefore(end)) : undefined;
+  const from = clampDay(requestedDays.from ?? '', firstPermittedDay, lastPermittedDay);
+  const until = clampDay(requestedDays.until || lastPermittedDay, firstPermittedDay, lastPermittedDay);
   return { from, until, moments: [from && format.moment(from, 'start'), until && format.moment(until, 'end')] };
 }
 

@@ -3,7 +3,7 @@
 import { question, type Question } from '../../forms/questions';
 import type { MemberVisit } from '../../visit';
 
-/** A price is asked about if it is this many times the other, or more. */
+/** The person is asked to confirm two prices if one is at least this many times the other. */
 const doubtfulFactor = 3;
 
 export interface Price {
@@ -24,7 +24,7 @@ export interface Prices {
   readonly isSale?: boolean;
 }
 
-/** A low price of zero is never doubtful, since a machine can be free for members. */
+/** Whether `high` is suspiciously far above `low`. It is false if `low` is zero, as a machine can be free to use. */
 export const isSeveralTimes = (high: number, low: number): boolean =>
   low > 0 && Number((high / low).toFixed(6)) >= doubtfulFactor;
 

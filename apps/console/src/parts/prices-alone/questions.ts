@@ -35,16 +35,16 @@ interface OneSide {
   readonly per?: string;
 }
 
-/** Builds the check of a form that has only one of the two prices. It compares them with the stored other price. */
+/** Builds the check of a form that has only prices alone, or only prices together. The other side is loaded. */
 function askAboutOneSide({ side, id: idField, fields, per }: OneSide): Ask {
   return async (form, visit) => {
-    const typed = findFields(form, fields).map((field) => ({
+    const typedPrices = findFields(form, fields).map((field) => ({
       ...readPrice(form, visit, field),
       ...(per && { per: readText(form, siblingField(field, per)) }),
     }));
     const actionId = readText(form, idField);
-    const stored = typed.length > 0 && actionId ? await loadPrices(visit, actionId) : [];
-    const comparisons = stored.map((prices) => ({ ...prices, [side]: typed }));
+    const storedPrices = typedPrices.length > 0 && actionId ? await loadPrices(visit, actionId) : [];
+    const comparisons = storedPrices.map((prices) => ({ ...prices, [side]: typedPrices }));
     return askAboutGaps(visit, comparisons);
   };
 }
@@ -75,7 +75,10 @@ function askAboutRows(fieldsAlone: RegExp, fieldTogether: string): Ask {
 export const askAboutArticlePrices = askAboutRows(/^article\.priceAlone$/, 'tiers.0.unitPrice');
 export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount');
 
-// A budget line is for all members together. Only at the end is it known how many share it.
+/**
+ * Compares each budget line's price alone with the line's cost for one member. A line's amount is for all members
+ * together, and only this form at the end of a campaign says how many members share it.
+ */
 export const askAboutCostPerMember: Ask = async (form, visit) => {
   const memberCount = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value).length;
   if (memberCount === 0 || readText(form, 'reason')) return [];
@@ -87,7 +90,7 @@ export const askAboutCostPerMember: Ask = async (form, visit) => {
   );
 };
 
-// The card of a proposal names the joint action or the agreement whose prices an approval accepts.
+/** Checks the stored prices before an approval. The form's field `pricesOf` names the joint action or agreement. */
 export const askAboutApprovedPrices: Ask = async (form, visit) => {
   const id = readText(form, 'pricesOf');
   return id ? askAboutGaps(visit, await loadPrices(visit, id)) : [];

@@ -182,7 +182,7 @@ const toPrice = (money: { readonly amount: string } | null | undefined, rate = '
   amount: Number(money?.amount) * Number(rate),
 });
 
-/** Prices that the viewer may not see, such as sealed bids, are not compared. */
+/** Loads the prices to compare for this id. It leaves out those that the viewer may not see, such as sealed bids. */
 export async function loadPrices(visit: MemberVisit, id: string): Promise<Prices[]> {
   const data = await visit.query(document, { id });
   const node = unlessWithheld(() => data.node);
@@ -240,7 +240,7 @@ async function loadArticles({ query }: MemberVisit, { versions }: Stored<'Supply
   const id = versions.find(({ status }) => status === 'PROPOSED')?.priceList?.id;
   if (!id) return [];
   const changes = (await query(changesDocument, { id })).priceList?.changedArticles;
-  // Each page of changes compares both lists anew, so it is cheaper to read the whole list if there are many.
+  // The API compares both price lists anew for each page of changes. With several pages, the whole list is cheaper.
   const articles = changes?.pageInfo.hasNextPage
     ? await loadAll(async (after) => (await query(articlesDocument, { id, after })).priceList?.articles)
     : compact(changes?.nodes.map(({ after }) => after) ?? []);

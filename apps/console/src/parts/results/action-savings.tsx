@@ -29,7 +29,7 @@ interface Props {
   readonly href?: string | undefined;
 }
 
-/** What one joint action saved, and what the association bore of it. */
+/** Lists a joint action's proven savings, its estimated savings, and the costs that the association bore, unless 0. */
 export function savingFigures({ t }: Visit, { of: saving, ...stat }: Props) {
   if (!saving) return [];
   return [

@@ -46,7 +46,10 @@ export const hasIncome = (row: Saving): boolean => !isZero(row.incomeAlone) || !
 /** Whether anything was compared with a proven price. */
 export const isCompared = (row: Saving): boolean => hasCosts(row) || hasIncome(row);
 
-/** The costs of one joint action, or the income of a sale. Grants are in the joint cost, so the saving is the difference. */
+/**
+ * Returns the amounts alone and together for one joint action: its costs or, for a sale, its income. Subsidies are
+ * added to the joint cost, so that the two amounts differ by exactly the saving.
+ */
 export const toComparison = (row: Saving) => ({
   baselineCost: add(row.costAlone, row.incomeAlone),
   jointCost: add(row.costTogether, row.subsidy, row.incomeTogether),

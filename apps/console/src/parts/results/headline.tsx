@@ -59,15 +59,15 @@ interface Props {
 
 export const Headline = (props: Props) => (
   <Stats isLarge>
-    <Saved {...props} />
-    <Participants {...props} />
-    <Kept {...props} />
+    <SavingsStat {...props} />
+    <ParticipationStat {...props} />
+    <KeptCommitmentsStat {...props} />
   </Stats>
 );
 
 const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
 
-function Saved({ of: results, savedLabel, before, isUnfinished, href }: Props) {
+function SavingsStat({ of: results, savedLabel, before, isUnfinished, href }: Props) {
   const { t, format } = useVisit();
   const { saved, membersSaved, borneByAssociation } = results.total;
   const label = `${t('results.saving')} (${saved.currency})`;
@@ -93,7 +93,7 @@ function Saved({ of: results, savedLabel, before, isUnfinished, href }: Props) {
 const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept']): string =>
   ratio.n ? t('results.share', ratio) : '–';
 
-function Participants({ of: results, before, href }: Props) {
+function ParticipationStat({ of: results, before, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.participants;
@@ -115,7 +115,7 @@ function Participants({ of: results, before, href }: Props) {
   );
 }
 
-function Kept({ of: results, before, href }: Props) {
+function KeptCommitmentsStat({ of: results, before, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.kept;

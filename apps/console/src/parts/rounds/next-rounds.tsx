@@ -61,20 +61,20 @@ const openDocument = graphql(`
 `);
 
 /**
- * Loads the agreements whose next round can be opened. It leaves out those with an open round, since a second one is
- * seldom meant. That can still be opened on the agreement's page.
+ * Loads the agreements whose next round can be opened. It leaves out those that have an open round, since people
+ * seldom want two at once. A second round can still be opened on the agreement's page.
  */
 export async function loadNextRounds(visit: MemberVisit) {
   const { query } = visit;
   const agreements = await loadAll(
     async (after) => (await query(document, { book: idOfBook(visit), after })).supplyAgreements,
   );
-  const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
-  const openRounds = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
-  const openInBook = openRounds?.filter(({ id }) => findConsortiumId(id) === visit.book?.id) ?? [];
+  const openableAgreements = agreements.filter(({ nextRound }) => !nextRound.refusal);
+  const openRounds = openableAgreements.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
+  const openRoundsInBook = openRounds?.filter(({ id }) => findConsortiumId(id) === visit.book?.id) ?? [];
   // A round's reference begins with the code of its agreement, as in MILL-17.
-  const hasOpenRound = (code: string) => openInBook.some(({ reference }) => reference.startsWith(`${code}-`));
-  const next = ready.filter(({ code }) => !hasOpenRound(code));
+  const hasOpenRound = (code: string) => openRoundsInBook.some(({ reference }) => reference.startsWith(`${code}-`));
+  const next = openableAgreements.filter(({ code }) => !hasOpenRound(code));
   return { next, hasAgreements: agreements.length > 0 };
 }
 type NextAgreement = Awaited<ReturnType<typeof loadNextRounds>>['next'][number];
@@ -105,16 +105,20 @@ function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { closesAt, deliveryAt, pickUp, deliveryAddress, cluster } = agreement.nextRound;
-  const asLastTime = { closesAt, clusterId: cluster?.id, ...omitBy({ deliveryAt, pickUp, deliveryAddress }, isNull) };
-  const planned = agreement.rhythm?.dates.find(({ status }) => status === 'PLANNED');
+  const valuesOfLastRound = {
+    closesAt,
+    clusterId: cluster?.id,
+    ...omitBy({ deliveryAt, pickUp, deliveryAddress }, isNull),
+  };
+  const plannedRound = agreement.rhythm?.dates.find(({ status }) => status === 'PLANNED');
   const note = (
     <>
       {joinWithDots(t('round.closes', { time: format.shortDayAndTime(closesAt) }), cluster?.name, pickUp)}
       {' · '}
-      {planned && (
+      {plannedRound && (
         <>
           <a href={linkTo('rounds', agreement.id)}>
-            {t('round.rhythm.opensByItself', { time: format.shortDayAndTime(planned.opensAt) })}
+            {t('round.rhythm.opensByItself', { time: format.shortDayAndTime(plannedRound.opensAt) })}
           </a>
           {' · '}
         </>
@@ -127,7 +131,7 @@ function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
   );
   return (
     <Task icon="basket" title={format.name(agreement.supplier)} note={note}>
-      <Form {...formToOpen(visit, agreement, asLastTime)} look={planned ? 'plain' : 'primary'} />
+      <Form {...formToOpen(visit, agreement, valuesOfLastRound)} look={plannedRound ? 'plain' : 'primary'} />
     </Task>
   );
 }
