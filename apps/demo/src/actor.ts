@@ -18,7 +18,7 @@ export interface Nodes<Node> {
 export interface Proposing {
   readonly proposals: readonly WithId[];
 }
-/** The selection for the ids of the proposals. */
+/** The GraphQL selection that makes a mutation answer with `Proposing`. */
 export const proposalSelection = 'proposals { id }';
 
 /** A person in an association who uses the public API with a token of their own. */
@@ -36,7 +36,11 @@ export class Actor {
     this.client = new GraphQLClient(url, token, association);
   }
 
-  /** Sends one mutation, after the papers that it names. @throws Refused, Failure */
+  /**
+   * Uploads the papers that the input names, and then sends one mutation.
+   * @param selection the GraphQL fields that the answer should have
+   * @throws Refused, Failure
+   */
   async do<Selected>(mutation: string, input: Input, selection = ''): Promise<Selected & Payload> {
     this.mutationCount++;
     const idempotencyKey = `${this.subject}-${this.mutationCount}`;
@@ -68,7 +72,10 @@ export class Actor {
     await approver.decide(proposed, { login: holder && { subject: holder.subject } });
   }
 
-  /** Approves the proposals of somebody else's mutation, unless `decision` has another verdict. @throws Refused, Failure */
+  /**
+   * Approves the proposals of somebody else's mutation, unless `decision` has another verdict.
+   * @throws Refused, Failure
+   */
   decide({ proposals }: Proposing, decision: Input = {}): Promise<Payload> {
     return this.do('decide', {
       decisions: proposals.map(({ id }) => ({ proposalId: id, verdict: 'FOR', ...decision })),

@@ -46,13 +46,14 @@ function chooseBookingTime(now: Instant): { date: string; bookFrom: Instant; boo
   return { date: bookFrom.slice(0, 10), bookFrom, bookUntil: later(bookFrom, 2 * hourMs) };
 }
 
-/** The output for people. */
+/** Builds the message for people, which has the address of the start page. */
 export const invitationTo = (page: string): string =>
   `\nThe demo is ready. Open this page and choose a role:\n\n  ${page}\n\nCtrl+C stops the demo and removes its data.`;
 
 /**
- * The output for scripts: one line with `tokens[party][role]`. Parties are named by their ids, and members and assets
- * are listed by association.
+ * Builds the output of `--json`, which is one line for scripts. A script finds a person's token under
+ * `tokens[party][role]`, where the party is the id of an association or an enterprise. Members and assets are listed by
+ * association.
  */
 export async function announcementAsJson(played: Played, startPage: string): Promise<string> {
   const { url, directory, equipment, story, operatorToken } = played;
@@ -95,6 +96,7 @@ async function createSignInLinks(played: Played): Promise<Record<string, string>
 
 const listMemberIds = ({ members }: Cast): string[] => members.map(({ enterpriseId }) => enterpriseId);
 
+/** Bearer tokens by the id of a party, and then by role. */
 type Tokens = Record<string, Record<string, string>>;
 
 function collectTokens({ plan, by: officers, members }: Cast): Tokens {

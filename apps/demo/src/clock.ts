@@ -2,8 +2,9 @@ import { days, instant, later, type Instant } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 
 /**
- * The server's controlled clock, which its operator moves. Deadlines on the way take effect in the order in which they
- * are due.
+ * Moves the time of the demo's server. That server's clock stands still until its operator moves it, so years can be
+ * played in a minute. The server passes the deadlines on the way in the order in which they are due. A story can also
+ * schedule work of its own, as appointments.
  */
 export class ServerClock {
   /** What people will do later, the earliest first. */
@@ -15,7 +16,7 @@ export class ServerClock {
     private time: Instant,
   ) {}
 
-  /** @throws Failure if the server uses real time */
+  /** Reads the server's time with the operator's token. @throws Failure if the server uses real time */
   static async of(url: string, token: string): Promise<ServerClock> {
     const clock = new ServerClock(url, token, instant(0));
     clock.time = await clock.ask('GET');
@@ -38,11 +39,12 @@ export class ServerClock {
 
   /** Does something when the clock passes this time. `act` may make appointments, but must not move the clock. */
   at(at: Instant, act: () => Promise<unknown>): void {
-    const next = this.appointments.findIndex((appointment) => appointment.at > at);
-    this.appointments.splice(next < 0 ? Infinity : next, 0, { at, act });
+    const firstLaterIndex = this.appointments.findIndex((appointment) => appointment.at > at);
+    const position = firstLaterIndex < 0 ? this.appointments.length : firstLaterIndex;
+    this.appointments.splice(position, 0, { at, act });
   }
 
-  /** Moves the clock to a time, unless it has passed already, and keeps the appointments on the way. */
+  /** Moves the clock to a time, unless it has passed already, and carries out the appointments on the way. */
   async passTo(to: Instant): Promise<void> {
     let next = this.appointments[0];
     while (next && next.at <= to) {

@@ -30,8 +30,8 @@ export interface DemoOptions {
 }
 
 /**
- * This is no secret. It is always the same, so that every run makes the same ids. When a cost is shared, the ids decide
- * who pays an odd cent, so all amounts are the same too.
+ * The server derives ids from this secret. The demonstration uses a fixed one, so that every run makes the same ids.
+ * When a cost is shared, the ids decide who pays an odd cent, so every run has the same amounts too.
  */
 const logSecret = Buffer.alloc(32, 'demonstration');
 
@@ -52,7 +52,7 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
     console.error('Starting a server and playing stories of several associations on it. This takes about a minute.');
   const directory = mkdtempSync(join(tmpdir(), 'jointly-demo-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
-  // Otherwise the server would create its keys with a random secret.
+  // The key store is created before the server starts, since the server would create it with a random secret.
   openKeys(join(directory, 'keys'), undefined, logSecret).store.close();
   const server = await startServer({
     JOINTLY_DATA_DIR: directory,
@@ -60,9 +60,9 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
     JOINTLY_CLOCK: 'controlled',
     JOINTLY_CLOCK_START: storyBegins,
     JOINTLY_LOG_LEVEL: process.env['JOINTLY_LOG_LEVEL'] ?? 'warn',
-    // One person tries the demonstration, so the server's time need not be shared out.
+    // This lifts the limit on the work that one person may cause. Only one visitor uses the demonstration.
     JOINTLY_WORK_PER_PERSON: '100000',
-    // Where web pages usually run while they are being developed.
+    // Web pages usually run at these addresses while they are being developed.
     JOINTLY_CORS_ORIGINS: 'http://localhost:5173,http://localhost:3000',
   });
   stopWith(server);
@@ -104,6 +104,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
   const auditor = await inviteAuditor(cast, clock, createActor);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
 
+  // `eventually` asks again as long as the answer is undefined. Its text is the error if it gives up.
   await eventually('the read models do not catch up', async () => (await isCaughtUp(url)) || undefined);
   return {
     url,

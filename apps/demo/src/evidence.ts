@@ -2,22 +2,25 @@
 import { buildPaperReference } from '@jointly/papers';
 
 /** Papers that were written but not sent to the server yet, by their SHA-256. */
-const unsent = new Map<string, Buffer>();
+const unsentPapers = new Map<string, Buffer>();
 
-/** Evidence for a mutation: a page with a title and these lines. `Actor` uploads it before the mutation. */
+/**
+ * Writes a PDF with a title and these lines, and returns the reference that a mutation takes as its `evidence`. The PDF
+ * waits in `unsentPapers`. `Actor` uploads it before it sends a mutation that has the reference.
+ */
 export function paper(title: string, ...lines: readonly string[]) {
   const bytes = buildPdf(title, [...lines, '', 'This paper was invented for the demonstration of Jointly.']);
   const evidence = buildPaperReference(bytes);
-  unsent.set(evidence.sha256, bytes);
+  unsentPapers.set(evidence.sha256, bytes);
   return evidence;
 }
 
-/** The files of the papers in an input that were not sent yet. Each is returned once. */
+/** Returns the unsent PDFs that a mutation's input refers to, and removes them from `unsentPapers`. */
 export function takeUnsentPapers(input: object): Buffer[] {
   const files: Buffer[] = [];
   for (const [sha256] of JSON.stringify(input).matchAll(paperHashes)) {
-    const bytes = unsent.get(sha256);
-    unsent.delete(sha256);
+    const bytes = unsentPapers.get(sha256);
+    unsentPapers.delete(sha256);
     if (bytes) files.push(bytes);
   }
   return files;

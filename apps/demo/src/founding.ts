@@ -16,13 +16,14 @@ export type Member<Plan extends MemberPlan = MemberPlan> = Plan & {
   readonly by: Actor;
 };
 
-/** All people of one association in the story. */
+/** All people of one association in the story, like the cast of a play. */
 export interface Cast<Plan extends MemberPlan = MemberPlan, Supplier extends string = string> {
   readonly plan: AssociationPlan<Plan, Supplier>;
   readonly clusterId: string;
-  /** The officers. */
+  /** The officers, by office. `by.treasurer.do(…)` sends a mutation as the treasurer. */
   readonly by: Readonly<Record<Office, Actor>>;
   readonly members: readonly Member<Plan>[];
+  /** The suppliers' ids, by their keys in the plan. */
   readonly suppliers: Readonly<Record<Supplier, string>>;
 }
 
@@ -125,8 +126,8 @@ async function createAssociationWithOfficers(
 }
 
 /**
- * Members are registered one after another, so that the register has the order of the list. They are confirmed
- * together.
+ * Registers the members with their delegates. The coordinator registers them one after another, so that the register
+ * has the order of the plan. The treasurer then confirms all of them in one mutation.
  */
 async function admitMembers<Plan extends MemberPlan>(
   plan: AssociationPlan<Plan>,

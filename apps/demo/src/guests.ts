@@ -11,11 +11,12 @@ import { auditor as auditorPlan } from './story/habits';
 import { offices, type Office } from './story/plan';
 import { committedUnderway } from './story/purchases';
 
-/** A server on which the story was played. */
+/** The result of playing all stories: the server, the people, and the ids of what they created. */
 export interface Played {
   readonly url: string;
   /** The server's data directory. */
   readonly directory: string;
+  /** The officers and members of the oil pressers' association. */
   readonly cast: OilCast;
   /** The oil presser whose delegate leads a network. */
   readonly leader: Member;
@@ -29,6 +30,7 @@ export interface Played {
   /** The campaign of the garment makers. */
   readonly campaignId: string;
   readonly mark: Mark;
+  /** The ids of the oil pressers' purchases. */
   readonly story: Story;
   readonly operatorToken: string;
   /** The time of the controlled clock at the end of the story. */
@@ -36,10 +38,11 @@ export interface Played {
 }
 
 export interface Guest {
-  /** The key of the person's link in `--json`. */
+  /** A description such as "treasurer". It is also the key of the person's sign-in link in the output of `--json`. */
   readonly role: string;
-  /** The person's name, and that of their enterprise or association. */
+  /** The person's name, followed by the name of their enterprise or association. */
   readonly who: string;
+  /** Sends requests as this person. */
   readonly by: Actor;
 }
 
@@ -83,5 +86,8 @@ export const listCasts = ({ cast, equipment, consortia, exporters }: Played): Ca
   exporters.cast,
 ];
 
-/** The first member who may still commit to the current purchase of seed. All members before it have committed. */
+/**
+ * Returns the first member who may still commit to the current purchase of seed. `committedUnderway` is the number of
+ * members who have committed, and they are the first ones in the list.
+ */
 export const findUndecidedMember = (cast: OilCast): Member => requireMember(cast, committedUnderway);

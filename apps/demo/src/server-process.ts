@@ -5,8 +5,8 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { Failure } from '@jointly/terminal';
 
-const entry = join(__dirname, '../../api/src/main.js');
-/** `npm start` uses the same. The larger space for young objects makes the server collect garbage less often. */
+const serverScript = join(__dirname, '../../api/src/main.js');
+/** More space for young objects makes the server collect garbage less often. `npm start` passes the same option. */
 const memoryOptions = ['--max-semi-space-size=32'];
 
 /** A server that ends with this process. */
@@ -17,9 +17,12 @@ export interface ServerProcess {
   stop(): void;
 }
 
-/** @throws Failure if the server ends before it listens; it has then printed the reason on standard error */
+/**
+ * Starts the API in a child process, with `settings` as environment variables, and waits until it listens.
+ * @throws Failure if the server ends before it listens; it has then printed the reason on standard error
+ */
 export async function startServer(settings: Readonly<Record<string, string>>): Promise<ServerProcess> {
-  const child = spawn(process.execPath, [...memoryOptions, entry], {
+  const child = spawn(process.execPath, [...memoryOptions, serverScript], {
     env: { ...withoutJointlySettings(process.env), ...settings },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -37,7 +40,7 @@ export async function startServer(settings: Readonly<Record<string, string>>): P
 const withoutJointlySettings = (environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(environment).filter(([name]) => !name.startsWith('JOINTLY_')));
 
-/** Reads the server's address from its output. The rest of the output is its log, and is kept out of the way. */
+/** Reads the server's address from its output. All other lines are its log, and go to standard error. */
 function readAddress(output: Readable): Promise<string> {
   return new Promise((resolve) => {
     createInterface({ input: output }).on('line', (line) => {
@@ -47,7 +50,7 @@ function readAddress(output: Readable): Promise<string> {
   });
 }
 
-/** `preferred`, or 0 (any free port) if it is taken. */
+/** Returns the preferred port if it is free. Otherwise it returns 0, which lets the system choose a port. */
 export const choosePort = (preferred: number): Promise<number> =>
   new Promise((resolve) => {
     const probe = createServer();

@@ -12,7 +12,10 @@ interface Span {
   readonly end: string;
 }
 
-/** The part of `Formatter` that writes and reads days and times, in one time zone. */
+/**
+ * Writes days and times for people, and reads them from forms, in one time zone. `Formatter` extends this class.
+ * The parameters `at`, `start`, `end` and `now` are moments in ISO 8601, such as "2026-02-09T14:00:00.000Z".
+ */
 export class DateFormatter {
   constructor(
     readonly language: string,
@@ -49,8 +52,8 @@ export class DateFormatter {
   /** The name of a day of the week. Monday is 0. */
   dayOfWeek(index: number): string {
     const monday = Date.UTC(2024, 0, 1);
-    const name = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone: 'UTC', weekday: 'long' });
-    return name.format(monday + days(index));
+    const weekdayFormat = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone: 'UTC', weekday: 'long' });
+    return weekdayFormat.format(monday + days(index));
   }
 
   time(at: string): string {
@@ -67,33 +70,33 @@ export class DateFormatter {
     return `${this.shortDay(at)}, ${this.time(at)}`;
   }
 
-  /** The last day before a deadline. The deadline itself is the first moment after that day. */
+  /** Writes the last day before a deadline: "9 February" for a deadline at 0:00 on 10 February. */
   lastDay(end: string): string {
     return this.day(lastMomentBefore(end));
   }
 
-  /** A deadline at midnight is named by its last day, and any other with its time. */
+  /** Writes a deadline. A deadline at midnight is written as its last day, and any other as a day and a time. */
   deadline(end: string): string {
     return this.isMidnight(end) ? this.lastDay(end) : this.dayAndTime(end);
   }
 
-  /** The time at which something ends, with the day if it differs from that of `start`. */
+  /** Writes the time at which something ends. The day is added if `end` and `start` are on different days. */
   end(end: string, start: string): string {
     return this.day(end) === this.day(start) ? this.time(end) : this.dayAndTime(end);
   }
 
-  /** "9:00 – 11:00", with the day of the end if it differs from that of the start. */
+  /** "9:00 – 11:00", or "9:00 – 10 February, 11:00" if the span ends on another day. */
   span({ start, end }: Span): string {
     return `${this.time(start)} – ${this.end(end, start)}`;
   }
 
-  /** A sentence of the API, with its moments written as people write them. */
+  /** Replaces each ISO moment in a sentence of the API with a text such as "9 February, 17:00". */
   withMoments(sentence: string): string {
     const isoMomentWithFullStop = /(\d{4}-\d\d-\d\dT[\d:.]+Z)(\.?)/g;
-    return sentence.replace(isoMomentWithFullStop, (_, at: string, stop: string) => {
+    return sentence.replace(isoMomentWithFullStop, (_, at: string, fullStop: string) => {
       const text = this.dayAndTime(at);
       // In Spanish, "p.m." ends with a full stop already.
-      return text.endsWith('.') ? text : text + stop;
+      return text.endsWith('.') ? text : text + fullStop;
     });
   }
 
@@ -107,21 +110,21 @@ export class DateFormatter {
     return Math.max(0, Math.ceil(millisecondsLeft / days(1))) - 1;
   }
 
-  /** A moment that stands for a day such as 2026-02-09: its noon in the association's time zone. */
+  /** Converts a day such as 2026-02-09 to the moment of its noon, so that the other methods can write the day. */
   noonOf(day: string): string {
     return Temporal.PlainDateTime.from(`${day}T12:00`).toZonedDateTime(this.timeZone).toInstant().toString();
   }
 
-  /** A date in the form that a date field needs. */
+  /** Writes the value of a date field, such as "2026-02-09". Results are cached, since long lists repeat moments. */
   readonly field = memoize((at: string): string =>
-    // In Swedish, a date is written as in 2026-02-09. A long list has the same moments many times.
+    // In Swedish, a date is written as in 2026-02-09.
     cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at)),
   );
 
   /** The same time of day so many days later, also if the clocks change in between. */
   daysAfter(at: string, count: number): string {
-    const moved = Temporal.Instant.from(at).toZonedDateTimeISO(this.timeZone).add({ days: count });
-    return new Date(moved.epochMilliseconds).toISOString();
+    const laterMoment = Temporal.Instant.from(at).toZonedDateTimeISO(this.timeZone).add({ days: count });
+    return new Date(laterMoment.epochMilliseconds).toISOString();
   }
 
   /** The day that is so many days from now, for a date field. */
@@ -129,12 +132,14 @@ export class DateFormatter {
     return this.field(this.daysAfter(this.now, count));
   }
 
-  /** A moment in the form that a field for a date and time needs. */
+  /** Writes the value of a field for a date and a time, such as "2026-02-09T17:00". */
   timeField(at: string): string {
-    // Temporal takes ten times as long, and a file has thousands of these.
+    // The Swedish format gives "2026-02-09 17:00". Temporal would take ten times as long, and a downloaded file can
+    // have thousands of moments.
     const options = { timeZone: this.timeZone, dateStyle: 'short', timeStyle: 'short' } as const;
-    const written = cachedFormat(Intl.DateTimeFormat, 'sv-SE', options).format(new Date(at));
-    return written.replace(' ', 'T').padStart('0001-01-01T00:00'.length, '0');
+    const swedishText = cachedFormat(Intl.DateTimeFormat, 'sv-SE', options).format(new Date(at));
+    // The padding gives a year before 1000 its four digits.
+    return swedishText.replace(' ', 'T').padStart('0001-01-01T00:00'.length, '0');
   }
 
   /**
@@ -144,6 +149,7 @@ export class DateFormatter {
    */
   moment(text: string, edge: string): string | Unclear {
     const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);
+    // `day` is the usual reading of the text. The other two are its readings with the month or the year first.
     const { day, monthFirst, yearFirst } =
       isIso || edge === 'at' ? { day: text } : (writtenDay(text, this.language) ?? {});
     // A typed day such as 03/04 can have a second reading. The person is then asked which one is meant.

@@ -27,7 +27,7 @@ const figureWithUnit = /^(-?\d+(?:\.\d+)?) (\D+)$/;
 
 /** Puts names, figures and dates into words. Decimal text of the API is never converted to a floating-point number. */
 export class Formatter extends DateFormatter {
-  /** A sheet has thousands of quantities, but few different ones. */
+  /** Caches the results of `quantity`. A sheet has thousands of quantities, but few different ones. */
   private readonly writtenQuantities = new Map<string, string>();
 
   constructor(
@@ -46,7 +46,7 @@ export class Formatter extends DateFormatter {
   readonly name = (party: Named | string | null | undefined): string =>
     (typeof party === 'string' ? party : party?.name) ?? this.t('common.erasedName');
 
-  /** The options of a field that chooses among these. */
+  /** Returns the parties' names by their ids, as the options of a select field. */
   namesById(parties: readonly (Named & { readonly id: string })[]): Record<string, string> {
     return Object.fromEntries(parties.map((party) => [party.id, this.name(party)]));
   }
@@ -58,22 +58,23 @@ export class Formatter extends DateFormatter {
 
   number(text: string | number, options: Intl.NumberFormatOptions = {}): string {
     const { format: write } = cachedFormat(Intl.NumberFormat, this.language, { maximumFractionDigits: 6, ...options });
+    // `Intl.NumberFormat` also takes decimal text, and keeps all of its digits. The cast only satisfies the compiler.
     return write(text as number);
   }
 
-  /** With all decimals, for amounts that are owed. */
+  /** Writes an amount with all its decimals and without its currency. It suits amounts that are owed. */
   exact({ amount }: Money): string {
     return this.number(amount, { minimumFractionDigits: countDecimals(amount) });
   }
 
-  /** With the currency, and with at least its decimals. A price can have more. */
+  /** Writes an amount such as "85.50 ETB", with at least the currency's decimals. A price can have more decimals. */
   money({ amount, currency }: Money): string {
-    const usual = isCurrency(currency) ? currencyDigits(currency) : 0;
-    const minimumFractionDigits = Math.max(countDecimals(amount), usual);
+    const currencyDecimals = isCurrency(currency) ? currencyDigits(currency) : 0;
+    const minimumFractionDigits = Math.max(countDecimals(amount), currencyDecimals);
     return `${this.number(amount, { minimumFractionDigits })} ${currency}`;
   }
 
-  /** In whole units. A price is rounded up, and a saving down. */
+  /** Writes an amount without decimals. Callers round a price up, and a saving down. */
   whole({ amount }: Money, roundingMode: 'ceil' | 'floor'): string {
     return this.number(amount, { maximumFractionDigits: 0, roundingMode });
   }
@@ -89,7 +90,7 @@ export class Formatter extends DateFormatter {
     return `${this.price(price)} ${this.t('common.currencyPerUnit', { currency: price.currency, unit })}`;
   }
 
-  /** A price that somebody named, with all its decimals. */
+  /** Writes a price that somebody quoted. Unlike `price`, it keeps up to six decimals. */
   quoted({ amount }: Money): string {
     return this.number(amount, { minimumFractionDigits: 2 });
   }
@@ -106,16 +107,17 @@ export class Formatter extends DateFormatter {
     const figures = [...values].filter((text) => figureWithUnit.test(text)).map(escapeRegExp);
     const sentence = this.t.refusal(refusal);
     if (figures.length === 0) return this.withMoments(sentence);
-    // "5 kg" is also the end of "15 kg" and of "2.5 kg".
+    // The lookbehind keeps "5 kg" from matching the end of "15 kg" or of "2.5 kg".
     const anyFigure = new RegExp(`(?<![\\d.])(?:${figures.join('|')})`, 'g');
     return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text, refusal)));
   }
 
+  /** Rewrites one value of a refusal, such as "1200.5 ETB" or "3 bag", in the reader's language. */
   private figureOfRefusal(text: string, { code }: Refusal): string {
     const [, figure = '', unit = ''] = figureWithUnit.exec(text) ?? [];
-    // The pages' own questions have their amounts in words already.
-    const isOfApi = this.t.has(`refusal.${code}`);
-    if (isCurrency(unit)) return isOfApi ? this.money({ amount: figure, currency: unit }) : text;
+    // The console also makes refusals of its own. Their amounts are formatted already.
+    const isRefusalOfApi = this.t.has(`refusal.${code}`);
+    if (isCurrency(unit)) return isRefusalOfApi ? this.money({ amount: figure, currency: unit }) : text;
     // The figure stays as it is, since the text may be a title, such as "2026 harvest".
     return `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`;
   }
@@ -161,18 +163,18 @@ export class Formatter extends DateFormatter {
   typed(value: string): string {
     if (value.startsWith('-')) return `-${this.typed(value.slice(1))}`;
     // Fields are read in the digits 0 to 9, also where a language shows others.
-    const grouped = this.number(value, { numberingSystem: 'latn' });
-    const plain = this.number(value, { numberingSystem: 'latn', useGrouping: false });
-    const isClear = (text: string): boolean => {
+    const withSeparators = this.number(value, { numberingSystem: 'latn' });
+    const withoutSeparators = this.number(value, { numberingSystem: 'latn', useGrouping: false });
+    const isUnambiguous = (text: string): boolean => {
       const figure = orThrow(writtenFigure(text), 'the reading of a formatted number');
       return [0, 2, 3].every(
         (decimals) => Number(intendedValue(figure, decimals, this.language)?.value) === Number(value),
       );
     };
-    const clear = [grouped, plain].find(isClear);
-    // If both forms are ambiguous, the number has three decimals, which look like thousands. A fourth decimal settles
-    // it.
-    return clear ?? `${plain}0`;
+    const unambiguousText = [withSeparators, withoutSeparators].find(isUnambiguous);
+    // If both forms are ambiguous, the number has three decimals, which look like thousands. A fourth decimal removes
+    // the doubt: 1.25 can be meant by "1.250", but 1250 can't be meant by "1.2500".
+    return unambiguousText ?? `${withoutSeparators}0`;
   }
 
   /** Writes a fraction into a field for a percentage. */

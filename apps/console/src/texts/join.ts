@@ -1,6 +1,6 @@
 type Parts = readonly (string | false | null | undefined)[];
 
-/** The parts that are there, with commas between them. */
+/** Joins texts with commas, and leaves out the empty, false and missing ones. */
 export const joinWithCommas = (...parts: Parts): string => parts.filter(Boolean).join(', ');
 
 /** "F1 · bag · case of 4" */

@@ -5,19 +5,23 @@ import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 
-/** Builds a refusal that the console makes itself. Its text is `formError.<code>`. */
+/** Builds the console's refusal of a typed text that is unreadable or ambiguous. Its text is `formError.<code>`. */
 export function unclear(code: NameIn<'formError'>, values: Readonly<Record<string, string>>): Unclear {
-  const named = Object.entries(values).map(([name, text]) => ({ name, text }));
-  return { code, message: translatorFor('en')(`formError.${code}`, values), values: named };
+  const namedValues = Object.entries(values).map(([name, text]) => ({ name, text }));
+  return { code, message: translatorFor('en')(`formError.${code}`, values), values: namedValues };
 }
 
 /** The API keeps six decimals. */
 const mostDecimals = 6;
 
-/** `decimals` is the usual number of decimals, and `mostDecimals` the largest that is accepted. Pieces have none. */
+/**
+ * Describes a form field for the parser of figures. `of` is the currency or the unit that may be typed with the figure.
+ * `decimals` is the usual number of decimals, and `mostDecimals` is the largest number that is accepted. A unit that is
+ * counted, such as pieces, allows no decimals.
+ */
 function toFigureField({ unit, currency, isPrice, isWhole }: Expected, language: Language): FigureField {
   if (isWhole) return { of: undefined, decimals: 0, language };
-  // The API says what is wrong with a currency that somebody mistyped.
+  // An unknown currency is ignored here. The API refuses it, and says what is wrong.
   if (currency !== undefined && isCurrency(currency))
     return { of: { currency }, decimals: currencyDigits(currency), ...(isPrice && { mostDecimals }), language };
   if (unit === undefined) return { of: undefined, mostDecimals, language };
@@ -43,12 +47,14 @@ export function readFigure(
   }
   const field = toFigureField(expected, language);
   const reading = typedFigure(typed, field);
+  // The reading has a `value`, or two possible values in `either`, or the exceeded `mostDecimals`, or what is `wrong`.
   if ('value' in reading) return reading.value;
   if ('either' in reading) {
     const [first, second] = reading.either;
     return unclear('FIGURE_IN_TWO_WAYS', { typed, one: format(first), other: format(second) });
   }
   if ('mostDecimals' in reading) return unclear('FIGURE_TOO_FINE', { typed, decimals: `${reading.mostDecimals}` });
+  // The parser refuses negative figures. If the field allows them, the figure is read without its sign and negated.
   if (reading.wrong === 'NEGATIVE' && expected.isSigned) {
     const magnitude = readFigure(typed.replace(negativeMarks, ''), { ...expected, isSigned: false }, language, format);
     return typeof magnitude === 'string' ? new Decimal(magnitude).neg().toFixed() : magnitude;

@@ -1,10 +1,12 @@
-// Units are words that people typed. The common ones have a plural in the language files.
+// Puts a unit into the singular or the plural: "1 bag", but "5 bags". People type units as free text, in any language.
+// The language files have both forms of the common units.
 import { memoize, once } from 'es-toolkit';
 import { languageTags, readLanguageFile, translatorFor, type NameIn } from '@jointly/languages';
 
+/** Returns the form of one unit that goes with a number. */
 type Inflect = (count: number) => string;
 
-/** Each unit that a language knows, by its singular and by its plural. */
+/** Reads the units in a language's file. The map has each unit twice: under its singular and under its plural. */
 function loadUnits(language: string): Map<string, Inflect> {
   const t = translatorFor(language);
   const names = Object.keys(readLanguageFile(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
@@ -20,7 +22,9 @@ function loadUnits(language: string): Map<string, Inflect> {
 
 const unitsByLanguage = once(() => new Map(languageTags().map((tag) => [tag, loadUnits(tag)])));
 
-/** The units of all languages. A word that several of them have belongs to the reader's, or else to the first. */
+/**
+ * Merges the units of all languages. If several languages have a word, the reader's language wins, or else the first.
+ */
 const unitsFor = memoize((locale: string): ReadonlyMap<string, Inflect> => {
   const languages = [unitsByLanguage().get(translatorFor(locale).language), ...unitsByLanguage().values()];
   // Later entries of a map replace earlier ones, so the preferred language comes last.
@@ -35,13 +39,16 @@ function inflect(count: number, word: string, locale: string): string | undefine
   return word === word.toUpperCase() ? form.toUpperCase() : word.charAt(0) + form.slice(1);
 }
 
-/** The word that is counted: "bag" in "bag of 25 kg" and in "paper bag", "sac" in "sac de jute". */
+/** Matches the word that is counted: "bag" in "bag of 25 kg" and in "paper bag", "sac" in "sac de jute". */
 const countedWord = /\p{L}+(?= (?:of|de|en|à) | d[’']|,| \(|$)/u;
 
-/** A noun in the singular, as far as its spelling tells. Symbols such as "kg" and "kWh" are shorter. */
+/**
+ * Matches a word that looks like a noun in the singular: it has at least four letters, and does not end in "s" or "x".
+ * Symbols such as "kg" and "kWh" are shorter.
+ */
 const singularNoun = /^[a-zà-ÿ]{3,}[^sx\P{L}]$/iu;
 
-/** A text that is no known unit stays as it is, such as the month in "18 February". */
+/** Returns the form of a known unit that goes with this number. Any other text, such as "February", stays as it is. */
 export const knownUnitFor = (count: number, unit: string, locale: string): string =>
   unit.replace(countedWord, (word) => inflect(count, word, locale) ?? word);
 
@@ -49,7 +56,7 @@ export const knownUnitFor = (count: number, unit: string, locale: string): strin
 export function unitFor(count: number, unit: string, locale: string): string {
   const beginsWithDigit = /\p{N}/u.test(unit.charAt(0));
   if (beginsWithDigit) return unit;
-  const isUnknown = singularNoun.test(unit) && !unitsFor(locale).has(unit.toLowerCase());
-  if (isUnknown) return count === 1 ? unit : `× ${unit}`;
+  const isUnknownNoun = singularNoun.test(unit) && !unitsFor(locale).has(unit.toLowerCase());
+  if (isUnknownNoun) return count === 1 ? unit : `× ${unit}`;
   return knownUnitFor(count, unit, locale);
 }

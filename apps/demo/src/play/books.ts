@@ -1,4 +1,4 @@
-// The year of the oil pressers' treasurer.
+// Plays the bookkeeping of the oil pressers: their starting money, dues, expenses and the closing of a year.
 import { morningOf, type ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast } from '../founding';
@@ -7,7 +7,7 @@ import { pay, buildMemberPayments } from './payments';
 import { birr } from './purchase';
 import { readOpenItems } from './questions';
 
-/** A year begins at midnight in Addis Ababa, which is three hours ahead of UTC. */
+/** Returns the first moment of a year in Addis Ababa, which is three hours ahead of UTC. */
 const startOfYear = (year: number): string => `${year - 1}-12-31T21:00:00.000Z`;
 
 /** Enters the starting money now. Dues, expenses and the closing follow as the clock moves on. */
@@ -24,9 +24,9 @@ export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
     const entry = { ...expense, paidAt, amount: birr(amount), evidence: paper(receipt, `Received: ${amount} birr`) };
     clock.at(paidAt, () => cashier.propose('enterIncomeOrExpense', entry, treasurer));
   }
-  const counted = { yearEndsAt: startOfYear(closing.year + 1), cashCounted: birr(closing.cashCounted) };
+  const yearEnd = { yearEndsAt: startOfYear(closing.year + 1), cashCounted: birr(closing.cashCounted) };
   clock.at(morningOf(closing.closedOn), () =>
-    treasurer.propose('closeYear', { ...counted, isBankCompared: true }, coordinator),
+    treasurer.propose('closeYear', { ...yearEnd, isBankCompared: true }, coordinator),
   );
 }
 
@@ -39,7 +39,7 @@ function chargeDues({ by }: Cast, clock: ServerClock, year: number): Promise<voi
 
 /** Records that every member has paid its dues. It pays all open bills, since no other bill is open at this time. */
 async function collectDues(cast: Cast, clock: ServerClock, paidAt: string): Promise<void> {
-  const bills = await readOpenItems(cast, {}, (open) => open.length >= cast.members.length);
+  const bills = await readOpenItems(cast, {}, (openItems) => openItems.length >= cast.members.length);
   await pay(
     { cast, clock },
     buildMemberPayments(bills).map((payment) => ({ ...payment, paidAt })),

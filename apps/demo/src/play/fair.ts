@@ -9,7 +9,8 @@ import { pay } from './payments';
 import { eventually, readOpenItems } from './questions';
 
 /**
- * Garment makers go to a fair together. The municipality pays its part afterwards, and the chamber advances it.
+ * Garment makers go to a fair together. The members and the municipality share the cost. The municipality pays its
+ * grant only after the fair, so the chamber of commerce advances that money ("bridges" the grant).
  * @returns the id of the campaign
  */
 export async function goToFair(cast: Cast, clock: ServerClock, progress: Progress): Promise<string> {
@@ -18,8 +19,8 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
   progress.begin('Garment makers go to a fair together', members.length);
   const opening = { clusterId, ...fair };
   const campaignId = await coordinator.create('openCampaign', opening, 'campaignId');
-  const proposed = { campaignId, ...budget, evidence: paper('Price list of the fair') };
-  await coordinator.propose('proposeCampaignBudget', proposed, approver);
+  const budgetProposal = { campaignId, ...budget, evidence: paper('Price list of the fair') };
+  await coordinator.propose('proposeCampaignBudget', budgetProposal, approver);
 
   const fundedAction = { actionId: campaignId };
   await coordinator.do('openFunding', { ...fundedAction, target: costs.all, closesAt: clock.in(7) });
@@ -45,8 +46,8 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
   await clock.pass(2);
   for (const [index, amount] of orders) {
     const { by: delegate, enterpriseId } = requireMember(cast, index);
-    const sold = { campaignId, enterpriseId, amount };
-    await delegate.propose('reportCampaignSales', sold, verifier);
+    const salesReport = { campaignId, enterpriseId, amount };
+    await delegate.propose('reportCampaignSales', salesReport, verifier);
   }
   await coordinator.do('endCampaign', { campaignId, enterpriseIds: partyIds });
   await settle({ cast, clock }, [suppliers['municipality']], paidAfterwards.amount);
@@ -56,8 +57,8 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
 }
 
 /**
- * Waits until all amounts are on the accounts of these parties. Then they pay what they owe, or get what they are owed.
- * With `amount`, it waits for an open item of exactly this amount.
+ * Records that these parties pay what they owe, or get what they are owed. It first waits until each party has an open
+ * item on its account. With `amount`, only open items of exactly this amount count.
  */
 async function settle(
   { cast, clock }: Pick<Scene, 'cast' | 'clock'>,
@@ -66,11 +67,11 @@ async function settle(
 ): Promise<void> {
   const items = await eventually('not everybody is charged for the fair', async () => {
     const openItems = await readOpenItems(cast);
-    const matching = openItems.filter(
+    const itemsOfParties = openItems.filter(
       ({ party, open }) => party && partyIds.includes(party.id) && (!amount || open.amount === amount),
     );
-    const chargedParties = new Set(matching.map(({ party }) => party?.id));
-    return chargedParties.size === partyIds.length ? matching : undefined;
+    const chargedParties = new Set(itemsOfParties.map(({ party }) => party?.id));
+    return chargedParties.size === partyIds.length ? itemsOfParties : undefined;
   });
   const payments = items.map(({ party, inFavourOf, open }) => {
     const { id } = orThrow(party, 'the party of an open item');

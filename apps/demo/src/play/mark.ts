@@ -13,8 +13,8 @@ export interface Mark {
 }
 
 /**
- * Six shoemakers get a mark for their shoes. One is suspended because soles came off, and gets the mark back after
- * mending this.
+ * Six shoemakers get a quality mark for their shoes. One shoemaker's licence is suspended because soles came off. That
+ * shoemaker gets the mark back after passing another audit.
  */
 export async function markShoes(cast: Cast, clock: ServerClock, progress: Progress): Promise<Mark> {
   const { coordinator, inspector, verifier } = cast.by;

@@ -21,8 +21,8 @@ import { agree, placeOrder, receiveAndBill } from './rounds';
 /** Agrees on the prices now. The rounds are played as the clock moves on. */
 export async function orderPackaging(cast: OilCast, clock: ServerClock): Promise<void> {
   const terms = mapValues(packagingTerms, birr);
-  const offered = { supplier: packagingSupplier, code: 'PACK', priceList: packagingList, terms };
-  const agreementId = await agree(cast, clock, offered);
+  const offer = { supplier: packagingSupplier, code: 'PACK', priceList: packagingList, terms };
+  const agreementId = await agree(cast, clock, offer);
   for (const [index, { opensOn }] of packagingRounds.entries())
     clock.at(morningOf(opensOn), () => playRound(cast, clock, agreementId, index));
 }
@@ -35,15 +35,16 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
     { ...round, pickUp: 'Our store in Kaliti' },
     'roundId',
   );
-  const ordered: Line[] = [];
+  const orderedLines: Line[] = [];
   for (const [place, { by, enterpriseId, season }] of chooseOrderingMembers(cast, index).entries()) {
     const lines = buildPackagingBasket(season, place + index);
     await by.do('setBasket', { roundId, enterpriseId, lines });
-    ordered.push(...lines);
+    orderedLines.push(...lines);
   }
   clock.at(clock.in(6), () => placeOrder(cast, roundId));
   clock.at(clock.in(11), async () => {
-    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighFilterCloth(ordered)]);
+    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighFilterCloth(orderedLines)]);
+    // The reading of the open items waits until the members' bills add up to the supplier's invoice.
     payInTime(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isShared));
   });
 }
@@ -51,18 +52,22 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
 /** The indexes of the rounds in which the defaulter orders. */
 const roundsOfDefaulter = [1, 2, 4];
 
-/** Members early in the list order most often, and the others take turns. The defaulter orders in three rounds. */
+/**
+ * Chooses the members who order in a round. Members early in the list order most often, and the others take turns. The
+ * defaulter, a member who ends up not paying, orders in three rounds. The bystanders and the leaver never order.
+ */
 function chooseOrderingMembers({ members }: OilCast, roundIndex: number) {
-  const { orders } = orThrow(packagingRounds[roundIndex], 'the plan of the packaging round');
+  const { orders: orderCount } = orThrow(packagingRounds[roundIndex], 'the plan of the packaging round');
   const excludedNames = [...bystanders, defaulter, leaver.name];
   const regulars = members.filter(({ name }) => !excludedNames.includes(name));
-  // Those with the lowest ranks order. Every third member has its turn, and the rank of the others is tripled.
+  // The regulars with the lowest ranks order. In each round, every third regular has its turn, and its rank is its
+  // place in the list. The rank of any other regular is three times its place.
   const rank = (place: number): number => {
     const hasTurn = (place + 2 * roundIndex) % 3 === 0;
     return hasTurn ? place : 3 * place;
   };
   const placesByRank = [...regulars.keys()].sort((first, second) => rank(first) - rank(second));
-  const chosenPlaces = placesByRank.slice(0, orders);
+  const chosenPlaces = placesByRank.slice(0, orderCount);
   return members.filter((member) => {
     if (member.name === defaulter) return roundsOfDefaulter.includes(roundIndex);
     return chosenPlaces.includes(regulars.indexOf(member));

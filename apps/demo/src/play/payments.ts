@@ -26,7 +26,7 @@ export function pay(
   return by.cashier.propose('enterPayments', { payments: rows }, by.treasurer);
 }
 
-/** Records today's payments, with the bank's list as their paper. */
+/** Records today's payments, with a bank statement as their evidence. */
 export function payByBank(cast: Cast, clock: ServerClock, payments: readonly Payment[]): Promise<void> {
   const lines = payments.map(({ direction, amount, reference }) => `${direction}  ${amount.amount}  ${reference}`);
   return pay({ cast, clock }, payments, paper(`Bank statement of ${clock.now.slice(0, 10)}`, ...lines));
@@ -37,9 +37,9 @@ const billCounts = new WeakMap<Member, number>();
 
 /** Counts a new bill of the member, and returns how many days late it is paid. Infinity means never. */
 function takeNextDelay(member: Member): number {
-  const earlier = billCounts.get(member) ?? 0;
-  billCounts.set(member, earlier + 1);
-  return daysLate[member.name]?.[earlier] ?? 0;
+  const earlierBillCount = billCounts.get(member) ?? 0;
+  billCounts.set(member, earlierBillCount + 1);
+  return daysLate[member.name]?.[earlierBillCount] ?? 0;
 }
 
 interface ScheduledPayment {
@@ -47,7 +47,10 @@ interface ScheduledPayment {
   readonly payment: Payment;
 }
 
-/** Members pay their bills after 21 days, or as late as their habit is. The supplier is paid from their money. */
+/**
+ * Schedules the payments of a joint action's open items. Most members pay after 21 days, and the supplier is paid on
+ * the same day. A member that is listed in `daysLate` pays that many days after its bill is due, or never.
+ */
 export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: readonly Owed[]): void {
   const punctualAt = clock.in(21);
   const schedule: ScheduledPayment[] = [];
@@ -69,7 +72,7 @@ export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: r
   }
 }
 
-/** The payment of all that is open of a bill. */
+/** Builds the payment of a bill's whole unpaid amount, which is `open`. */
 export const buildFullPayment = (
   { id, party, open }: Owed,
   kind: 'MEMBER' | 'SUPPLIER',
@@ -82,6 +85,6 @@ export const buildFullPayment = (
   reference,
 });
 
-/** The payments of these members' bills. Each names its payer. */
+/** Builds the full payments of members' bills. The reference of each payment is the member's name. */
 export const buildMemberPayments = (bills: readonly Owed[]): Payment[] =>
   bills.map((bill) => buildFullPayment(bill, 'MEMBER', orThrow(bill.party, 'the member who owes a bill').name));

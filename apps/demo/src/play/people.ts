@@ -30,11 +30,11 @@ export async function electLeader(cast: Cast, clock: ServerClock): Promise<Membe
   return leader;
 }
 
-/** The auditor may see everything for 90 days. */
+/** Gives an auditor a permit to see everything for 90 days, and returns the auditor. */
 export async function inviteAuditor({ plan, by }: Cast, clock: ServerClock, createActor: ActorFactory): Promise<Actor> {
-  const invited = await createActor(plan.association.id, 'auditor');
+  const auditorActor = await createActor(plan.association.id, 'auditor');
   const permit = { role: 'AUDITOR', scope: { purpose: auditor.purpose }, end: clock.in(90) };
-  const person = { name: auditor.name, login: { subject: invited.subject } };
-  await by.coordinator.propose('grantRole', { ...permit, person }, by.treasurer, invited);
-  return invited;
+  const person = { name: auditor.name, login: { subject: auditorActor.subject } };
+  await by.coordinator.propose('grantRole', { ...permit, person }, by.treasurer, auditorActor);
+  return auditorActor;
 }

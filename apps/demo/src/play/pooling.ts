@@ -33,6 +33,7 @@ export async function pool(plan: PurchasePlan, scene: Scene<OilCast>): Promise<P
   await clock.pass(6);
   await cast.by.coordinator.do('closeDemand', { purchaseId: play.purchaseId });
   await agreeOnBaseline(play);
+  // `rivals` are the sealed bids of other suppliers. Without them, the purchase is awarded directly.
   if (plan.rivals) await tender(play, plan.rivals);
   else {
     await clock.pass(1);
@@ -70,13 +71,15 @@ async function invite({ cast, clock, purchaseId }: PurchaseInPlay): Promise<void
 
 const declineReasons = ['COST', 'COORDINATION', 'COST', 'TRUST', 'CULTURE'];
 
-/** Members state their demand. Of the others, every third declines, and the rest do not answer. */
+/**
+ * The interested members state their demand. About a third of the other members decline, and the rest do not answer.
+ */
 async function respond(play: PurchaseInPlay): Promise<void> {
   const { cast, clock, purchaseId, step } = play;
-  const interested = listRespondingMembers(play);
+  const interestedMembers = listRespondingMembers(play);
   await inParallel(cast.members, async (member, index) => {
     const { by, enterpriseId } = member;
-    if (interested.includes(member)) {
+    if (interestedMembers.includes(member)) {
       const quantity = kilograms(calculateWantedKilograms(play, member));
       await by.do('registerDemand', { purchaseId, enterpriseId, quantity, termsVersion: 1 });
     } else if (index % 3 === 1 && isMember(member, clock)) {
@@ -90,6 +93,7 @@ async function respond(play: PurchaseInPlay): Promise<void> {
 const describeTiers = (tiers: readonly Tier[]): string[] =>
   tiers.map(({ from, price }) => `From ${from} kg: ${price} birr a kg`);
 
+/** Declares and verifies the baseline: the prices that members would pay alone. Savings are measured against it. */
 async function agreeOnBaseline({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
   const { agent, verifier } = cast.by;
   const baseline = {
@@ -117,8 +121,9 @@ async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise
     };
     return coordinator.create('recordOffer', offer, 'offerId');
   };
-  const { second } = plan;
-  if (second) await recordOffer(second.supplier, [{ from: '1000', price: second.price }], second.freight);
+  const { second: losingOffer } = plan;
+  if (losingOffer)
+    await recordOffer(losingOffer.supplier, [{ from: '1000', price: losingOffer.price }], losingOffer.freight);
   const offerId = await recordOffer(plan.supplier, plan.offer, plan.freight);
   await coordinator.propose('awardDirectly', { offerId, reason: plan.awardReason }, approver);
 }

@@ -24,7 +24,7 @@ export async function planAhead(cast: Cast): Promise<void> {
   await by.agent.do('recordTraining', { clusterId, ...oilTest, enterpriseIds, evidence: paper('Signed list') });
 }
 
-/** The next version of the plan names the purchases that carry it out. */
+/** Adopts a new version of the cluster's plan, which lists these purchases under its activity of buying seed. */
 export async function revisePlan({ by: { agent }, clusterId }: Cast, purchases: readonly string[]): Promise<void> {
   await agent.do('adoptClusterPlan', { clusterId, ...programme, activities: activitiesWith(...purchases) });
 }

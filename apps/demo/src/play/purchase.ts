@@ -40,7 +40,10 @@ export const calculateWantedKilograms = ({ plan }: PurchaseInPlay, { season }: M
 export const toPriceSchedule = (tiers: readonly Tier[]) =>
   tiers.map(({ from, price }) => ({ from, unitPrice: birr(price) }));
 
-/** The members who ask for the goods, in the order of the list. */
+/**
+ * Lists the members who ask for the goods. They are the first `plan.responding` members, except for three groups: those
+ * whose indexes are in `plan.without`, the bystanders who never order, and a member that has left.
+ */
 export const listRespondingMembers = ({ plan, cast, clock }: PurchaseInPlay): readonly Member<OilPresser>[] =>
   cast.members.filter(
     (member, index) =>

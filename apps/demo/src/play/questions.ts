@@ -46,12 +46,17 @@ const openItemsQuery = `query Open($actionId: ID, $book: ID) {
 export interface Owed {
   readonly id: string;
   readonly party: (WithId & { readonly name: string }) | null;
+  /** ASSOCIATION if the party owes the amount, and PARTY if the party is owed it. */
   readonly inFavourOf: string;
+  /** The amount that is still unpaid. */
   readonly open: Money;
   readonly dueAt: string;
 }
 
-/** The open items of a book or a joint action. Waits until `isComplete`, since bills follow their cause a moment later. */
+/**
+ * Reads the open items of a book or a joint action. The server posts bills a moment after the mutation that causes
+ * them, so the query is repeated until `isComplete` accepts the items.
+ */
 export const readOpenItems = (
   { by, plan }: Cast,
   filter: { readonly actionId?: string; readonly book?: string } = {},
@@ -71,19 +76,22 @@ export const totalOpen = (items: readonly Owed[]): Decimal => Decimal.sum(0, ...
 export const owedByMembers = (owed: readonly Owed[]): Decimal =>
   totalOpen(owed.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'));
 
-/** Whether the members' bills add up to the supplier's price: what it is still owed, and what it was paid in advance. */
+/** Whether the members' bills add up to the supplier's price, which is its unpaid amount plus the `advance` it got. */
 export function isShared(owed: readonly Owed[], advance = '0'): boolean {
-  const toSupplier = totalOpen(owed).minus(owedByMembers(owed));
-  return toSupplier.gt(0) && owedByMembers(owed).eq(toSupplier.plus(advance));
+  const owedToSupplier = totalOpen(owed).minus(owedByMembers(owed));
+  return owedToSupplier.gt(0) && owedByMembers(owed).eq(owedToSupplier.plus(advance));
 }
 
-/** Repeats a question until it has an answer. @throws Failure with the reason `otherwise`, after half a minute */
-export async function eventually<Answer>(otherwise: string, ask: () => Promise<Answer | undefined>): Promise<Answer> {
+/** Calls `ask` again and again until its answer is not undefined. @throws Failure after half a minute */
+export async function eventually<Answer>(
+  failureReason: string,
+  ask: () => Promise<Answer | undefined>,
+): Promise<Answer> {
   const giveUpAt = Date.now() + 30_000;
   while (Date.now() < giveUpAt) {
     const answer = await ask();
     if (answer !== undefined) return answer;
     await pause(40);
   }
-  throw new Failure(`The demonstration can't go on: ${otherwise}.`);
+  throw new Failure(`The demonstration can't go on: ${failureReason}.`);
 }

@@ -9,7 +9,7 @@ import type { Proposing } from '../actor';
 
 /**
  * The shoemakers agree on a wholesaler's prices. Their first round is billed. The second is open, and the first member
- * has no basket in it yet. The clock stands still, so that no figure of the other stories ages.
+ * has no basket in it yet. The clock is not moved, so that the figures of the other stories stay as they are.
  */
 export async function orderSupplies(cast: Cast, clock: ServerClock, progress: Progress): Promise<void> {
   progress.begin('Shoemakers order from a price list', 3);
@@ -28,10 +28,10 @@ export async function orderSupplies(cast: Cast, clock: ServerClock, progress: Pr
   progress.end();
 }
 
-interface Offered {
+interface SupplierOffer {
   readonly supplier: string;
   readonly code: string;
-  /** As it is pasted from a spreadsheet. */
+  /** The text of the price list as it is pasted from a spreadsheet, with semicolons between the columns. */
   readonly priceList: string;
   readonly terms: object;
 }
@@ -40,26 +40,26 @@ interface Offered {
 export async function agree(
   { by: { coordinator, approver } }: Cast,
   clock: ServerClock,
-  offered: Offered,
+  offer: SupplierOffer,
 ): Promise<string> {
-  const { supplier: name, code, priceList: text } = offered;
+  const { supplier: name, code, priceList: text } = offer;
   const supplierId = await coordinator.create('registerSupplier', { name }, 'supplierId');
   const priceListId = await coordinator.create('importPriceListFile', { supplierId, text }, 'priceListId');
   const prices = (column: string): string[] => listPrices(text, column);
-  const proposed = await coordinator.do<Proposing & { agreementId: string }>(
+  const proposal = await coordinator.do<Proposing & { agreementId: string }>(
     'proposeSupplyTerms',
     {
       supplierId,
       priceListId,
       code,
-      terms: { ...offered.terms, expiresAt: clock.in(360) },
+      terms: { ...offer.terms, expiresAt: clock.in(360) },
       evidence: paper(`Offer of ${name}`, ...prices('Price')),
       pricesAlone: { quotedAt: clock.now, evidence: paper('Prices in the shops', ...prices('Shop price')) },
     },
     'agreementId proposals { id }',
   );
-  await approver.decide(proposed);
-  return proposed.agreementId;
+  await approver.decide(proposal);
+  return proposal.agreementId;
 }
 
 /** Lists each article of a price list with its price in this column, such as "Heels: 400". */
@@ -71,7 +71,10 @@ function listPrices(priceListText: string, column: string): string[] {
   return rows.filter((row) => row[nameIndex]).map((row) => `${row[nameIndex]}: ${row[priceIndex]}`);
 }
 
-/** Members fill their baskets one after another, since that order decides ties. */
+/**
+ * These members fill their baskets. They do it one after another, since that order decides ties when goods are
+ * allotted.
+ */
 async function fillBaskets(cast: Cast, roundId: string, memberIndexes: readonly number[]): Promise<void> {
   for (const index of memberIndexes) {
     const { by, enterpriseId } = requireMember(cast, index);
@@ -87,7 +90,11 @@ export async function placeOrder({ by: { coordinator } }: Cast, roundId: string)
   await coordinator.do('placeRoundOrder', { roundId });
 }
 
-/** Everything arrives as ordered, except for `lines`. The invoice has the agreed prices. */
+/**
+ * Records the delivery and the supplier's invoice, and bills the members. The invoice has the agreed prices.
+ * @param number the number of the invoice
+ * @param lines the articles that arrive in another quantity than was ordered
+ */
 export async function receiveAndBill(
   { by }: Cast,
   roundId: string,

@@ -18,7 +18,11 @@ interface SaleInPlay extends Scene {
   readonly saleId: string;
 }
 
-/** Two networks sell their cocoa to one exporter. One delivers less than it promised, and one lot is rejected. */
+/**
+ * Two networks of families sell their cocoa to one exporter. One network delivers less than it promised, and one lot is
+ * rejected. Each family gets an advance when it delivers, and the rest after the exporter has paid.
+ * @returns the id of the sale
+ */
 export async function sellCocoa(cast: Cast, clock: ServerClock, progress: Progress): Promise<string> {
   // Each family makes four steps: it promises, delivers, gets its advance, and gets the rest.
   progress.begin('Cocoa families sell together', 4 * cast.members.length);
@@ -41,6 +45,7 @@ export async function sellCocoa(cast: Cast, clock: ServerClock, progress: Progre
   return saleId;
 }
 
+/** The families form their networks and promise their cocoa. A family's `place` is its index among the members. */
 async function promiseHarvest({ cast, saleId, step }: SaleInPlay): Promise<void> {
   const { coordinator } = cast.by;
   for (const { name, families } of harvest) {
@@ -57,19 +62,22 @@ async function promiseHarvest({ cast, saleId, step }: SaleInPlay): Promise<void>
 
 async function contractWithExporter({ cast, clock, saleId }: SaleInPlay): Promise<void> {
   const { coordinator, approver, verifier } = cast.by;
-  const traders = { prices: prices({ fermented: '72', ordinary: '52' }), evidence: paper('Prices of two traders') };
-  await verifier.do('noteGatePrices', { saleId, ...traders, notedAt: clock.now });
-  const until = { deliveryDueAt: clock.in(7), expiresAt: clock.in(3) };
+  const traderPrices = {
+    prices: prices({ fermented: '72', ordinary: '52' }),
+    evidence: paper('Prices of two traders'),
+  };
+  await verifier.do('noteGatePrices', { saleId, ...traderPrices, notedAt: clock.now });
+  const deadlines = { deliveryDueAt: clock.in(7), expiresAt: clock.in(3) };
   const offers = [
     { buyer: 'exporter', fermented: '98', ordinary: '66' },
     { buyer: 'roaster', fermented: '94', ordinary: '61' },
   ];
   for (const { buyer, fermented, ordinary } of offers) {
-    const offer = { buyerId: cast.suppliers[buyer], prices: prices({ fermented, ordinary }), ...until };
+    const offer = { buyerId: cast.suppliers[buyer], prices: prices({ fermented, ordinary }), ...deadlines };
     await coordinator.do('recordSaleOffer', { saleId, ...offer, evidence: paper(`Offer of the ${buyer}`) });
   }
-  const chosen = { saleId, buyerId: cast.suppliers['exporter'], reason: 'It pays more for both grades.' };
-  await coordinator.propose('proposeSaleContract', chosen, approver);
+  const contract = { saleId, buyerId: cast.suppliers['exporter'], reason: 'It pays more for both grades.' };
+  await coordinator.propose('proposeSaleContract', contract, approver);
 }
 
 /** Each family's cocoa is weighed, and the family confirms the weight. The family is then owed an advance. */
@@ -79,8 +87,8 @@ async function weighDeliveries({ cast, clock, saleId, step }: SaleInPlay): Promi
     await inParallel(families, async ({ place, promised }) => {
       const { by, enterpriseId, name } = requireMember(cast, place);
       for (const [grade, value] of Object.entries(promised)) {
-        const weighed = { grade, quantity: kilograms(value * deliveredShare), weighedAt: clock.now };
-        const slip = { saleId, enterpriseId, ...weighed, plots: [`P${place + 1}`], evidence: paper(`Slip, ${name}`) };
+        const weighing = { grade, quantity: kilograms(value * deliveredShare), weighedAt: clock.now };
+        const slip = { saleId, enterpriseId, ...weighing, plots: [`P${place + 1}`], evidence: paper(`Slip, ${name}`) };
         await inspector.propose('recordSaleDelivery', slip, by);
       }
       step();
@@ -101,9 +109,13 @@ async function sendLots(play: SaleInPlay): Promise<void> {
         .map(({ id: deliveryId }) => ({ deliveryId }));
       const lot = { saleId, reference: `${name}, ${grade}`, deliveries };
       const lotId = await inspector.create('sendSaleLot', lot, 'lotId');
-      const sent = sumBy(families, ({ promised }) => promised[grade] * deliveredShare);
-      const accepted = kilograms(grade === rejected ? 0 : sent);
-      await coordinator.do('recordSaleLotResult', { lotId, accepted, evidence: paper(`Report on ${name}`) });
+      const sentKilograms = sumBy(families, ({ promised }) => promised[grade] * deliveredShare);
+      const acceptedQuantity = kilograms(grade === rejected ? 0 : sentKilograms);
+      await coordinator.do('recordSaleLotResult', {
+        lotId,
+        accepted: acceptedQuantity,
+        evidence: paper(`Report on ${name}`),
+      });
     }
 }
 
@@ -127,10 +139,10 @@ async function readParts({ cast, saleId }: SaleInPlay): Promise<readonly Part[]>
 }
 
 /**
- * What members are still owed after they were `paid` a part of it. Waits until it is on their accounts, which takes a
- * moment on a busy machine.
+ * Returns what each member is still owed: its credit in the sale, less the advance that it was paid. It waits until the
+ * members' accounts show these amounts, which takes a moment on a busy machine.
  */
-const awaitCredits = (play: SaleInPlay, paid: Credits = new Map()): Promise<Credits> =>
+const awaitCredits = (play: SaleInPlay, paidAdvances: Credits = new Map()): Promise<Credits> =>
   eventually('not every family is credited its cocoa', async () => {
     const items = await readOpenItems(play.cast);
     const owed = (id: string): Decimal =>
@@ -138,9 +150,9 @@ const awaitCredits = (play: SaleInPlay, paid: Credits = new Map()): Promise<Cred
     const parts = await readParts(play);
     const credits = new Map<string, Decimal>();
     for (const { enterprise, credited } of parts) {
-      const unpaid = new Decimal(credited.amount).minus(paid.get(enterprise.id) ?? 0);
-      if (!unpaid.eq(owed(enterprise.id))) return undefined;
-      credits.set(enterprise.id, unpaid);
+      const unpaidAmount = new Decimal(credited.amount).minus(paidAdvances.get(enterprise.id) ?? 0);
+      if (!unpaidAmount.eq(owed(enterprise.id))) return undefined;
+      credits.set(enterprise.id, unpaidAmount);
     }
     return credits;
   });

@@ -18,20 +18,22 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
   await clock.pass(2);
   const invoiceId = await recordInvoice(play, accepted, contract.unitPrice);
   if (plan.credited) await recordCreditNote(play, invoiceId, plan.credited);
-  // A credit note reaches the bills a moment after the invoice, so the price is compared too.
+  // A credit note reaches the members' bills a moment after the invoice. So the wait below ends only when the bills add
+  // up to this price, from which the credit note (`plan.credited`) is deducted.
   const price = accepted
     .times(contract.unitPrice)
     .toDecimalPlaces(2)
     .plus(plan.freight)
     .minus(plan.credited ?? 0);
-  const owed = await readOpenItems(
+  const openItems = await readOpenItems(
     cast,
     { actionId: purchaseId },
     (items) => isShared(items, plan.advance) && owedByMembers(items).eq(price),
   );
-  payInTime(cast, clock, plan.title, owed);
+  payInTime(cast, clock, plan.title, openItems);
+  // `paidTwice` is the index of a member.
   if (plan.paidTwice !== undefined) {
-    const [bill] = itemsOf(owed, requireMember(cast, plan.paidTwice).enterpriseId);
+    const [bill] = itemsOf(openItems, requireMember(cast, plan.paidTwice).enterpriseId);
     payTwice(play, orThrow(bill, 'the bill that is paid twice'));
   }
 }
@@ -43,21 +45,21 @@ function payAhead({ cast, clock, plan, purchaseId }: PurchaseInPlay, amount: str
 }
 
 /** Records one delivery after another, a week apart. Returns the accepted quantity in kg. */
-async function receive({ plan, cast, clock, purchaseId }: PurchaseInPlay, ordered: Decimal): Promise<Decimal> {
+async function receive({ plan, cast, clock, purchaseId }: PurchaseInPlay, orderedKilograms: Decimal): Promise<Decimal> {
   const { coordinator, inspector } = cast.by;
   let accepted = new Decimal(0);
   for (const { share, rejected, remark } of plan.deliveries) {
     await clock.pass(7);
-    const quantity = ordered.times(share).toDecimalPlaces(0);
+    const quantity = orderedKilograms.times(share).toDecimalPlaces(0);
     const note = `Delivery note of ${cast.plan.suppliers[plan.supplier]}`;
     const evidence = paper(note, clock.now.slice(0, 10), `${plan.item}: ${quantity.toFixed()} kg`);
     const delivery = { purchaseId, quantity: kilograms(quantity.toFixed()), evidence };
     const deliveryId = await coordinator.create('recordDelivery', delivery, 'deliveryId');
-    const good = quantity.minus(rejected);
-    accepted = accepted.plus(good);
+    const goodQuantity = quantity.minus(rejected);
+    accepted = accepted.plus(goodQuantity);
     await inspector.do('inspectDelivery', {
       deliveryId,
-      accepted: kilograms(good.toFixed()),
+      accepted: kilograms(goodQuantity.toFixed()),
       rejected: kilograms(String(rejected)),
       ...(remark && { rejectionReason: 'DAMAGED', remark }),
     });

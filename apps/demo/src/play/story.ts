@@ -9,7 +9,7 @@ import { commit, pool } from './pooling';
 import type { PurchaseInPlay } from './purchase';
 import { settle } from './settling';
 
-/** The purchases at the end of the story. */
+/** The ids of the oil pressers' purchases, by their state at the end of the story. */
 export interface Story {
   readonly settled: readonly string[];
   readonly failed: string;
@@ -25,17 +25,17 @@ export async function playOilPressersYear(cast: OilCast, clock: ServerClock, pro
   await keepBooks(cast, clock);
   await orderPackaging(cast, clock);
   planLeaving(cast, clock);
-  /** Plays one purchase. Two days after its award, `act` continues it. The progress bar counts `steps`. */
+  /** Plays one purchase to its award, and calls `continuePurchase` two days later. Returns the purchase's id. */
   const playPurchase = async (
     plan: PurchasePlan,
     steps: number,
-    act: (purchase: PurchaseInPlay) => Promise<void>,
+    continuePurchase: (purchase: PurchaseInPlay) => Promise<void>,
   ): Promise<string> => {
     progress.begin(plan.title, steps);
     await clock.passTo(morningOf(plan.opensOn));
     const purchase = await pool(plan, { cast, clock, step: () => progress.step() });
     await clock.pass(2);
-    await act(purchase);
+    await continuePurchase(purchase);
     progress.end();
     await clock.pass(4);
     return purchase.purchaseId;

@@ -16,14 +16,14 @@ const tenderQuery =
   'query ($id: ID!) { bulkPurchase(id: $id) { tender { invited { link } } offers { id supplier { id } } } }';
 
 /**
- * Four suppliers send sealed bids from their phones, and the one in the plan wins.
- * @param rivals the bids of the others, by supplier
+ * Four suppliers send sealed bids from their phones, and the plan's supplier wins.
+ * @param rivals the bids of the other three, by supplier
  */
 export async function tender(play: PurchaseInPlay, rivals: object): Promise<void> {
   const { plan, cast, clock, purchaseId } = play;
   const { coordinator, approver } = cast.by;
   const readTender = (reader: Actor) => reader.read<TenderView>(tenderQuery, { id: purchaseId });
-  // The bid of the winner is the offer in the plan.
+  // The winner's entry is undefined, since its prices and freight are in the plan.
   const bids = Object.entries<Bid | undefined>({ [plan.supplier]: undefined, ...rivals });
   const invitation = {
     purchaseId,
@@ -36,7 +36,8 @@ export async function tender(play: PurchaseInPlay, rivals: object): Promise<void
   };
   await coordinator.propose('inviteSuppliers', invitation, approver);
   await coordinator.do('answerBidder', { purchaseId, question: 'Is a sample needed?', answer: 'Yes, one kilogram.' });
-  // A link has two halves, and each of the two officers sees only one of them.
+  // A supplier needs two links to bid, each with one half of a secret. The coordinator sees one link and the approver
+  // sees the other, so neither officer can bid in a supplier's name.
   const seenByCoordinator = (await readTender(coordinator)).tender.invited;
   const seenByApprover = (await readTender(approver)).tender.invited;
   for (const [index, [, rival]] of bids.entries()) {
@@ -53,7 +54,7 @@ export async function tender(play: PurchaseInPlay, rivals: object): Promise<void
   await coordinator.propose('awardDirectly', { offerId, reason: plan.awardReason }, approver);
 }
 
-/** Sends the form behind a supplier's link, as its phone does. The other half of the link is pasted there. */
+/** Posts a bid to the form behind a supplier's first link, as its phone does. The second link goes in the URL. */
 async function sendBid(link: string, otherLink: string, tiers: readonly Tier[], freight: string): Promise<void> {
   const form = new FormData();
   for (const [index, { from, price }] of tiers.entries()) {
@@ -67,7 +68,8 @@ async function sendBid(link: string, otherLink: string, tiers: readonly Tier[], 
   form.append('expiresAt.end', '2026-12-31');
   form.append('payment', 'ON_DELIVERY');
   const url = new URL(link);
-  // The half is in the path of the other link. Its parameters only say whose it is, as those of the first link do.
+  // Only the path of the second link is needed, since it has the half of the secret. Its parameters name the supplier,
+  // which the first link does already.
   const [otherPath] = otherLink.split('?');
   url.searchParams.set('other', orThrow(otherPath, 'the path of the other link'));
   const answer = await fetch(url, { method: 'POST', body: form, headers: { origin: url.origin } });

@@ -17,7 +17,7 @@ const tours: Readonly<Record<string, string>> = {
   'member who shares a machine': 'Book the garment makers’ cutting table, and see what your hours cost.',
 };
 
-/** Everybody on the page. The examples of the API need each coordinator. */
+/** Lists everybody whom a visitor can sign in as. All coordinators are included, since the API's examples need them. */
 export function listVisitors(played: Played): Guest[] {
   const coordinators = listCasts(played).map((cast) =>
     officer(cast, 'coordinator', 'coordinator of another association'),
@@ -32,6 +32,7 @@ interface SectionProps {
   readonly visitors: readonly Guest[];
 }
 
+/** One role in a list. `by` is the person's client of the API, and the link signs the visitor in as that person. */
 const Person = ({ role, who, by }: Guest) => (
   <li>
     <a href={`/as/${by.subject}`}>{upperFirst(role)}</a>

@@ -15,7 +15,8 @@ export async function serveStartPage(played: Played): Promise<string> {
   await once(server, 'listening');
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   server.on('request', ({ url, headers }, response) => {
-    // The page has tokens, so another site must not read it under a name of its own.
+    // The page shows tokens. Another site could point its own host name at 127.0.0.1 to read them (DNS rebinding), so a
+    // request for any other host is redirected.
     if (headers.host !== host) response.writeHead(303, { location: `http://${host}/` }).end();
     else
       answer(played, orThrow(url, 'the URL of the request'), response).catch((error) =>
@@ -26,8 +27,8 @@ export async function serveStartPage(played: Played): Promise<string> {
 }
 
 /**
- * `/as/…` signs a person in, `/see/…` also opens a joint action, and `/code/…` gives a person's code for an app. Any other
- * path shows the page.
+ * `/as/…` signs a person in, `/see/…` also opens a joint action, and `/code/…` gives a person's code for an app. Any
+ * other path shows the page.
  */
 async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
   const [, action, subject] = path.split('/');
@@ -38,7 +39,10 @@ async function answer(played: Played, path: string, response: ServerResponse): P
   else await signIn(played.url, person, sight?.path ?? '', response);
 }
 
-/** Signs in with a new code each time. A cookie belongs to a host and not to a port, so the console gets it. */
+/**
+ * Signs a person in to the console with a new code, passes the session cookie on to the browser, and redirects to
+ * `path`. Cookies belong to a host and not to a port, so the browser sends this cookie to the console too.
+ */
 async function signIn(url: string, person: Actor, path: string, response: ServerResponse): Promise<void> {
   const body = new URLSearchParams({ code: await requestOwnSignInCode(person) });
   const { headers } = await fetch(`${url}/enter`, {

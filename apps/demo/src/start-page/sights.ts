@@ -1,4 +1,4 @@
-// One joint action of each kind, and a consortium that does business, each with the person who shows it.
+// The examples that the start page links to: four joint actions, and a consortium that does business.
 import type { Actor } from '../actor';
 import { buildExampleVariables } from '../announcement';
 import { member, officer, type Played } from '../guests';
@@ -9,9 +9,11 @@ interface Sight {
   readonly name: string;
   readonly title: string;
   readonly about: string;
+  /** The name of the person as whom the visitor is signed in. `officer` and `member` give both `who` and `by`. */
   readonly who: string;
+  /** Sends requests as that person. */
   readonly by: Actor;
-  /** The address of its page, after the association's. */
+  /** The path of the page in the console, without the association's id at its start. */
   readonly path: string;
 }
 

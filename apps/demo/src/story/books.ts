@@ -1,6 +1,6 @@
 // The oil pressers' own money: their dues, their expenses and their first closed year. Amounts are in birr.
 
-/** It covers advances to suppliers, and the bills that members pay late. */
+/** The association's first money covers advances to suppliers, and the bills that members pay late. */
 export const startingMoney = {
   from: 'RESERVE',
   to: 'BANK',
@@ -24,7 +24,7 @@ export const dues = [
 
 const rent = { account: 'expense:rent', amount: '9000.00', through: 'BANK' };
 
-/** The second rent has the receipt of the first by mistake, which the review of the money marks. */
+/** The second rent has the receipt of the first by mistake, which an auditor can find. */
 export const expenses = [
   { ...rent, paidOn: '2025-07-01', reason: 'Rent of the store, July to September', receipt: 'Receipt 0117' },
   { ...rent, paidOn: '2025-10-01', reason: 'Rent of the store, October to December', receipt: 'Receipt 0117' },

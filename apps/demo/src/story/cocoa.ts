@@ -16,11 +16,13 @@ export const saleTerms = {
 const families = (...places: readonly number[]) =>
   places.map((place) => ({ place, promised: { fermented: 300 + 20 * place, ordinary: 100 + 10 * place } }));
 
-/** What each network promises, the `part` of it that is delivered, and the grade that the buyer rejects. */
+/** The two networks of families that sell. */
 export const harvest: readonly {
   readonly name: string;
   readonly families: ReturnType<typeof families>;
+  /** The share of the promised cocoa that the families deliver. */
   readonly part: number;
+  /** The grade whose lot the buyer rejects. */
   readonly rejected?: Grade;
 }[] = [
   { name: 'Cocoa of Bonanza', families: families(0, 1, 2, 3), part: 1, rejected: 'ordinary' },

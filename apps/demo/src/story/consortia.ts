@@ -123,8 +123,8 @@ export const shoemakers: AssociationPlan = {
 };
 
 /**
- * Statutes with one vote for each member, a quorum of half the members and a majority of more than half, and a
- * consortium's own rules. Each rule names its clause; the numbers of the clauses are invented.
+ * Builds the statutes of a consortium. By default each member has one vote, half of the members are a quorum, and more
+ * than half of the votes are a majority. `ownRules` adds or replaces rules. The numbers of the clauses are invented.
  */
 export const statutes = (ownRules: Readonly<Record<string, string>>) =>
   Object.entries({

@@ -43,10 +43,16 @@ export const exportCompany = {
   rules: { SHARE_PRICE: '25000', OFFICERS_UP_TO: '300000' },
 };
 
-/** Each workshop takes this many litres. Prices are for one litre. */
+/**
+ * The company's purchase, which opens on `day`. Each workshop takes this many `litres`. A litre costs `alone` shillings
+ * in a shop, and `together` shillings in the joint purchase.
+ */
 export const varnish = { title: 'Varnish', day: '2026-01-26', litres: 40, alone: '900', together: '720' };
 
-/** Each workshop makes this many stools. Prices are for one stool, and the two costs for all. */
+/**
+ * The company's sale, which opens on `day`. Each workshop makes `count` stools. Local traders pay `alone` shillings for
+ * a stool, and the importer pays `together` shillings. The shipping and the commission are for the whole sale.
+ */
 export const stools = {
   title: 'Stools for Hamburg',
   day: '2026-02-16',

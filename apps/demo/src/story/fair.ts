@@ -20,13 +20,14 @@ export const budget = {
   assetIds: [],
 };
 
-/** What each member pays. The municipality pays the rest, and is the first to get back what is left. */
+/** What each of the six members pays. */
 export const pledged = dollars(300);
+/** The municipality grants the rest of the budget. Money that is not spent reduces its grant first. */
 export const granted = dollars(2_600);
 /** What the municipality pays in the end. It is 200 less, since there were no posters. */
 export const paidAfterwards = dollars(2_400);
 
-/** Orders at the fair, by the member's place in the list. */
+/** The value of the orders that members won at the fair, by the member's index in the association's list. */
 export const orders = new Map([
   [0, dollars(4_800)],
   [5, dollars(2_500)],

@@ -1,9 +1,12 @@
 // How the oil pressers differ: who stays out, who pays late, who defaults and who leaves.
 
-/** They are invited each time, and never order. */
+/** These members are invited to each purchase, and never order. */
 export const bystanders = ['Hamle Oil', 'Sidist Oil', 'Yekatit Press', 'Zuquala Oil'];
 
-/** By how many days after the due date members pay their first, second, third … bill. Other bills are paid on time. */
+/**
+ * How many days after the due date a member pays its first, second, third … bill. Infinity means never. All other bills
+ * are paid on time.
+ */
 export const daysLate: Readonly<Record<string, readonly number[]>> = {
   'Chora Seed and Oil': [12, 20, 6, 25, 14, 0, 18, 9],
   'Meskel Flower Oil': [0, 5, 0, 11],
@@ -15,7 +18,7 @@ export const daysLate: Readonly<Record<string, readonly number[]>> = {
   'Lega Oil Press': [0, 9, 21, Infinity],
 };
 
-/** It pays later and later, leaves its fourth bill unpaid, and orders nothing after that. */
+/** This member pays later and later, leaves its fourth bill unpaid, and orders nothing after that. */
 export const defaulter = 'Lega Oil Press';
 
 export const leaver = {
@@ -26,7 +29,7 @@ export const leaver = {
 
 export const auditor = { name: 'Hirut Mamo', purpose: 'The yearly audit for the general meeting' };
 
-/** Neighbours who elect the delegate of the first to order for them. */
+/** These neighbours form a network. They elect the first member's delegate to order for all of them. */
 export const network = {
   name: 'Presses of Kaliti',
   members: ['Kaliti Press', 'Kebena Oil', 'Lalibela Oil', 'Meda Oil', 'Mojo Road Oil', 'Saris Oil'],

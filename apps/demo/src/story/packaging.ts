@@ -37,8 +37,9 @@ export interface Line {
 }
 
 /**
- * Chooses three articles, which vary with `turn`. A larger press orders more of them: one that presses 1,800 kg in a
- * `season` orders 2, 2 and 1.
+ * Builds a member's basket with three articles. A larger press orders more: at 1,800 kg the quantities are 2, 2 and 1.
+ * @param season the kilograms that the member presses in a season
+ * @param turn any number; it selects the first article, so that baskets differ
  */
 export const buildPackagingBasket = (season: number, turn: number): Line[] =>
   [0, 1, 3].map((offset) => ({
@@ -46,7 +47,7 @@ export const buildPackagingBasket = (season: number, turn: number): Line[] =>
     quantity: `${Math.ceil(season / (900 + 300 * offset))}`,
   }));
 
-/** The filter cloth is weighed when it arrives. It is 2 % lighter than what was ordered. */
+/** Returns the delivered quantity of filter cloth, which is 2 % less than all members ordered. */
 export function weighFilterCloth(ordered: readonly Line[]): Line {
   const kg = sumBy(ordered, ({ article, quantity }) => (article === 'F1' ? Number(quantity) : 0));
   return { article: 'F1', quantity: (kg * 0.98).toFixed(2) };

@@ -1,6 +1,6 @@
 // How an association of the demonstration is described.
 
-/** The role of each officer, by the subject of their token. The first is the coordinator from the start. */
+/** The role that each of the seven officers has in the API. CDA is the cluster development agent. */
 export const offices = {
   coordinator: 'COORDINATOR',
   approver: 'AWARD_COMMITTEE',
@@ -35,7 +35,9 @@ export interface AssociationPlan<Member extends MemberPlan = MemberPlan, Supplie
     /** How far the cluster has developed, such as PERFORMING. */
     readonly stage: string;
   };
+  /** The name of the person in each office. */
   readonly officers: Readonly<Record<Office, string>>;
+  /** The suppliers' names, under the keys that the stories use for them. */
   readonly suppliers: Readonly<Record<Supplier, string>>;
   readonly members: readonly Member[];
   readonly memberKind: 'FIRM' | 'ARTISAN' | 'FAMILY';
@@ -62,7 +64,7 @@ export const rules = (
   invoiceTolerance: '0.02',
   paymentDueDays: 30,
   graceDays: 30,
-  // Members see only how full a pool is, in coarse steps.
+  // Members see only in coarse steps how much all of them have asked for together.
   disclosure: 'BANDED',
   paymentReference: { amount: paymentReference, currency },
   reliabilityHalfLifeDays: 365,

@@ -23,7 +23,7 @@ const training = { name: 'Teach members to test the oil content of seed', respon
 /** The joint action that the steering committee prepares. */
 export const refinery = { name: 'Build a refinery together', responsible: 'The steering committee' };
 
-/** The purchases are part of the plan once they are open. */
+/** Lists the plan's activities. The ids of the purchases are linked to the activity of buying seed. */
 export const activitiesWith = (...purchases: readonly string[]) => [
   { ...seed, actionIds: purchases },
   training,

@@ -14,10 +14,11 @@ export interface PurchasePlan {
   readonly share: number;
   /** The number of members that are interested, in the order of the list. Most of the others decline. */
   readonly responding: number;
-  /** Members among them (by their place in the list, from 0) that need nothing this time. */
+  /** The indexes of members who need nothing this time, although they are among the first `responding` ones. */
   readonly without: readonly number[];
   /** The price that a member would pay alone, from each quantity on. */
   readonly alone: readonly Tier[];
+  /** The supplier that wins the purchase, with the following `offer` and `freight`. */
   readonly supplier: SupplierKey;
   readonly offer: readonly Tier[];
   readonly freight: string;
@@ -52,7 +53,7 @@ export interface Bid {
 interface Delivery {
   readonly share: number;
   readonly rejected: number;
-  /** Why the inspector rejected it. */
+  /** Why the inspector rejected these kilograms. */
   readonly remark?: string;
 }
 
@@ -170,7 +171,7 @@ export const underway: PurchasePlan = {
   without: [28, 29],
   supplier: 'gojam',
   awardReason: 'The members tried its seed and found the yield good.',
-  // The lowest price is the most expensive one with its freight.
+  // Metema bids the lowest price, but its freight makes its bid the most expensive one.
   rivals: {
     metema: { price: '51.00', freight: '890000.00' },
     union: { price: '58.40', freight: '36000.00' },
@@ -178,5 +179,5 @@ export const underway: PurchasePlan = {
   },
 };
 
-/** The number of members (from the first) that have committed by then. */
+/** The number of members who have committed to the purchase that is under way. They are the first ones in the list. */
 export const committedUnderway = 17;

@@ -1,4 +1,5 @@
-// Puts "Edit" beside the title of a page, and says below it what was edited.
+// People can edit texts of a joint action afterwards, such as its title. This file puts the link "Edit" beside the
+// title of a page, and lists the earlier edits below the title.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Unavailable } from '../../api/unavailable';
 import { LinkButton } from '../../components';
@@ -35,7 +36,7 @@ export const loadTexts = async ({ query }: MemberVisit, id: string) => (await qu
 
 export const titleIn = ({ texts }: Texts): string => texts.find(({ edited }) => edited === 'TITLE')?.text ?? '';
 
-/** Leads to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
+/** Links to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
 export function EditLink({ id }: { readonly id: string }) {
   const { t, linkTo } = useMemberVisit();
   return (
@@ -67,14 +68,17 @@ export function Edits({ of: { edits } }: { readonly of: Texts }) {
   );
 }
 
-/** While the history is being prepared, the page is shown without the link to edit and without the edits. */
-function withoutTexts(error: unknown): null {
+/**
+ * Returns null if the server can't answer the query for the texts, as while it prepares the history. The page is then
+ * shown without the link "Edit" and without the edits. Any other error is thrown again.
+ */
+function nullIfUnavailable(error: unknown): null {
   if (error instanceof Unavailable) return null;
   throw error;
 }
 
 export const mayEditTexts = async (visit: MemberVisit, id: string): Promise<boolean> =>
-  (await loadTexts(visit, id).catch(withoutTexts))?.mayEdit ?? false;
+  (await loadTexts(visit, id).catch(nullIfUnavailable))?.mayEdit ?? false;
 
 /** Matches an id such as "purchase_7f3a". */
 const idPattern = /^[a-z]+_[\w-]{1,70}$/;
@@ -86,8 +90,9 @@ export const withEdit =
     const [id = ''] = path;
     const content = await page(visit, ...path);
     if (!content || !idPattern.test(id) || isDownload(visit)) return content;
-    const texts = await loadTexts(visit, id).catch(withoutTexts);
+    const texts = await loadTexts(visit, id).catch(nullIfUnavailable);
     if (!texts) return content;
+    // The page's heading reads this context. It shows `beside` and `below` only if its own text equals `title`.
     const extras = {
       title: titleIn(texts),
       beside: texts.mayEdit && <EditLink id={id} />,

@@ -6,6 +6,7 @@ import { statutes } from '../../story/consortia';
 import { payByBank, buildMemberPayments } from '../payments';
 import { readOpenItems } from '../questions';
 
+/** A scene of the demonstration (its people, clock and progress bar) in which the members have a consortium. */
 export interface ConsortiumInPlay extends Scene {
   readonly consortiumId: string;
 }
@@ -33,8 +34,9 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
     evidence: paper('Extract of the register'),
   });
   // Every founder pays the consortium for its share. It has no officers yet, so those of the association record this.
+  // A consortium's book of accounts has the consortium's id.
   const book = consortiumId;
-  const bills = await readOpenItems(cast, { book }, (open) => open.length === cast.members.length);
+  const bills = await readOpenItems(cast, { book }, (openItems) => openItems.length === cast.members.length);
   await payByBank(
     cast,
     clock,
@@ -50,7 +52,7 @@ const agendaQuery = `query Agenda($id: ID!) {
   }
 }`;
 
-/** Calls a meeting of two hours, waits until it begins, and returns the items of its agenda. */
+/** Calls a meeting of two hours, waits until it begins, and returns its end and the ids of its agenda's items. */
 export async function callAndOpenMeeting(
   play: ConsortiumInPlay,
   title: string,
@@ -89,7 +91,7 @@ interface VoteCount {
   readonly abstained: number;
 }
 
-/** Records a vote that tellers counted in the room. Another officer compares it with the signed list. */
+/** Records a vote that tellers counted in the room. The chair compares the count with the signed list. */
 export async function report(
   { cast, step }: ConsortiumInPlay,
   itemId: string,

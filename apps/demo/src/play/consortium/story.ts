@@ -36,21 +36,21 @@ async function playCompany(scene: Scene): Promise<Founded> {
   });
   const [chair, leaver, treasurer] = cast.members as [Member, Member, Member];
   const { consortiumId } = play;
-  const founding = await callAndOpenMeeting(play, 'Founding meeting', [
+  const foundingMeeting = await callAndOpenMeeting(play, 'Founding meeting', [
     { subject: 'ELECT', personId: await chair.by.person(), office: 'CHAIR' },
     { subject: 'ELECT', personId: await treasurer.by.person(), office: 'TREASURER' },
   ]);
-  for (const itemId of founding.items) await vote(play, itemId, cast.members.slice(0, 30), 'FOR');
-  await clock.passTo(founding.endsAt);
+  for (const itemId of foundingMeeting.items) await vote(play, itemId, cast.members.slice(0, 30), 'FOR');
+  await clock.passTo(foundingMeeting.endsAt);
 
   await buyRefinery(play, chair, treasurer);
 
   await clock.pass(100);
   // The net assets come from the books: 800,000 birr.
-  const yearly = await callAndOpenMeeting(play, 'Yearly meeting', [{ subject: 'APPROVE_ACCOUNTS' }], {
+  const yearlyMeeting = await callAndOpenMeeting(play, 'Yearly meeting', [{ subject: 'APPROVE_ACCOUNTS' }], {
     byTellers: true,
   });
-  const approvalId = orThrow(yearly.items[0], 'the item that approves the accounts');
+  const approvalId = orThrow(yearlyMeeting.items[0], 'the item that approves the accounts');
   await report(play, approvalId, { votesFor: 38, votesAgainst: 2, abstained: 0 }, chair);
   await leaver.by.do('leaveConsortium', { consortiumId, enterpriseId: leaver.enterpriseId });
   await clock.pass(30);
@@ -61,10 +61,10 @@ async function playCompany(scene: Scene): Promise<Founded> {
 async function buyRefinery(play: ConsortiumInPlay, chair: Member, treasurer: Member): Promise<void> {
   const { cast, clock, consortiumId } = play;
   // The refinery belongs to the company, and what it costs is in the company's own book.
-  const owned = { owner: { kind: 'CONSORTIUM' }, book: consortiumId };
+  const ownership = { owner: { kind: 'CONSORTIUM' }, book: consortiumId };
   const assetId = await registerSharedAsset(
     cast,
-    { title: 'Refinery', kind: 'FACILITY', ...owned, rules: accessRules() },
+    { title: 'Refinery', kind: 'FACILITY', ...ownership, rules: accessRules() },
     chair.by,
   );
   const refinery = { subject: 'INVEST', assetId, amount: birr('900000.00') };
@@ -75,11 +75,16 @@ async function buyRefinery(play: ConsortiumInPlay, chair: Member, treasurer: Mem
   });
   for (const itemId of meeting.items)
     await report(play, itemId, { votesFor: 31, votesAgainst: 9, abstained: 3 }, chair);
-  const bought = { price: birr('700000.00'), salvage: birr('100000.00'), lifeYears: 15 };
-  const bill = { assetId, ...bought, evidence: paper('Bill for the refinery') };
+  const acquisition = { price: birr('700000.00'), salvage: birr('100000.00'), lifeYears: 15 };
+  const bill = { assetId, ...acquisition, evidence: paper('Bill for the refinery') };
   await chair.by.propose('recordAcquisition', bill, treasurer.by);
-  const paid = { party: { kind: 'BOOK', id: consortiumId }, book: consortiumId, direction: 'OUT', paidAt: clock.now };
-  const payments = [{ ...paid, amount: birr('890136.99'), reference: 'Refinery and trial season' }];
+  const outgoingPayment = {
+    party: { kind: 'BOOK', id: consortiumId },
+    book: consortiumId,
+    direction: 'OUT',
+    paidAt: clock.now,
+  };
+  const payments = [{ ...outgoingPayment, amount: birr('890136.99'), reference: 'Refinery and trial season' }];
   await chair.by.propose('enterPayments', { payments }, treasurer.by);
 }
 

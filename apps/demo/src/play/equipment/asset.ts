@@ -47,12 +47,14 @@ export async function registerSharedAsset(cast: Cast, asset: Fields, by = cast.b
   return by.create('registerAsset', { clusterId: cast.clusterId, custodians, ...asset }, 'assetId');
 }
 
-/** Records the price of hiring the same elsewhere, which the verifier checks. */
+/**
+ * Records what it would cost to hire such an asset elsewhere. The agent declares the rate, and the verifier checks it.
+ */
 export function declareHireRate({ cast: { by }, clock }: Scene, rate: Fields): Promise<void> {
   return by.agent.propose('declareHireBaseline', { basis: 'HIRE_RATE', quotedAt: clock.in(-7), ...rate }, by.verifier);
 }
 
-/** Converts a day and a local time, such as "03-10" and "08:00", to an instant. */
+/** Converts a day of 2025 and a local time, such as "03-10" and "08:00", to an instant. */
 export const at = ({ offset }: Pick<AssetInPlay, 'offset'>, day: string, time: string): Instant =>
   instant(`2025-${day}T${time}:00${offset}`);
 
@@ -62,6 +64,7 @@ export const slot = (play: Pick<AssetInPlay, 'offset'>, day: string, from: strin
   end: at(play, day, until),
 });
 
+/** Books the asset for a member, and returns the id of the booking. */
 export async function book(play: AssetInPlay, member: Member, when: When): Promise<string> {
   return (await request(play, member, when)).bookingId;
 }
@@ -90,8 +93,8 @@ export async function request(
 }
 
 /**
- * The custodian hands the asset over and takes it back, each at its time. `readings` are those of the meter, if there
- * is one.
+ * Plays one use of the asset. The inspector, who is its custodian, hands it over at the start of the booking and takes
+ * it back at the end. `readings` is only for an asset with a meter.
  */
 export async function useAsset(
   { cast, clock, step }: AssetInPlay,
@@ -108,15 +111,15 @@ export async function useAsset(
   step();
 }
 
-/** Each of these members pays what it owes for the asset, once it has `count` charges. */
+/** Waits until each of these members has `count` open charges for the asset, and records that the member pays them. */
 export async function collectCharges(play: AssetInPlay, members: readonly Member[], count = 1): Promise<void> {
   for (const { enterpriseId } of members) {
-    const owed = await readOpenItems(
+    const openItems = await readOpenItems(
       play.cast,
       { actionId: play.assetId },
-      (open) => itemsOf(open, enterpriseId).length >= count,
+      (items) => itemsOf(items, enterpriseId).length >= count,
     );
-    await pay(play, buildMemberPayments(itemsOf(owed, enterpriseId)));
+    await pay(play, buildMemberPayments(itemsOf(openItems, enterpriseId)));
     play.step();
   }
 }

@@ -21,12 +21,13 @@ import {
 const offset = '-05:00';
 const dollars = (amount: string) => ({ amount, currency: 'USD' });
 
-/** The number of steps in its progress bar. */
+/** The steps of the progress bar, without those for admitting the members. */
 export const cuttingTableSteps = 17;
 
 /**
- * Garment makers use a machine of the chamber for three weeks. It is booked, waited for, missed, broken down, read
- * wrongly and corrected, billed and paid.
+ * Six garment makers use a machine of their chamber of commerce for three weeks. One member gets a time from the
+ * waitlist, and one misses its booking. A wrong meter reading is corrected, and the machine breaks down once. In the
+ * end the members pay for their hours.
  */
 export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   const { cast, clock } = scene;
@@ -45,28 +46,28 @@ export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   const friday = slot(play, '03-14', '08:00', '11:00');
 
   const [firstMonday, , thirdMonday] = await bookThreeMondays(play, imbabura, monday);
-  const released = await book(play, norte, tuesday);
-  const promoted = await book(play, punto, { ...tuesday, orWait: true });
-  const midweek = await book(play, natabuela, wednesday);
-  const missed = await book(play, roque, slot(play, '03-13', '08:00', '10:00'));
+  const releasedBookingId = await book(play, norte, tuesday);
+  const waitlistedBookingId = await book(play, punto, { ...tuesday, orWait: true });
+  const wednesdayBookingId = await book(play, natabuela, wednesday);
+  const missedBookingId = await book(play, roque, slot(play, '03-13', '08:00', '10:00'));
   await book(play, andrade, friday);
 
   await clock.passTo(at(play, '03-08', '09:00'));
-  await norte.by.do('releaseBooking', { bookingId: released });
-  await punto.by.do('confirmBooking', { bookingId: promoted });
+  await norte.by.do('releaseBooking', { bookingId: releasedBookingId });
+  await punto.by.do('confirmBooking', { bookingId: waitlistedBookingId });
 
   await useAsset(play, orThrow(firstMonday, 'the first weekly booking'), monday, { before: '1240.5', after: '1244.2' });
-  await useAsset(play, promoted, tuesday, { before: '1244.2', after: '1247.8' });
+  await useAsset(play, waitlistedBookingId, tuesday, { before: '1244.2', after: '1247.8' });
   // The custodian recorded 1258.2 by mistake.
-  await useAsset(play, midweek, wednesday, { before: '1247.8', after: '1258.2' });
+  await useAsset(play, wednesdayBookingId, wednesday, { before: '1247.8', after: '1258.2' });
   await correctLastReading(play, '1251.5');
   await breakDown(play);
-  await excuseNoShow(play, roque, missed);
+  await excuseNoShow(play, roque, missedBookingId);
 
   // The breakdown has displaced Andrade's booking on Friday and the second of the three Mondays.
   const replacement = slot(play, '03-18', '08:00', '11:00');
-  const rebooked = await book(play, andrade, replacement);
-  await useAsset(play, rebooked, replacement, { before: '1251.5', after: '1254' });
+  const replacementBookingId = await book(play, andrade, replacement);
+  await useAsset(play, replacementBookingId, replacement, { before: '1251.5', after: '1254' });
   const lastMonday = slot(play, '03-24', '08:00', '12:00');
   await useAsset(play, orThrow(thirdMonday, 'the third weekly booking'), lastMonday, {
     before: '1254',
@@ -88,8 +89,8 @@ async function setUpCuttingTable(scene: Scene): Promise<string> {
     meterUnit: 'h',
     rules: accessRules({ nonMembers: true, openingHours: workdays('07:00', '19:00') }),
   });
-  const lent = { price: dollars('0.00'), salvage: dollars('0.00'), lifeYears: 10 };
-  await coordinator.do('recordAcquisition', { assetId, ...lent, evidence: paper('Agreement with the chamber') });
+  const freeLoan = { price: dollars('0.00'), salvage: dollars('0.00'), lifeYears: 10 };
+  await coordinator.do('recordAcquisition', { assetId, ...freeLoan, evidence: paper('Agreement with the chamber') });
   await coordinator.do('commissionAsset', { assetId, reading: '1240.5' });
   await coordinator.do('setTariff', {
     assetId,
@@ -138,7 +139,7 @@ const ownBookingsQuery = `query OwnBookings($id: ID!) {
   }
 }`;
 
-/** Books the same time on three Mondays. */
+/** Books the same time on three Mondays, and returns the ids of the bookings. */
 async function bookThreeMondays(
   { assetId }: AssetInPlay,
   { by, enterpriseId }: Member,

@@ -33,13 +33,16 @@ export async function shareEngineer(scene: Scene): Promise<Sharing> {
     { member: nemrut, when: slot(play, '04-02', '09:00', '13:00') },
     { member: kahta, when: slot(play, '04-03', '13:00', '16:00') },
   ];
-  const requested = [];
-  for (const { member, when } of visits) requested.push({ when, ...(await request(play, member, when)) });
-  const refused = await request(play, perre, slot(play, '04-04', '09:00', '12:00'));
-  for (const visit of requested) await cast.by.coordinator.decide(visit);
-  await cast.by.coordinator.decide(refused, { verdict: 'AGAINST', reason: 'The engineer teaches on that day' });
+  const requestsToApprove = [];
+  for (const { member, when } of visits) requestsToApprove.push({ when, ...(await request(play, member, when)) });
+  const requestToDecline = await request(play, perre, slot(play, '04-04', '09:00', '12:00'));
+  for (const visit of requestsToApprove) await cast.by.coordinator.decide(visit);
+  await cast.by.coordinator.decide(requestToDecline, {
+    verdict: 'AGAINST',
+    reason: 'The engineer teaches on that day',
+  });
 
-  for (const { bookingId, when } of requested) await useAsset(play, bookingId, when);
+  for (const { bookingId, when } of requestsToApprove) await useAsset(play, bookingId, when);
   const salary = {
     assetId: play.assetId,
     category: 'OPERATOR',
@@ -67,8 +70,8 @@ async function setUpEngineer(scene: Scene): Promise<string> {
       quota: { period: 'WEEK', minutes: 480 },
     }),
   });
-  const lent = { price: lira('0.00'), salvage: lira('0.00'), lifeYears: 1 };
-  await coordinator.do('recordAcquisition', { assetId, ...lent, evidence: paper('Agreement with the university') });
+  const freeLoan = { price: lira('0.00'), salvage: lira('0.00'), lifeYears: 1 };
+  await coordinator.do('recordAcquisition', { assetId, ...freeLoan, evidence: paper('Agreement with the university') });
   await coordinator.do('commissionAsset', { assetId });
   await coordinator.do('setTariff', {
     assetId,
@@ -88,8 +91,8 @@ async function setUpEngineer(scene: Scene): Promise<string> {
 }
 
 /**
- * The surplus is shared by what each firm paid for use, as the rules say. The treasurer proposes it, and somebody else
- * approves it.
+ * Shares the surplus in proportion to what each firm paid for the engineer's time. The treasurer proposes the
+ * distribution, and another officer approves it.
  */
 async function shareSurplus({ assetId, cast, step }: AssetInPlay): Promise<void> {
   const { treasurer, approver } = cast.by;

@@ -41,7 +41,8 @@ const registerNursery = (cast: Cast): Promise<string> =>
   });
 
 /**
- * Funding is all or nothing: eight families pledge, a programme gives the rest, and only then does anybody owe money.
+ * Raises the money for the nursery. Eight families pledge, and a programme grants the rest. The families owe their
+ * money only when the funding has reached its target and is closed.
  */
 async function fund(play: AssetInPlay): Promise<void> {
   const { assetId, cast, clock, step } = play;
@@ -64,7 +65,7 @@ async function fund(play: AssetInPlay): Promise<void> {
 
 async function acquireAndIssueShares({ assetId, cast }: AssetInPlay): Promise<void> {
   const { coordinator, treasurer } = cast.by;
-  const bought = {
+  const acquisition = {
     assetId,
     // The nursery cost 92,000. A grant paid the rest, and the families need not recover it.
     price: cordobas('47000.00'),
@@ -72,13 +73,13 @@ async function acquireAndIssueShares({ assetId, cast }: AssetInPlay): Promise<vo
     lifeYears: 8,
     evidence: paper('Bill for sheds and irrigation'),
   };
-  await coordinator.propose('recordAcquisition', bought, treasurer);
+  await coordinator.propose('recordAcquisition', acquisition, treasurer);
   for (const { enterpriseId } of cast.members)
     await coordinator.propose('issueShare', { assetId, enterpriseId, shares: 6 }, treasurer);
   await coordinator.do('commissionAsset', { assetId });
 }
 
-/** One sowing for all: each family brings its bags, and the cost is shared by the number of plants that each takes. */
+/** Plays one joint sowing for all families. Its cost is shared by the number of plants that each family takes. */
 async function raiseSeedlings(play: AssetInPlay): Promise<void> {
   const { assetId, cast, clock, step } = play;
   const { coordinator } = cast.by;
@@ -106,7 +107,7 @@ async function raiseSeedlings(play: AssetInPlay): Promise<void> {
   await collectCharges(play, cast.members);
 }
 
-/** Tools are free of charge, but it is recorded who has them and when they are back. */
+/** Registers the tools as an asset, and lends them to two families free of charge. Returns the asset's id. */
 async function lendTools(scene: Scene): Promise<string> {
   const { cast } = scene;
   const { coordinator } = cast.by;
@@ -116,8 +117,8 @@ async function lendTools(scene: Scene): Promise<string> {
     owner: { kind: 'ASSOCIATION' },
     rules: accessRules({ maximumMinutes: 4_320 }),
   });
-  const donated = { price: cordobas('0.00'), salvage: cordobas('0.00'), lifeYears: 5 };
-  await coordinator.do('recordAcquisition', { assetId, ...donated });
+  const donation = { price: cordobas('0.00'), salvage: cordobas('0.00'), lifeYears: 5 };
+  await coordinator.do('recordAcquisition', { assetId, ...donation });
   await coordinator.do('commissionAsset', { assetId });
   const play = { ...scene, offset, assetId };
   const monday = slot(play, '04-28', '07:00', '16:00');

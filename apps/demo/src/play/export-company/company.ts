@@ -15,15 +15,21 @@ export const shillings = (amount: string) => ({ amount, currency: 'KES' });
 export async function settleBook(company: ExportCompany, count: number, reference: string): Promise<void> {
   const { cast, clock, consortiumId: book, chair, treasurer } = company;
   const evidence = paper(`Bank statement of ${clock.now.slice(0, 10)}`, reference);
-  for (const item of await readOpenItems(cast, { book }, (open) => open.length === count)) {
+  for (const item of await readOpenItems(cast, { book }, (items) => items.length === count)) {
     const payment = { ...toPayment(item), book, reference, paidAt: clock.now, evidence };
-    // Nobody enters or approves a payment of their own firm. The association's treasurer helps out there.
-    const impartial = [treasurer, chair].filter(({ enterpriseId }) => enterpriseId !== item.party?.id);
-    const [entering = treasurer, approving] = impartial;
-    await entering.by.propose('enterPayments', { payments: [payment] }, approving?.by ?? cast.by.treasurer);
+    // Nobody may enter or approve a payment of their own firm. If only one of the company's two officers is impartial,
+    // the association's treasurer approves.
+    const impartialOfficers = [treasurer, chair].filter(({ enterpriseId }) => enterpriseId !== item.party?.id);
+    const [enteringOfficer = treasurer, approvingOfficer] = impartialOfficers;
+    await enteringOfficer.by.propose(
+      'enterPayments',
+      { payments: [payment] },
+      approvingOfficer?.by ?? cast.by.treasurer,
+    );
   }
 }
 
+/** Builds the payment that settles an open item. `open` is the item's unpaid amount. */
 const toPayment = ({ id, party, inFavourOf, open }: Owed) => ({
   party: { kind: party?.id.startsWith('supplier_') ? 'SUPPLIER' : 'MEMBER', id: party?.id },
   direction: inFavourOf === 'PARTY' ? 'OUT' : 'IN',

@@ -1,11 +1,12 @@
-// The export company buys varnish for its members.
+// The export company buys varnish for its members. `varnish.alone` is the price of a litre in a shop, and
+// `varnish.together` is its price in the joint purchase. `member.by` sends mutations as that member's delegate.
 import { paper } from '../../evidence';
 import { varnish } from '../../story/exporters';
 import { purchaseTerms } from '../purchase';
 import { settleBook, shillings, type ExportCompany } from './company';
 
 const litres = (value: number) => ({ value: String(value), unit: 'litre' });
-const priced = (price: string) => [{ from: '1', unitPrice: shillings(price) }];
+const singlePriceTier = (price: string) => [{ from: '1', unitPrice: shillings(price) }];
 
 export async function buyVarnish(company: ExportCompany): Promise<void> {
   const { cast, clock, chair } = company;
@@ -38,11 +39,15 @@ async function poolDemand({ cast, clock, chair, consortiumId: book }: ExportComp
 }
 
 async function award({ cast, clock, chair, treasurer }: ExportCompany, purchaseId: string): Promise<void> {
-  const shop = { basis: 'STANDALONE', schedule: priced(varnish.alone), source: 'Two hardware shops on Ngong Road' };
+  const shop = {
+    basis: 'STANDALONE',
+    schedule: singlePriceTier(varnish.alone),
+    source: 'Two hardware shops on Ngong Road',
+  };
   const baseline = { purchaseId, ...shop, quotedAt: clock.now, evidence: paper('Shop prices of varnish') };
   await chair.by.propose('declareBaseline', baseline, cast.by.verifier);
-  const offered = { supplierId: cast.suppliers['paints'], tiers: priced(varnish.together), charges: [] };
-  const offer = { purchaseId, ...offered, expiresAt: clock.in(30), evidence: paper('Offer of Athi Paints') };
+  const offerTerms = { supplierId: cast.suppliers['paints'], tiers: singlePriceTier(varnish.together), charges: [] };
+  const offer = { purchaseId, ...offerTerms, expiresAt: clock.in(30), evidence: paper('Offer of Athi Paints') };
   const offerId = await chair.by.create('recordOffer', offer, 'offerId');
   await chair.by.propose('awardDirectly', { offerId, reason: 'It sells in drums, and delivers.' }, treasurer.by);
 }
