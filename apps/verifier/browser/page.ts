@@ -1,4 +1,5 @@
 // Shows the page in the reader's language, hands the chosen files to the worker, and shows its report.
+// This is a plain script and no module, so the braces keep its names out of the global scope.
 {
   interface Report {
     readonly outcome: string;
@@ -17,7 +18,9 @@
   const language = preferredTags.find((tag) => tag in textsByLanguage) ?? 'en';
   const texts = { ...textsByLanguage['en'], ...textsByLanguage[language] };
 
-  /** The page is built with the English text of every key that it uses. */
+  /**
+   * Returns the text of a key. The build puts an English text for every key into the page, so none should be missing.
+   */
   const requireText = (key: string | undefined): string => {
     const text = key === undefined ? undefined : texts[key];
     if (text === undefined) throw new Error(`The page has no text for ${key}.`);
@@ -36,10 +39,11 @@
     return node;
   };
 
+  // The verifier is a single file, so the worker's code is the text of an element of the page.
   const workerUrl = URL.createObjectURL(new Blob([byId('worker').textContent], { type: 'text/javascript' }));
   let worker: Worker | undefined;
 
-  /** A result is never left standing beside other files than those that it is about. */
+  /** Stops a running check and clears the result. A result must not stay on the page when other files are chosen. */
   const reset = (): void => {
     worker?.terminate();
     bar.hidden = true;
@@ -52,8 +56,8 @@
     result.dataset['outcome'] = outcome;
     const [log] = chosenFiles('log');
     if (!log) throw new Error('No log is chosen.');
-    const about = `${log.name} · ${new Date().toLocaleString(language)}`;
-    result.append(createElement('h2', title), createElement('small', about));
+    const fileAndTime = `${log.name} · ${new Date().toLocaleString(language)}`;
+    result.append(createElement('h2', title), createElement('small', fileAndTime));
     for (const section of sections)
       result.append(
         createElement('h3', section.title),
@@ -78,6 +82,7 @@
       show({ outcome: 'unchecked', title: requireText('verifier.outcome.unchecked'), sections });
     });
     const [log] = chosenFiles('log');
+    // The log's key and the checkpoints that the auditor has kept come as files (`kept`) or as text (`typed`).
     const kept = chosenFiles('kept');
     const papers = chosenFiles('papers');
     worker.postMessage({ language, texts, log, kept, papers, typed: byId('typed').value });

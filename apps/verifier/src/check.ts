@@ -10,8 +10,9 @@ import type { Translate } from './translate';
 /** What the auditor chose and typed. */
 export interface Chosen {
   readonly log: File;
-  /** Checkpoints and the log's key. */
+  /** Files with the log's public key and with signed checkpoints, which the auditor has kept from an earlier day. */
   readonly kept: readonly File[];
+  /** A key or checkpoints that the auditor typed or pasted. */
   readonly typed: string;
   readonly papers: readonly File[];
 }
@@ -44,20 +45,21 @@ async function checkLog(chosen: Chosen, onProgress: (share: number) => void): Pr
   const { key, kept } = parseKeptTexts(await readKeptTexts(chosen));
   const verification = new Verification(allChecks(), kept, key);
   const namedHashes = new Set<string>();
-  for await (const evidence of readExport(readTrimmedLines(chosen.log, onProgress))) {
-    await verification.take(evidence);
-    for (const hash of listNamedPapers(evidence)) namedHashes.add(hash);
+  for await (const input of readExport(readTrimmedLines(chosen.log, onProgress))) {
+    await verification.take(input);
+    for (const hash of listNamedPapers(input)) namedHashes.add(hash);
   }
   const verdict = verification.verdict();
-  if (verdict.faultsInAll === 0 && verdict.associations.every(({ association }) => association === platform))
-    throw new Unusable('noEvents', chosen.log.name);
+  // `platform` stands for the installation's own log, with which every export begins.
+  const hasNoAssociation = verdict.associations.every(({ association }) => association === platform);
+  if (verdict.faultsInAll === 0 && hasNoAssociation) throw new Unusable('noEvents', chosen.log.name);
   return { verdict, kept, hasKey: key !== undefined, papers: await comparePapers(chosen.papers, namedHashes) };
 }
 
 /** Reads the texts that may hold the key and checkpoints: the chosen files, and what was typed. */
 async function readKeptTexts({ kept, typed }: Chosen) {
-  const tooLong = kept.find(({ size }) => size > maxKeptBytes);
-  if (tooLong) throw new Unusable('notKept', tooLong.name);
+  const tooLongFile = kept.find(({ size }) => size > maxKeptBytes);
+  if (tooLongFile) throw new Unusable('notKept', tooLongFile.name);
   const files = await Promise.all(
     kept.map(async (file) => ({ name: file.name, text: await readFileStart(file, file.size) })),
   );
@@ -66,12 +68,12 @@ async function readKeptTexts({ kept, typed }: Chosen) {
 
 /** Compares the hashes of the chosen papers with those that the log's events name. */
 async function comparePapers(files: readonly File[], namedHashes: ReadonlySet<string>): Promise<Result['papers']> {
-  const matched = new Set<string>();
+  const matchedHashes = new Set<string>();
   const unknown = [] as string[];
   for (const file of files) {
     const hash = await hashChosenFile(file);
-    if (namedHashes.has(hash)) matched.add(hash);
+    if (namedHashes.has(hash)) matchedHashes.add(hash);
     else unknown.push(file.name);
   }
-  return { named: namedHashes.size, found: matched.size, unknown };
+  return { named: namedHashes.size, found: matchedHashes.size, unknown };
 }

@@ -9,7 +9,7 @@ async function detectEncoding(file: Blob): Promise<string> {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** Not all browsers can loop over a stream. */
+/** Yields a file's bytes in chunks. It uses a reader, since not all browsers allow `for await` over a stream. */
 async function* readChunks(file: Blob): AsyncGenerator<Uint8Array> {
   const reader = (file.stream() as ReadableStream<Uint8Array>).getReader();
   for (;;) {
@@ -26,18 +26,18 @@ export const readFileStart = async (file: Blob, bytes: number): Promise<string> 
 /** The lines of a file that are not empty, without spaces around them. `onProgress` gets the share that was read. */
 export async function* readTrimmedLines(file: Blob, onProgress: (share: number) => void): AsyncGenerator<string> {
   const decoder = new TextDecoder(await detectEncoding(file));
-  let rest = '';
+  let unfinishedLine = '';
   let bytesRead = 0;
   for await (const chunk of readChunks(file)) {
     const lines = decoder.decode(chunk, { stream: true }).split(/[\r\n]/);
-    lines[0] = rest + lines[0];
+    lines[0] = unfinishedLine + lines[0];
     // The last line may go on in the next chunk.
-    rest = lines.splice(-1).join('');
+    unfinishedLine = lines.splice(-1).join('');
     for (const line of lines) if (line.trim()) yield line.trim();
     bytesRead += chunk.length;
     onProgress(bytesRead / file.size);
   }
-  if (rest.trim()) yield rest.trim();
+  if (unfinishedLine.trim()) yield unfinishedLine.trim();
 }
 
 export async function hashChosenFile(file: Blob): Promise<string> {

@@ -17,7 +17,10 @@ progress { margin-block-start: 1rem }
 #result[data-outcome=good] { border-inline-start-color: #1d7a4d } #result[data-outcome=bad] { border-inline-start-color: #b3341c }
 @media print { form { display: none } }`;
 
-/** The page can load nothing and send nothing. The checks of events' schemas are compiled, which needs `eval`. */
+/**
+ * This content security policy lets the page load nothing and send nothing. It allows `eval`, since the checks of
+ * events' schemas are compiled at run time.
+ */
 const policy =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'";
 
@@ -33,6 +36,7 @@ function selectVerifierTexts(language: string) {
 const text = (name: string, key: Key, attributes = ''): string =>
   `<${name} data-text="${key}" ${attributes}>${translatorFor('en')(key)}</${name}>`;
 
+/** Renders the label and the hint of the input with this id. */
 const field = (id: string, label: Key, hint: Key): string =>
   text('label', label, `for="${id}"`) + text('small', hint, `id="${id}-hint"`);
 

@@ -1,4 +1,5 @@
-// Finds the log's key and the checkpoints in what an auditor has kept.
+// Finds the log's public key and the checkpoints in the texts that an auditor has kept. A checkpoint states how many
+// events the log had at some time, and the root of their hash tree. It shows later whether those events were changed.
 import {
   InvalidCheckpoint,
   InvalidNoteKey,
@@ -16,7 +17,7 @@ export interface Named {
   readonly text: string;
 }
 
-/** Why the check could not begin. `reason` ends the key of a text. */
+/** A chosen file is unusable, so the check can't begin. The page shows the text `verifier.unusable.<reason>`. */
 export class Unusable extends Error {
   constructor(
     readonly reason: 'noExport' | 'packed' | 'noEvents' | 'noKey' | 'notKept' | 'twoKeys' | 'otherKey',
@@ -38,7 +39,9 @@ const notePattern = /(jointly\/\S+\/\d+)\s+(\d+)\s+(\S{43}=)\s+\S{1,3}\s+(jointl
 /** Matches the short form of a checkpoint on paper: the number of events and 32 characters of the root. */
 const shortPattern = /(?<!\S)\d+\s+[A-Za-z0-9+/]{32}(?!\S)/g;
 
-/** The checkpoints in a text, each as the log printed it, whatever spaces and line ends it has now. */
+/**
+ * Finds the checkpoints in a text. A signed one gets back its original line ends and dash, which copying may change.
+ */
 const extractCheckpoints = (text: string): string[] => [
   ...[...text.matchAll(notePattern)].map(([, origin, size, root, signer, signature]) =>
     [origin, size, root, '', `— ${signer} ${signature}`, ''].join('\n'),
@@ -46,11 +49,14 @@ const extractCheckpoints = (text: string): string[] => [
   ...(text.match(shortPattern) ?? []),
 ];
 
-/** Refuses a text with no key or checkpoint, or with the remains of one, so that none is skipped unnoticed. */
+/**
+ * Refuses a text that has neither a key nor a checkpoint. It also refuses a text with a damaged key or checkpoint,
+ * which would otherwise be skipped unnoticed.
+ */
 function requireFullyReadable({ name, text }: Named): void {
-  const rest = text.replace(keyPattern, '').replace(notePattern, '').replace(shortPattern, '');
-  const hasRemains = /jointly\/|[A-Za-z0-9+/]{20}/.test(rest);
-  if (rest === text || hasRemains) throw new Unusable('notKept', name);
+  const unrecognisedText = text.replace(keyPattern, '').replace(notePattern, '').replace(shortPattern, '');
+  const hasRemains = /jointly\/|[A-Za-z0-9+/]{20}/.test(unrecognisedText);
+  if (unrecognisedText === text || hasRemains) throw new Unusable('notKept', name);
 }
 
 /** Reads the log's key and all checkpoints from the texts. @throws Unusable */
@@ -60,9 +66,9 @@ export function parseKeptTexts(texts: readonly Named[]): { readonly key: NoteKey
     (text.match(keyPattern) ?? []).map((keyText) => ({ name, key: readOrRefuse(name, () => parseNoteKey(keyText)) })),
   );
   const key = keys[0]?.key;
-  // After a move of the log, an auditor may have its key under two names.
-  const conflicting = key && keys.find((candidate) => !isSameKey(candidate.key, key));
-  if (conflicting) throw new Unusable('twoKeys', conflicting.name);
+  // A log that is moved keeps its key, but the key gets another name. So `isSameKey` ignores the names.
+  const conflictingKey = key && keys.find((candidate) => !isSameKey(candidate.key, key));
+  if (conflictingKey) throw new Unusable('twoKeys', conflictingKey.name);
   const kept = texts.flatMap(({ name, text }) =>
     extractCheckpoints(text).map((checkpoint) => readOrRefuse(name, () => readKept(checkpoint, key))),
   );

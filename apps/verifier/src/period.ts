@@ -1,8 +1,10 @@
-// Puts the figures of a permit's period beside those of the server.
+// Writes the report's section about a period. An auditor's permit can be limited to a period. The export then has the
+// figures that the server showed for it (`shown`), and the verifier computes them again from the events (`recomputed`).
 import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
 import type { Key } from '@jointly/languages';
 import type { Translate } from './translate';
 
+/** Names a figure and its subject. The subject is a party, a group of accounts, or null for the whole association. */
 function formatLabel(comparison: ComparedFigure, t: Translate): string {
   const { figure, of: subject } = comparison;
   if (subject === null || isOfParty(comparison))
@@ -22,18 +24,20 @@ function formatLine(comparison: ComparedFigure, { currency }: RecomputedPeriod, 
     : t('verifier.period.differs', { ...values, difference: format(shown - comparison.recomputed) });
 }
 
-/** The figures of single parties are listed only if they differ. */
+/** Builds the section. A single party's figure gets a line only if it differs. Those that agree are just counted. */
 export function periodSection(period: RecomputedPeriod, t: Translate) {
-  const compared = period.figures.filter(({ shown }) => shown !== null);
-  const listed = compared.filter((comparison) => !isOfParty(comparison) || comparison.shown !== comparison.recomputed);
-  const count = compared.length - listed.length;
+  const comparedFigures = period.figures.filter(({ shown }) => shown !== null);
+  const listedFigures = comparedFigures.filter(
+    (comparison) => !isOfParty(comparison) || comparison.shown !== comparison.recomputed,
+  );
+  const unlistedCount = comparedFigures.length - listedFigures.length;
   return {
     title: t('verifier.period.title'),
     lines: [
       t('verifier.period.until', { moment: `${period.asOf.slice(0, 16).replace('T', ' ')} UTC` }),
       ...(period.start ? [t('recompute.given', period.given)] : []),
-      ...listed.map((comparison) => formatLine(comparison, period, t)),
-      ...(count > 0 ? [t('verifier.period.parties', { count })] : []),
+      ...listedFigures.map((comparison) => formatLine(comparison, period, t)),
+      ...(unlistedCount > 0 ? [t('verifier.period.parties', { count: unlistedCount })] : []),
     ],
   };
 }

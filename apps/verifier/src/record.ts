@@ -1,5 +1,6 @@
-// Checks a member's payment record for a lender, and shows the signed figures, which the lender compares with the
-// paper.
+// Checks a member's payment record for a lender. The record is a file with the member's identity, its figures, and a
+// proof that the association's log has an event with exactly these contents. The report shows the proven figures, so
+// that the lender can compare them with the printed record.
 import { hash } from 'node:crypto';
 import { checkEvent, formatNoteKey, parseNoteKey, type NoteKey } from '@jointly/audit';
 import type { IssuedRecord } from '@jointly/domain';
@@ -13,7 +14,7 @@ type Figures = IssuedRecord['data']['figures'];
 interface RecordFile {
   readonly identity: Readonly<Record<'association' | 'member' | 'registrationNumber' | 'memberNumber', string>>;
   readonly figures: Figures;
-  /** Absent in files of earlier versions. */
+  /** The log's public key. It is absent in files of earlier versions. */
   readonly key?: string;
   readonly proof: string;
 }
@@ -30,27 +31,33 @@ const totals = [
   'owed',
 ] as const;
 
-/** The number of the record's event, if the key signed for exactly this name and these figures. */
+/**
+ * Checks the proof, and returns the sequence number of the record's event in the log. The result is undefined unless
+ * the key signed an event with exactly the file's identity and figures.
+ */
 function findProvenEntry({ identity, figures, proof }: RecordFile, key: NoteKey): number | undefined {
   try {
     const { sequence, event } = checkEvent(proof, key).entry;
     if (!event) return undefined;
-    const signed = [event.type, event.data['identityHash'], event.data['figures']];
-    const stated = ['PaymentRecordIssued', hash('sha256', canonicalJson(identity), 'hex'), figures];
-    return canonicalJson(signed) === canonicalJson(stated) ? sequence : undefined;
+    const signedContent = [event.type, event.data['identityHash'], event.data['figures']];
+    const statedContent = ['PaymentRecordIssued', hash('sha256', canonicalJson(identity), 'hex'), figures];
+    return canonicalJson(signedContent) === canonicalJson(statedContent) ? sequence : undefined;
   } catch {
     // A changed proof can fail in many ways, and each of them means that it proves nothing.
     return undefined;
   }
 }
 
-/** A proof under the file's own key is only weak, since anybody can sign a file with a key of their own. */
+/**
+ * Rates the proof. It is weak if only the file's own key confirms it, since anybody can sign with a key of their own.
+ */
 function judgeProof(entry: number | undefined, trustedKey: NoteKey | undefined) {
   if (!entry) return 'bad';
   return trustedKey ? 'good' : 'weak';
 }
 
 /**
+ * Checks the text of a record's file, and builds the report.
  * @param trustedKey the key that the lender got from the association. The one in the file proves nothing by itself.
  * @throws Unusable
  */
@@ -76,7 +83,7 @@ function describeContents({ identity, figures }: RecordFile, entry: number, t: T
     figures[name] ? `${t(`record.totals.${name}`)}: ${figures[name]} ${figures.currency}` : [],
   );
   // The text has a line for each value.
-  const about = t('verifier.record.about', {
+  const aboutLines = t('verifier.record.about', {
     association,
     number,
     entry,
@@ -85,7 +92,7 @@ function describeContents({ identity, figures }: RecordFile, entry: number, t: T
     day: issuedAt.slice(0, 10),
   }).split('\n');
   return [
-    { title: t('record.lender.of', { member }), lines: [...about, ...amounts] },
+    { title: t('record.lender.of', { member }), lines: [...aboutLines, ...amounts] },
     {
       title: t('record.lender.bills'),
       lines: bills.map(({ amount, unpaid, daysPastDue }) => t('verifier.record.bill', { amount, unpaid, daysPastDue })),

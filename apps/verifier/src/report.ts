@@ -6,12 +6,18 @@ import type { Translate } from './translate';
 
 export interface Result {
   readonly verdict: Verdict;
+  /** The checkpoints that the auditor kept from earlier days. A checkpoint's `size` is its number of events. */
   readonly kept: readonly Kept[];
+  /** Whether the auditor gave the log's public key, without which no signature is checked. */
   readonly hasKey: boolean;
-  /**
-   * `named` counts the papers that events name, and `found` those of them that were chosen. `unknown` has file names.
-   */
-  readonly papers: { readonly named: number; readonly found: number; readonly unknown: readonly string[] };
+  readonly papers: {
+    /** The number of papers that events name. */
+    readonly named: number;
+    /** How many of the named papers are among the auditor's files. */
+    readonly found: number;
+    /** The names of the auditor's files that no event names. */
+    readonly unknown: readonly string[];
+  };
 }
 
 export interface Report {
@@ -24,7 +30,10 @@ export interface Report {
 /** Drops the entries whose condition was false. */
 const keepLines = (...lines: readonly (string | false)[]): string[] => lines.filter((line) => line !== false);
 
-/** Every export begins with the log of the installation, which has nothing of the association. */
+/**
+ * Lists the result of each association, without the installation's own log (`platform`). A result has three counts: all
+ * `events`, those that are `confirmed` by a kept checkpoint, and those that the export has `hidden`.
+ */
 const listAssociations = ({ verdict }: Result) =>
   verdict.associations.filter((association) => association.association !== platform);
 
@@ -56,13 +65,13 @@ const formatFinding = ({ sequence, association, says }: Finding, t: Translate): 
   t('verifier.entry', { sequence, association, says: says.replace(/\.$/, '') });
 
 function describeFaults(result: Result, t: Translate): string[] {
-  const { faults, faultsInAll, unmet } = result.verdict;
-  const longest = Math.max(0, ...listAssociations(result).map(({ events }) => events));
+  const { faults, faultsInAll, unmet: checkpointMismatches } = result.verdict;
+  const mostEvents = Math.max(0, ...listAssociations(result).map(({ events }) => events));
   return keepLines(
     ...faults.map((fault) => formatFinding(fault, t)),
     faultsInAll > faults.length && t('verifier.moreFaults', { count: faultsInAll - faults.length }),
-    ...unmet,
-    result.kept.some(({ size }) => size > longest) && t('verifier.newerCheckpoint'),
+    ...checkpointMismatches,
+    result.kept.some(({ size }) => size > mostEvents) && t('verifier.newerCheckpoint'),
     ...result.papers.unknown.map((file) => t('verifier.unknownPaper', { file })),
   );
 }

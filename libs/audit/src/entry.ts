@@ -1,4 +1,6 @@
-// The events of a log as an auditor reads them.
+// The events of a log as an auditor reads them. An event is stored as a pair: its place (stream, revision and time) and
+// its content. An export can hide an event by replacing the content with its hash. The event's leaf in the hash tree
+// stays the same, so an auditor can check that the log is complete without seeing everything.
 import { hash } from 'node:crypto';
 import {
   joinEventParts,
@@ -14,7 +16,7 @@ import { InvalidCheckpoint } from './proofs/checkpoint';
 /** An event in its association's sequence, or only its place if the event is hidden. */
 export interface Entry {
   readonly sequence: number;
-  /** `[place, rest]` in canonical JSON, or `[place, hash of rest]` if the event is hidden. */
+  /** `[place, content]` in canonical JSON, or `[place, hash of content]` if the event is hidden. */
   readonly body: string;
   /** The parsed body. */
   readonly read: ParsedBody;
@@ -28,22 +30,21 @@ export interface Entry {
 type ParsedBody = readonly [place: EventPlace & { readonly v: number }, rest: EventContent | string];
 
 /**
- * Parses the stored text of an event and hashes it. The text has two parts: the event's place (stream, revision and
- * time) and the rest. A hidden event has a hash in place of the rest, and yet the same leaf.
+ * Parses the stored text of an event, hidden or not, and computes its leaf.
  * @param read the parsed body, if the caller has it
  * @throws UnknownEventFormat, SyntaxError
  */
 export function parseLogEntry(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
-  const [place, rest] = read;
+  const [place, content] = read;
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
-  if (typeof rest !== 'string')
-    return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, rest) };
+  if (typeof content !== 'string')
+    return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, content) };
   // The text of the place is the body between its opening bracket and the last comma.
-  const leaf = hashHidden(body.slice(1, body.lastIndexOf(',')), Buffer.from(rest, 'base64url'));
+  const leaf = hashHidden(body.slice(1, body.lastIndexOf(',')), Buffer.from(content, 'base64url'));
   return { sequence, body, read, leaf, place };
 }
 
-/** Describes why a text contains no event. Damage is reported, and the check goes on. */
+/** Turns an error of reading a damaged event into a message for the report. Any other error is thrown again. */
 export function damageMessage(error: unknown): string {
   if (error instanceof UnknownEventFormat) return error.message;
   // A changed text can cause any of these errors.
@@ -55,6 +56,6 @@ export function damageMessage(error: unknown): string {
 /** The form of an event for readers who may not see it. Its leaf stays the same. */
 export function hideEntry(entry: Entry): Entry {
   if (!entry.event) return entry;
-  const [place, rest] = leafParts(entry.body);
-  return parseLogEntry(entry.sequence, `[${place},"${hash('sha256', rest, 'base64url')}"]`);
+  const [place, content] = leafParts(entry.body);
+  return parseLogEntry(entry.sequence, `[${place},"${hash('sha256', content, 'base64url')}"]`);
 }

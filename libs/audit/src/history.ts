@@ -19,9 +19,9 @@ const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
 
 /**
- * Whether an earlier release recorded this type of event at a deadline that gives another one today. Those releases
- * displaced a booking during any downtime, also if only its own people had reported it. Nor did they extend a use into
- * the enterprise's next booking.
+ * Whether earlier releases recorded `recordedType` at a deadline at which today's rules record `typeDueNow`. There are
+ * two such cases. Those releases displaced a booking during any downtime, even one that the booking's own enterprise
+ * had reported. And they did not extend a use into the same enterprise's next booking.
  */
 function wasDueFormerly(recordedType: string, typeDueNow: string, state: unknown): boolean {
   if (typeDueNow === 'BookingMissed')
@@ -49,7 +49,7 @@ export class History {
     return this.registry.upcast(event);
   }
 
-  /** @throws HiddenStream */
+  /** Returns the state and the revision of a stream after the events so far. @throws HiddenStream */
   at(stream: StreamId): StreamState {
     if (this.hidden.has(stream)) throw new HiddenStream(stream);
     return this.known.get(stream) ?? { stream, revision: -1, state: findAggregate(stream)?.initial as unknown };
@@ -60,7 +60,10 @@ export class History {
     this.known.delete(stream);
   }
 
-  /** Takes the states of streams after their hidden events as given, so that their next events can be added. */
+  /**
+   * Notes the states that streams have at the start of a period. An export for a period hides the earlier events, and
+   * has these states in their place. `admit` continues a stream from such a state when its next event comes.
+   */
   carryOver(states: readonly StreamState[]): void {
     for (const streamState of states) this.carriedOver.set(streamState.stream, streamState);
   }
@@ -70,7 +73,8 @@ export class History {
   }
 
   /**
-   * Whether an entry can be added. If it is hidden, or an earlier one is missing, its stream is hidden from then on.
+   * Prepares the entry's stream for `add`, and returns whether the entry can be added. If the entry is hidden, or an
+   * earlier event of its stream is missing, the stream is marked as hidden.
    */
   admit(entry: Entry): entry is Required<Entry> {
     const { stream, revision } = entry.place;
@@ -91,9 +95,9 @@ export class History {
   isDue({ type, stream, recordedAt, metadata }: RecordedEvent): boolean {
     const { state } = this.at(stream);
     const aggregate = findAggregate(stream);
-    const passed = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
-    const events = passed
-      ? orThrow(aggregate?.passDeadline?.(state, passed, recordedAt), 'the events of a deadline')
+    const passedDeadline = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
+    const events = passedDeadline
+      ? orThrow(aggregate?.passDeadline?.(state, passedDeadline, recordedAt), 'the events of a deadline')
       : [LogRestored];
     return events.some((event) => event.type === type || wasDueFormerly(type, event.type, state));
   }

@@ -4,10 +4,11 @@ import type { AuditInput } from './input';
 export class Names {
   private readonly byId = new Map<string, string>();
 
-  take(evidence: AuditInput): void {
-    if (evidence.is !== 'opened') return;
-    const { enterpriseId, personId, supplierId } = evidence.event.data;
-    this.byId.set((enterpriseId ?? personId ?? supplierId) as string, evidence.name);
+  /** Remembers the name if the input is a decrypted ("opened") name. Any other input is ignored. */
+  take(input: AuditInput): void {
+    if (input.is !== 'opened') return;
+    const { enterpriseId, personId, supplierId } = input.event.data;
+    this.byId.set((enterpriseId ?? personId ?? supplierId) as string, input.name);
   }
 
   /** Returns the name, or the id itself if the name is unknown. */

@@ -1,4 +1,5 @@
-// Opens names of people, enterprises and suppliers. They are encrypted in the log.
+// The names of people, enterprises and suppliers are encrypted ("sealed") in the log. This file decrypts ("opens")
+// them.
 import { createSecretKey, type KeyObject } from 'node:crypto';
 import { isSealed, type StoredEvent } from '@jointly/kernel';
 import { openField } from '@jointly/privacy';
@@ -12,7 +13,7 @@ export interface OpenedName {
   readonly name: string;
 }
 
-/** @throws BrokenSeal; TypeError if the event has no such name */
+/** Decrypts the field `name` of an event. @throws BrokenSeal for a wrong key, and TypeError if it has no sealed name */
 export function openName(event: StoredEvent | undefined, key: KeyObject): OpenedName {
   const field = event?.data['name'];
   if (!event || !isSealed(field)) throw new TypeError('No name is sealed there.');

@@ -8,7 +8,7 @@ export const findPaperHashes = (json: string): string[] =>
   [...json.matchAll(paperHashField)].map(([, hash]) => orThrow(hash, 'the hash of a paper'));
 
 /** Lists the SHA-256 of each paper that an event names. A hidden event names none. */
-export function listNamedPapers(evidence: AuditInput): string[] {
-  if (evidence.is !== 'event' || !evidence.entry.event) return [];
-  return findPaperHashes(evidence.entry.body);
+export function listNamedPapers(input: AuditInput): string[] {
+  if (input.is !== 'event' || !input.entry.event) return [];
+  return findPaperHashes(input.entry.body);
 }

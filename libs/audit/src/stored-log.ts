@@ -30,7 +30,10 @@ export interface Signer {
   nameIn?(entry: Entry): OpenedName | undefined;
 }
 
-/** An export has the association's log, and before it that of the installation, whose operators founded it. */
+/**
+ * Selects the trees for an association's export. Each association has a hash tree of its own, and `platform` is the
+ * tree of the installation. An export needs that tree too, since the installation's operators founded the association.
+ */
 export const exportedTrees = (trees: readonly LogTree[], association: string): LogTree[] =>
   trees.filter((tree) => tree.association === association || tree.association === platform);
 
@@ -45,7 +48,10 @@ export const countTreeEvents = (trees: readonly LogTree[]): number => sumBy(tree
 /** The number of events after which there is a checkpoint. Damage can be located to this many events. */
 const signedEvery = 1_000;
 
-/** All events of one association, followed by a checkpoint. With a signer, also names and checkpoints in between. */
+/**
+ * Yields all events of one association, and then a checkpoint. With a signer, it also yields the decrypted names, and a
+ * signed checkpoint after every 1,000 events.
+ */
 export function* evidenceInTree(
   log: StoredLog,
   tree: LogTree,
@@ -56,11 +62,11 @@ export function* evidenceInTree(
   // The Merkle tree of the events so far, from which checkpoints are made.
   let treeSoFar = emptyFrontier;
   for (const row of log.rows(association, 1, size)) {
-    const evidence = readRow(log, association, row);
-    yield evidence;
+    const input = readRow(log, association, row);
+    yield input;
     onEvent();
-    if (!signer || evidence.is !== 'event') continue;
-    const name = signer.nameIn?.(evidence.entry);
+    if (!signer || input.is !== 'event') continue;
+    const name = signer.nameIn?.(input.entry);
     if (name) yield name;
     treeSoFar = withLeaf(treeSoFar, row.leaf);
     if (row.sequence % signedEvery === 0 && row.sequence < size)
@@ -89,7 +95,7 @@ function readRow(log: StoredLog, association: AssociationId, row: LogRow): Audit
 type Dated<Answer> = Answer & { readonly sequence: number };
 
 /** The queries with which a server answers for its pages. */
-interface Shown {
+interface ServerQueries {
   readonly association: AssociationId;
   readonly indicators: { all(): Promise<Dated<{ readonly figure: object; readonly asOf: Instant }>> };
   readonly results: { lines(scope: object, known: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
@@ -100,8 +106,13 @@ interface Shown {
 }
 
 /** The hashes of the figures that a server shows, for an export. */
-export async function shownFigures({ association, indicators, results, accounts }: Shown): Promise<ShownFigure[]> {
-  const shown = (figure: string, value: unknown, sequence: number): ShownFigure => {
+export async function shownFigures({
+  association,
+  indicators,
+  results,
+  accounts,
+}: ServerQueries): Promise<ShownFigure[]> {
+  const buildShownFigure = (figure: string, value: unknown, sequence: number): ShownFigure => {
     return {
       is: 'shown',
       association,
@@ -116,9 +127,9 @@ export async function shownFigures({ association, indicators, results, accounts 
   const closings = await accounts.closedBalances();
   const years = closings.map(({ closed }) => closed);
   return [
-    ...Object.entries(indicatorFigures).map(([figure, value]) => shown(figure, value, sequence)),
-    shown('results', listResults(await results.lines({}, { asOf, upTo: sequence })), sequence),
-    shown('balances', books.balances, books.sequence),
-    ...closings.slice(-1).map(({ sequence: last }) => shown('closedYears', years, last)),
+    ...Object.entries(indicatorFigures).map(([figure, value]) => buildShownFigure(figure, value, sequence)),
+    buildShownFigure('results', listResults(await results.lines({}, { asOf, upTo: sequence })), sequence),
+    buildShownFigure('balances', books.balances, books.sequence),
+    ...closings.slice(-1).map(({ sequence: last }) => buildShownFigure('closedYears', years, last)),
   ];
 }

@@ -1,4 +1,5 @@
-// Verifies a whole log or export, event by event.
+// Verifies a whole log or export. The caller passes each input to `take`, and then asks for the `verdict`. Each event
+// is added to its association's hash tree, which is compared with checkpoints, and is given to all checks.
 import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Check, Finding, Remark } from './checks/check';
@@ -49,12 +50,12 @@ export interface Verdict {
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
 const maxListed = 20;
 
-type Seen = Omit<Verified, 'association' | 'root' | 'confirmed'>;
+type EventCounts = Omit<Verified, 'association' | 'root' | 'confirmed'>;
 
 /** Verifies a log or an export from its first event to its last, without keeping events in memory. */
 export class Verification {
   private readonly roots: Roots;
-  private readonly seen = new Map<AssociationId, Seen>();
+  private readonly seen = new Map<AssociationId, EventCounts>();
   private readonly faults: Finding[] = [];
   private readonly remarks: Finding[] = [];
   /** The sequence number of each association's first changed event. */
@@ -64,7 +65,10 @@ export class Verification {
   private faultsInAll = 0;
   private figures = 0;
 
-  /** @param key the signer of trusted checkpoints; without it, signatures are not checked */
+  /**
+   * @param kept the checkpoints that somebody kept from earlier days
+   * @param key the log's public key; without it, signatures are not checked
+   */
   constructor(
     private readonly checks: readonly Check[],
     private readonly kept: readonly Kept[] = [],
@@ -77,7 +81,7 @@ export class Verification {
     this.period.take(input);
     if (input.is === 'checkpoint') return this.compareCheckpoint(input);
     if (input.is === 'unreadable') return this.addFault(input);
-    // The key of a name was checked when the name was read.
+    // A decrypted name needs no check here. Its key was checked when the name was read.
     if (input.is === 'opened') return;
     if (input.is === 'shown') {
       // The figures of a period are compared by `this.period`.
@@ -104,6 +108,7 @@ export class Verification {
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
     for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
     const { period, remarks: periodRemarks } = this.period.result();
+    // Each of these remarks also has its own location.
     for (const remark of periodRemarks) this.addRemark(remark, remark);
     const { faults, faultsInAll, remarks } = this;
     const figures = this.figures + (period?.figures.length ?? 0);
@@ -113,7 +118,7 @@ export class Verification {
       root: Buffer.from(this.roots.root(association)).toString('base64'),
       confirmed: this.confirmed(association),
     }));
-    const moved = this.otherLogIds.size > 0 && { otherLogIds: [...this.otherLogIds] };
+    const otherLogIdsField = this.otherLogIds.size > 0 && { otherLogIds: [...this.otherLogIds] };
     return {
       associations,
       faults,
@@ -121,7 +126,7 @@ export class Verification {
       remarks,
       unmet: this.roots.unmet(),
       figures,
-      ...moved,
+      ...otherLogIdsField,
       ...(period && { period }),
     };
   }
@@ -135,6 +140,7 @@ export class Verification {
   private compareFigure(figure: ShownFigure): void {
     const { association, sequence } = figure;
     const remarks = this.checks.flatMap((check) => check.shown?.(figure) ?? []);
+    // A harmless remark says that the figure could not be compared, so the figure is not counted.
     if (!remarks.some(({ harmless }) => harmless)) this.figures++;
     for (const remark of remarks) this.addRemark({ association, sequence }, remark);
   }

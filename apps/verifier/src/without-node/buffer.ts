@@ -1,4 +1,5 @@
-// Node's `Buffer` for a browser. The package lacks the encoding base64url, but reads it as base64.
+// Provides Node's `Buffer` in a browser, from the npm package "buffer". That package lacks the encoding base64url, so
+// this file adds it. For reading, the package's base64 decoder is enough, since it accepts both alphabets.
 import { Buffer } from 'buffer';
 
 const from = Buffer.from.bind(Buffer) as (...args: unknown[]) => Buffer;

@@ -2,24 +2,28 @@
 import type { SharedAssetEvent } from '@jointly/domain';
 import type { Invariant } from './check';
 
-/** Checks that no two uses with consumption begin at the same meter reading, since a meter only rises. */
+/**
+ * Checks that no use of an asset is billed twice, and that no two uses are billed from the same meter reading. A meter
+ * only rises, so two uses that start at the same reading would pay for the same consumption.
+ */
 export function billedOnce(): Invariant<SharedAssetEvent> {
-  // The "begin" of a use is its asset with the meter reading at which it started.
-  const usesByBegin = new Map<string, string>();
-  const beginsByUse = new Map<string, string>();
+  // A "use" is the key "<asset's stream> <booking id>". Its "start" is the key "<asset's stream> <first meter
+  // reading>".
+  const bookingIdsByStart = new Map<string, string>();
+  const startsByUse = new Map<string, string>();
   return ({ type, stream, data }) => {
     if (type !== 'UsageBilled') return [];
     const { bookingId, interval, replaces } = data;
     const use = `${stream} ${bookingId}`;
-    // A corrected bill replaces the begin that was noted with the first one.
-    const earlierBegin = beginsByUse.get(use);
-    const isBilledTwice = earlierBegin !== undefined && replaces === undefined;
-    if (earlierBegin !== undefined) usesByBegin.delete(earlierBegin);
-    // A use without a meter or without consumption can't overlap with another one, so it gets a begin of its own.
-    const begin = interval && interval.from !== interval.to ? `${stream} ${interval.from}` : use;
-    const otherBookingId = usesByBegin.get(begin);
-    usesByBegin.set(begin, bookingId);
-    beginsByUse.set(use, begin);
+    // A corrected bill names the bill that it `replaces`. The start that was noted for the earlier bill is forgotten.
+    const earlierStart = startsByUse.get(use);
+    const isBilledTwice = earlierStart !== undefined && replaces === undefined;
+    if (earlierStart !== undefined) bookingIdsByStart.delete(earlierStart);
+    // A use without a meter or without consumption can't overlap with another one. Its own key serves as its start.
+    const start = interval && interval.from !== interval.to ? `${stream} ${interval.from}` : use;
+    const otherBookingId = bookingIdsByStart.get(start);
+    bookingIdsByStart.set(start, bookingId);
+    startsByUse.set(use, start);
     return [
       ...(isBilledTwice ? [`${bookingId} was billed before`] : []),
       ...(otherBookingId === undefined ? [] : [`${otherBookingId} was billed from the same meter reading`]),

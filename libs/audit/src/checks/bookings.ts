@@ -7,13 +7,14 @@ export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unkn
   const asset = stateAfter as Asset;
   const booking = asset.bookings.get(data['bookingId']);
   if (!booking) return [];
-  // The calendar has a block for everything that occupies the asset. A booking that was given up has none.
+  // The calendar has a block for everything that occupies the asset. These are the blocks in the booking's time. They
+  // include the booking's own block, unless the booking was given up.
   const blocks = blocksWithin(asset.calendar, booking);
-  // A booking is not displaced by a downtime that its own people reported. Releasing a part of the booking during that
-  // downtime is therefore no overlap. Nor is a breakdown during a use.
+  // A booking may overlap with a downtime in two cases. The booking's own enterprise reported the downtime, so the
+  // booking stayed, and a part of it is released later. Or the asset broke down while it was in use.
   const mayOverlapDowntime = type === 'BookingReleased' || Boolean(booking.usage);
   const takenTimes = blocks.filter((block) => block.of !== 'DOWNTIME' || !mayOverlapDowntime);
-  const others = takenTimes.filter(({ id }) => id !== data['bookingId']);
-  const occupiesAsset = takenTimes.length > others.length;
-  return occupiesAsset && others.length > 0 ? [`it overlaps with ${idsOf(others).join(' and ')}`] : [];
+  const otherBlocks = takenTimes.filter(({ id }) => id !== data['bookingId']);
+  const occupiesAsset = takenTimes.length > otherBlocks.length;
+  return occupiesAsset && otherBlocks.length > 0 ? [`it overlaps with ${idsOf(otherBlocks).join(' and ')}`] : [];
 }

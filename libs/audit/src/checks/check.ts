@@ -22,21 +22,21 @@ export interface Remark {
 export interface Check {
   (entry: Entry): readonly Remark[] | Promise<readonly Remark[]>;
   /**
-   * Whether it only checks where an event stands in the log, and not its content. It then also checks events whose
-   * content was changed.
+   * True if the check looks only at an event's place (its stream, revision and time), and not at its content. Such a
+   * check also runs for events whose content was tampered with.
    */
   readonly ofPlace?: true;
-  /** Called with the place of an event that was changed. Nothing that relies on its stream can be checked. */
+  /** Tells the check that the event at this place was tampered with. Its stream can't be trusted from then on. */
   changed?(place: EventPlace): void;
-  /** Also checks a figure that a server showed after the events so far. */
+  /** Compares a figure that a server showed, such as the savings, with the events so far. */
   shown?(figure: ShownFigure): readonly Remark[];
-  /** The faults that show only after the last event. */
+  /** Returns the faults that can only be found after the last event. */
   atEnd?(): readonly Finding[];
 }
 
 /**
- * A rule that always holds. It returns the faults of an event, given the state of its stream after it. It is asked about
- * every event, so it has to pass over those that are not among `E`.
+ * Tests a rule that must always hold, and returns a text for each violation. `after` is the state of the event's stream
+ * after the event. The function is called for every event of the log, whatever `E` says, so it must ignore other types.
  */
 export type Invariant<E extends DomainEvent = DomainEvent, State = unknown> = (
   event: RecordedEvent<E>,

@@ -2,7 +2,10 @@
 import { amountRoundedDown, getOrThrow, type BulkPurchaseEvent, type Purchase } from '@jointly/domain';
 import type { Invariant } from './check';
 
-/** Adds up all charges of the member in the purchase and compares them with its maximum price. */
+/**
+ * Checks that all charges of a member in a purchase stay within its maximum price for the quantity that it got. `after`
+ * is the purchase after the event. Amounts are compared in minor units, such as cents.
+ */
 export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, data }, after) => {
   if (type !== 'MemberCostAllocated') return [];
   const { enterpriseId, acceptedQuantity } = data;
@@ -14,6 +17,7 @@ export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, 
 
 const consentingEvents = new Set(['DemandRegistered', 'DemandRevised', 'CommitmentMade']);
 
+/** Whether a version of the terms still counts. `answersCountFrom` is the oldest version that does. */
 const isInForce = ({ answersCountFrom, termsVersion }: Purchase, version: number): boolean =>
   version >= answersCountFrom && version <= termsVersion;
 

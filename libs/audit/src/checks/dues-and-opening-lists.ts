@@ -26,39 +26,42 @@ function overlap({ period: first }: Charge, { period: second }: Charge): boolean
   return first.periodStartsAt < second.periodEndsAt && second.periodStartsAt < first.periodEndsAt;
 }
 
-/** Matches the id of an item that was entered as such. The ids of items that follow from it have a further ending. */
+/** Matches the id of an item that a person entered. An item that is derived from it has a further "_…" in its id. */
 const plainEntryId = /^entry_[^_]+$/;
 
 /**
- * An approval repeats what was proposed, each posting is its approved line, and no member is charged dues twice for a
- * period, or twice for joining. Batches that an export hides are not checked.
+ * Checks three rules. Batches that an export hides are not checked.
+ * - An approval has the same lines as its proposal.
+ * - Each posting has the amount and the party of its approved line.
+ * - No member is charged twice for the dues of a period, or twice for joining.
  */
 export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
-  const proposed = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
-  const approved = new Map<string, BatchLine>();
-  const reversed = new Set<string>();
-  const replacements = new Map<string, ReadonlyMap<string, BatchLine>>();
+  const proposedBatches = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
+  const approvedLines = new Map<string, BatchLine>();
+  const reversedItemIds = new Set<string>();
+  const proposedReplacements = new Map<string, ReadonlyMap<string, BatchLine>>();
   const charges = new Map<string, readonly Charge[]>();
   const chargeKey = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
 
   function approvalFaults(event: RecordedEvent, { batchId, lines }: DataOf<'BatchApproved'>): string[] {
-    const batch = proposed.get(batchId);
-    for (const line of lines) approved.set(line.itemId, line);
+    const batch = proposedBatches.get(batchId);
+    for (const line of lines) approvedLines.set(line.itemId, line);
     if (!batch) return [];
     if (canonicalJson(batch.lines) !== canonicalJson(lines)) return ['it approves other lines than were proposed'];
     // Only a run of dues has rates.
     return 'rates' in batch ? lines.flatMap((line) => recordCharge(event, line, batch)) : [];
   }
 
+  /** A reversal takes lines of a batch back, and may replace them with corrected lines. Those are checked here. */
   function reversalFaults(event: RecordedEvent, data: DataOf<'BatchReversed'>): string[] {
     const { batchId, reversalId, lines } = data;
-    for (const { itemId } of lines) reversed.add(itemId);
+    for (const { itemId } of lines) reversedItemIds.add(itemId);
     const replacementLines = replacementsByItem(data);
     if (replacementLines.size === 0) return [];
-    for (const line of replacementLines.values()) approved.set(line.itemId, line);
-    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), replacementLines))
+    for (const line of replacementLines.values()) approvedLines.set(line.itemId, line);
+    if (proposedReplacements.has(reversalId) && !isEqual(proposedReplacements.get(reversalId), replacementLines))
       return ['it approves another correction than was proposed'];
-    const batch = proposed.get(batchId);
+    const batch = proposedBatches.get(batchId);
     return batch && 'rates' in batch
       ? [...replacementLines.values()].flatMap((line) => recordCharge(event, line, batch))
       : [];
@@ -67,28 +70,30 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   /** Remembers a charge, and reports if the member was charged for the same time before. */
   function recordCharge(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
     const charge = { itemId: line.itemId, period: line.kind === 'DUES' ? run : undefined };
-    const earlier = charges.get(chargeKey(event, line)) ?? [];
-    charges.set(chargeKey(event, line), [...earlier, charge]);
-    const isChargedTwice = earlier.some((previous) => !reversed.has(previous.itemId) && overlap(previous, charge));
+    const earlierCharges = charges.get(chargeKey(event, line)) ?? [];
+    charges.set(chargeKey(event, line), [...earlierCharges, charge]);
+    const isChargedTwice = earlierCharges.some(
+      (previous) => !reversedItemIds.has(previous.itemId) && overlap(previous, charge),
+    );
     return isChargedTwice ? [`${line.party?.id} is charged twice`] : [];
   }
 
   function postingFaults({ itemId, kind, undoes, action, party, amount }: DataOf<'ItemPosted'>): string[] {
-    const line = approved.get(itemId);
+    const line = approvedLines.get(itemId);
     if (line) {
-      const isSame = amount.minor === asDebit(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
-      return isSame ? [] : [`${itemId} is not posted as it was approved`];
+      const isAsApproved = amount.minor === asDebit(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
+      return isAsApproved ? [] : [`${itemId} is not posted as it was approved`];
     }
     const isNewDebt = kind === 'OBLIGATION' && undoes === undefined && plainEntryId.test(itemId);
-    const isFromBatch = action && !isJointAction(action) && proposed.has(action.id);
+    const isFromBatch = action && !isJointAction(action) && proposedBatches.has(action.id);
     return isNewDebt && isFromBatch ? [`${itemId} was not approved`] : [];
   }
 
   return (event) => {
     const { type, data } = event;
     if (type === 'DuesProposed' || type === 'ChargesProposed' || type === 'OpeningListProposed')
-      proposed.set(data.batchId, data);
-    if (type === 'BatchReversalProposed') replacements.set(data.reversalId, replacementsByItem(data));
+      proposedBatches.set(data.batchId, data);
+    if (type === 'BatchReversalProposed') proposedReplacements.set(data.reversalId, replacementsByItem(data));
     if (type === 'BatchReversed') return reversalFaults(event, data);
     if (type === 'BatchApproved') return approvalFaults(event, data);
     return type === 'ItemPosted' ? postingFaults(data) : [];

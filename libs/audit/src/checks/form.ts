@@ -18,7 +18,10 @@ import {
 } from '@jointly/kernel';
 import { fault, type Check } from './check';
 
-/** An event is stored as its place and the rest. If the event is hidden, a hash stands for the rest. */
+/**
+ * An event is stored as a pair: its place (stream, revision and time) and its content. If an export hides the event, a
+ * hash stands for the content.
+ */
 const eventForm = Type.Tuple([eventPlaceSchema, Type.Union([eventContentSchema, Type.String()])]);
 
 /** Checks that each event has the form of the log format and fits the schema of its type and version. */
@@ -46,19 +49,19 @@ interface LastEvent {
 }
 
 /**
- * Checks that the events of a command stand together, and that ids are derived from the command's id or the deadline's
- * name.
+ * Checks the id of each event. An id is derived from the command's id and the event's number within that command, or
+ * else from the name of a deadline. So a wrong id also shows when the events of one command don't stand together.
  */
 export function ids(): Check {
   const lastByStream = new Map<StreamId, LastEvent>();
   return ({ event, place: { stream, revision } }) => {
     const commandId = event?.metadata.commandId;
-    const before = lastByStream.get(stream);
+    const previousEvent = lastByStream.get(stream);
     // After an event that was changed or removed, the event's number within its command is unknown.
-    const isNext = revision === (before?.revision ?? -1) + 1;
-    const isSameCommand = before !== undefined && before.commandId === commandId;
-    const indexIfNext = isSameCommand ? before.index + 1 : 0;
-    const index = isNext ? indexIfNext : NaN;
+    const followsWithoutGap = revision === (previousEvent?.revision ?? -1) + 1;
+    const isSameCommand = previousEvent !== undefined && previousEvent.commandId === commandId;
+    const indexWithoutGap = isSameCommand ? previousEvent.index + 1 : 0;
+    const index = followsWithoutGap ? indexWithoutGap : NaN;
     lastByStream.set(stream, { commandId, index, revision });
     if (!event || Number.isNaN(index)) return [];
     const expectedId = commandId ? eventId(commandId, index) : idOfDeadline(event);
@@ -68,8 +71,8 @@ export function ids(): Check {
 }
 
 /**
- * The id of an event that no command caused. It follows from the time when its deadline was due. `LogRestored` has no
- * deadline, so its id follows from the number of the restore.
+ * Computes the id of an event that no command caused. The id is derived from the deadline's name and the time when it
+ * was due. `LogRestored` has no deadline, so its id is derived from the number of the restore.
  */
 function idOfDeadline({ type, stream, occurredAt, data, metadata: { deadline = '' } }: StoredEvent): EventId {
   return deadlineEventId(stream, deadline, type === LogRestored.type ? JSON.stringify(data['epoch']) : occurredAt);

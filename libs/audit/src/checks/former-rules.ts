@@ -1,5 +1,6 @@
-// What earlier releases allowed and today's rules refuse. A log does not say which release wrote it, so it must still
-// verify.
+// The audit applies today's rules to every command in a log. Earlier releases allowed some things that today's rules
+// refuse, and a log does not say which release wrote it. This file recognises those cases, so that the audit reports
+// them as harmless and not as faults. `history.at(stream)` gives a stream's state just before the event.
 import {
   associationStream,
   consortiumStream,
@@ -15,9 +16,9 @@ import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from
 import type { History } from '../history';
 
 /**
- * Today's rules refuse these commands with OWN_MATTER to anybody who has an interest in the matter. In earlier
- * releases, people could confirm their own role. The other commands refused only those who acted for the enterprise at
- * that time, or whom the joint action knew as its delegates.
+ * Today's rules refuse these commands with OWN_MATTER to anybody who has an interest in the matter. Earlier releases
+ * were less strict. `ConfirmRole` let people confirm their own role. The other commands refused only the people who
+ * acted for the enterprise at that time, or whom the joint action had recorded as the enterprise's delegates.
  */
 const commandsOnceOpenToOwnMatter =
   `ConfirmRole ScheduleMaintenance CorrectMeterReading ApproveBooking DeclineBooking ExcuseBooking
@@ -34,7 +35,10 @@ function wasRecountedBy(state: unknown, actor: string): boolean {
   );
 }
 
-/** Whether the event says that a member's delegate stood in, and its actor was the delegate of that member. */
+/**
+ * Whether a member's delegate stood in for an officer. Such an event has the mark `withoutThirdOfficer: 'DELEGATE'` and
+ * the command's input in its metadata. The actor must really have been a delegate of the member that the input names.
+ */
 function wasDoneByDelegate({ association, recordedAt: now, metadata }: RecordedEvent, history: History): boolean {
   const { withoutThirdOfficer, input } = metadata.lookups ?? {};
   const { memberId } = (input ?? {}) as { readonly memberId?: string };
@@ -43,7 +47,10 @@ function wasDoneByDelegate({ association, recordedAt: now, metadata }: RecordedE
   return isDelegateOfAnother(state as EnterpriseState, { actor: metadata.actor, now });
 }
 
-/** Whether the event is about the account of a consortium's enterprise in the consortium's own book. */
+/**
+ * Whether the event is about the account that a consortium has in its own book. A registered consortium is an
+ * enterprise too, so it can be the party of an account. The id of its book is the consortium's id.
+ */
 function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent, history: History): boolean {
   const input = (metadata.lookups?.['input'] ?? data) as JsonObject;
   const { book, party, partyId = party?.id } = input as { book?: string; party?: { id: string }; partyId?: string };
@@ -58,6 +65,7 @@ function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent,
  */
 export function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
   const { stream, association, recordedAt, metadata } = event;
+  // The id of a consortium's purchase or asset contains the consortium's id.
   const isActionOfConsortium = /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id);
   if (isActionOfConsortium) return wasDoneByDelegate(event, history);
   if (!isAboutConsortiumItself(event, history)) return false;
@@ -71,14 +79,15 @@ export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, hist
   const { stream, association, data, recordedAt, metadata } = event;
   if (code === 'OWN_MATTER')
     return metadata.command !== undefined && commandsOnceOpenToOwnMatter.includes(metadata.command);
-  // Whoever corrected a round's receipt after an approved invoice could bill it too.
+  // In earlier releases, a person who corrected a round's receipt after an approved invoice could bill the round too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
     return wasRecountedBy(history.at(stream).state, metadata.actor);
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
-  // The coordinator of a cluster had a say about its members.
+  // In earlier releases, the coordinator of one cluster could send commands about the enterprises in that cluster.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
-  const coordinates = (place: string[]) => holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, place);
+  const coordinates = (clusterIds: string[]) =>
+    holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, clusterIds);
   // The actor coordinated this cluster, and not the whole association.
   return coordinates([clusterId]) && !coordinates([]);
 }

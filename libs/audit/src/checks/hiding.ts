@@ -1,5 +1,7 @@
-// Checks that an export hides only what its permit does not cover. An export does not name its permit, but the log has
-// all permits. A permit is mostly given after the events that it covers, so this is decided after the last event.
+// An auditor's permit can be limited to a period or to some joint actions. An export under such a permit hides the
+// content of all other events. This file checks that the export hides no event that the permit covers.
+// An export does not name its permit, but its events include all permits. A permit is usually given after the events
+// that it covers, so the check decides only after the last event.
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
 import { getOrAdd, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
@@ -17,17 +19,21 @@ interface HiddenEvent {
 const hiddenRightsMessage =
   'it is about people or their rights, and is hidden: nobody can check who was allowed to act';
 
-/** @param auditor only this person's permit counts; without it, any permit that covers all that the export shows */
+/**
+ * Creates the check.
+ * @param auditor the person whose permit counts. Without it, any permit counts that allows all that the export shows.
+ */
 export function hiding(auditor?: string): Check {
   const exports = new Map<AssociationId, ExportedAssociation>();
   const check: Check = (entry) => {
     const { association } = entry.place;
-    // Of the installation's own log, every export shows only the operators.
+    // The installation's own log is not checked. Every export hides all of it but the events about operators.
     if (association === platform) return [];
     getOrAdd(exports, association, () => new ExportedAssociation(association)).take(entry);
     return [];
   };
-  check.atEnd = () => [...exports.values()].flatMap((exported) => exported.findWronglyHidden(auditor));
+  check.atEnd = () =>
+    [...exports.values()].flatMap((exportedAssociation) => exportedAssociation.findWronglyHidden(auditor));
   return check;
 }
 
@@ -35,8 +41,12 @@ export function hiding(auditor?: string): Check {
 class ExportedAssociation {
   private readonly history = new History();
   private readonly hidden: HiddenEvent[] = [];
-  /** For each combination of ids by which a permit can name shown events: the first and the last time. */
+  /**
+   * The times of the first and the last shown event of each group. A group's key has the ids by which a permit can name
+   * its events: the id of their stream and the id of their joint action, with a space between them.
+   */
   private readonly shown = new Map<string, readonly [first: Instant, last: Instant]>();
+  /** The time of the last event so far. */
   private end = '' as Instant;
 
   constructor(private readonly association: AssociationId) {}
@@ -48,28 +58,32 @@ class ExportedAssociation {
       this.hidden.push({ sequence, stream, recordedAt });
       return;
     }
-    // Earlier releases showed the parties at all times, so these events say nothing about the permit.
+    // Earlier releases exported the events about people and enterprises from any time, whatever the permit's period
+    // was. So these events say nothing about the permit.
     if (isOfParties(stream)) return;
     const ids = listPermitIds(event).join(' ');
     this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
   }
 
-  /** The hidden events that the permit covers. Of several permits, the one that covers the fewest of them counts. */
+  /**
+   * Reports each hidden event that the permit covers. If several permits fit the export, the one that covers the fewest
+   * hidden events counts. If no permit fits, every hidden event is reported.
+   */
   findWronglyHidden(auditor: string | undefined): Finding[] {
     const permits = this.permits().filter((permit) =>
       auditor ? permit.personId === auditor : this.coversShown(permit),
     );
     const coverage = permits.map((permit) => ({
       permit,
-      // The place of a hidden event in an account does not say which joint action it is about.
+      // The data of a hidden event is unknown. So an event in an account can't be assigned to a joint action.
       covered: this.hidden.filter((event) => isShownUnder(permit.scope, { ...event, data: {} })),
     }));
-    const [best] = sortBy(coverage, [({ covered }) => covered.length]);
-    const noPermit = auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export';
-    const reason = best ? `the permit of ${best.permit.personId} covers it` : noPermit;
+    const [narrowestCoverage] = sortBy(coverage, [({ covered }) => covered.length]);
+    const noPermitReason = auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export';
+    const reason = narrowestCoverage ? `the permit of ${narrowestCoverage.permit.personId} covers it` : noPermitReason;
     const says = `it is hidden, but ${reason}`;
     const { association } = this;
-    return (best?.covered ?? this.hidden).map(({ sequence, stream }) => ({
+    return (narrowestCoverage?.covered ?? this.hidden).map(({ sequence, stream }) => ({
       association,
       sequence,
       stream,

@@ -11,7 +11,8 @@ export { invariants } from './invariants';
 export const integrity = (): readonly Check[] => [places(), form(), ids()];
 
 /**
- * All checks: also that everything was allowed and adds up.
+ * Creates all checks. Besides the log's integrity, they test that everything was allowed and adds up, and that an
+ * export hides only what it may.
  * @param hasServerFigures whether the source also contains figures that a server showed, as an export does; checking
  * them takes a third of the time
  * @param auditor the person for whose permit the export was made, if the reader knows it

@@ -15,8 +15,9 @@ import { waivedByRecord } from './waivers';
 import { yearsInOrder } from './years';
 
 /**
- * What must always be true, whatever people do. docs/auditing.md lists it in the same words. A check that remembers
- * earlier events is created by a call, so that each audit has its own.
+ * Lists the rules that must always hold, each with the function that finds its violations. docs/auditing.md has the
+ * same rules in the same words. A function that remembers earlier events is created anew here, so each audit has its
+ * own.
  */
 export const invariants = (): readonly (readonly [rule: string, findFaults: Invariant<never, never>])[] => [
   ['an invoice is shared among the members exactly, to the currency’s smallest unit', shares()],

@@ -1,4 +1,5 @@
-// Checks that a record for a lender states what the member's account held.
+// A member can get a payment record to show to a lender. The record states the member's bills, their totals and its
+// reliability. This file computes these figures again from the member's account, and compares them with the record.
 import {
   computeAccountFigures,
   accountStream,
@@ -18,21 +19,25 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
   const stream = accountStream(association, data.enterpriseId);
   if (history.isHidden(stream)) return [];
   const { state: account, revision } = history.at(stream);
-  if (metadata.authority.some((reliedOn) => reliedOn.stream === stream && reliedOn.revision < revision))
+  // `authority` lists the revisions of the streams that the command read.
+  const hasAccountChanged = metadata.authority.some(
+    (reliedOn) => reliedOn.stream === stream && reliedOn.revision < revision,
+  );
+  if (hasAccountChanged)
     return [harmless('the account changed while this payment record was made, so its figures were not compared')];
   const { rules, currency } = history.at(associationStream(association)).state as ActiveAssociation;
-  const { reliability = null, formulaVersion, ...stated } = data.figures;
-  const computed = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
+  const { reliability = null, formulaVersion, ...statedTotals } = data.figures;
+  const computedReliability = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
   // Records up to version 3 of the formula listed their bills by less strict rules.
   const isStrict = formulaVersion > 3;
-  const totals = computeAccountFigures(account as AccountState, currency, recordedAt, isStrict);
-  if (canonicalJson(stated) !== canonicalJson(totals))
+  const computedTotals = computeAccountFigures(account as AccountState, currency, recordedAt, isStrict);
+  if (canonicalJson(statedTotals) !== canonicalJson(computedTotals))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
-  if (formulaVersion !== computed.formulaVersion)
+  if (formulaVersion !== computedReliability.formulaVersion)
     return [
       harmless(`the payment record used version ${formulaVersion} of reliability, which this build can’t compare`),
     ];
-  return reliability === computed.expected
+  return reliability === computedReliability.expected
     ? []
     : [fault('the payment record states a reliability that does not follow from the account')];
 }

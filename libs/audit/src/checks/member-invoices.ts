@@ -6,21 +6,27 @@ import type { Invariant } from './check';
 
 type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
+/** Checks that an invoice's total is the sum of its lines and taxes. In a purchase, it must also be what is charged. */
 function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: RecordedEvent): string[] {
   const { minor } = invoiceTotal(lines, taxes, total.currency);
   if (minor !== total.minor) return [`the invoice of ${enterpriseId} states ${total.minor}, and adds up to ${minor}`];
   if (type !== 'MemberCostAllocated') return [];
   const { amount, tax } = data as { amount: Money; tax?: Money };
-  const charged = amount.minor + (tax?.minor ?? 0);
-  return charged === minor ? [] : [`the invoice of ${enterpriseId} states ${minor}, and ${charged} are charged`];
+  const chargedMinor = amount.minor + (tax?.minor ?? 0);
+  return chargedMinor === minor
+    ? []
+    : [`the invoice of ${enterpriseId} states ${minor}, and ${chargedMinor} are charged`];
 }
 
-/** Each invoice has to add up, and each billing gets the next numbers of its book once, as many as it has invoices. */
+/**
+ * Checks that each invoice adds up, and that each billing is numbered only once. A billing must get the next free
+ * numbers of its book, one for each of its invoices.
+ */
 export function numberedInvoices(): Invariant {
-  /** The invoices of each billing so far. It lacks billings that an export hides. */
+  /** How many invoices each billing has so far, and whether its last one was seen. Hidden billings are missing. */
   const billings = new Map<string, { readonly count: number; readonly isComplete: boolean }>();
   /** The billings that have their numbers. */
-  const numbered = new Set<string>();
+  const numberedBillings = new Set<string>();
   /** The next free number of each book and series. */
   const nextNumbers = new Map<`${StreamId} ${string}`, number>();
 
@@ -38,14 +44,14 @@ export function numberedInvoices(): Invariant {
     const { billingId, series = '', first, count } = data;
     const key = `${association} ${billingId}`;
     const billing = billings.get(key);
-    const next = nextNumbers.get(`${stream} ${series}`) ?? 1;
+    const expectedFirstNumber = nextNumbers.get(`${stream} ${series}`) ?? 1;
     const faults = [
-      first !== next && `it begins with number ${first} instead of ${next}`,
-      numbered.has(key) && 'its billing has numbers already',
+      first !== expectedFirstNumber && `it begins with number ${first} instead of ${expectedFirstNumber}`,
+      numberedBillings.has(key) && 'its billing has numbers already',
       billing?.isComplete && billing.count !== count && `it gives ${count} numbers to ${billing.count} invoices`,
     ];
     nextNumbers.set(`${stream} ${series}`, first + count);
-    numbered.add(key);
+    numberedBillings.add(key);
     return faults.filter((fault) => typeof fault === 'string');
   };
 

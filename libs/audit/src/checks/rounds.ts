@@ -1,4 +1,5 @@
-// Checks order rounds against their price lists and baskets.
+// Checks order rounds. In a round, members fill baskets from a supplier's price list. Each article is allotted to the
+// members for the order, and again when it arrives. Each member is then billed for what it took.
 import { sumBy } from 'es-toolkit';
 import {
   getOrThrow,
@@ -17,76 +18,89 @@ import { addTo, Decimal, orThrow, parseStreamId, sumDecimalsBy, sumMinor, type R
 import type { Invariant } from './check';
 
 /**
- * Nobody is allotted more than it accepted, and no more is allotted than was ordered. Weighed goods may arrive 10 %
- * heavier, and a member's share of them may be rounded up.
+ * Checks that no member is allotted more of an article than its basket accepts, and that all shares together don't
+ * exceed the order. Weighed goods may arrive 10 % heavier, and a member's share of them may be rounded up.
  */
 function allotmentFaults(
   { baskets, order }: Round,
   articles: Articles | undefined,
   { article, of: stage, shares }: RoundData<'ArticleAllotted'>,
 ): string[] {
-  // If an export hides the list, any article may be weighed.
+  // An article counts as weighed if its unit has decimals. Nothing is weighed yet at the time of the order. If an
+  // export hides the price list, any article may be a weighed one.
   const unitDecimals = stage === 'ORDER' ? 0 : (articles?.get(article)?.unitDecimals ?? 1);
   const calculateMaximum = (quantity = '0') =>
     heaviestFor({ unitDecimals }, quantity).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
   const excessiveShares = shares.filter(({ enterpriseId, quantity }) => {
     const line = baskets.get(enterpriseId)?.lines.find((basketLine) => basketLine.article === article);
+    // `most` is the largest quantity that the member accepts to help fill a case.
     return calculateMaximum(line?.most ?? line?.quantity).lt(quantity);
   });
-  const allotted = sumDecimalsBy(shares, ({ quantity }) => quantity);
-  const isAboveOrder = calculateMaximum(order?.lines.get(article)?.quantity).lt(allotted);
+  const allottedQuantity = sumDecimalsBy(shares, ({ quantity }) => quantity);
+  const isAboveOrder = calculateMaximum(order?.lines.get(article)?.quantity).lt(allottedQuantity);
   return [
     ...excessiveShares.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
     ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),
   ];
 }
 
-/** A member pays for what it takes, at no more than list prices. `listed` is absent if an export hides the list. */
+/**
+ * Checks that a member is billed for the quantities that it took, at no more than the list prices. `listedArticles` is
+ * undefined if an export hides the price list.
+ */
 function billFaults(
   round: Round,
-  listed: Articles | undefined,
+  listedArticles: Articles | undefined,
   { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
 ): string[] {
-  const taken = listTakenQuantities(round, getOrThrow(round.baskets, enterpriseId));
+  const takenQuantities = listTakenQuantities(round, getOrThrow(round.baskets, enterpriseId));
   const goods = getOrThrow(round.bills, enterpriseId).lines.filter(({ kind }) => kind === 'GOODS');
-  const articles = listed && withExtras(round, listed);
-  const wrong = goods.filter(({ code, quantity, minor }) => {
+  const articles = listedArticles && withExtras(round, listedArticles);
+  const wrongLines = goods.filter(({ code, quantity, minor }) => {
     if (code === undefined) return quantity !== undefined;
-    if (taken.get(code) !== quantity) return true;
+    if (takenQuantities.get(code) !== quantity) return true;
     const article = articles?.get(code);
     return article !== undefined && minor > minorAt(listPriceOf(article), orThrow(quantity, 'the billed quantity'));
   });
   return [
-    ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
+    ...wrongLines.map(
+      ({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`,
+    ),
     ...(sumMinor(goods) === sums.goods ? [] : [`the lines of ${enterpriseId} differ from their sum`]),
   ];
 }
 
-/** What members pay and the association bears is what the supplier gets, with the fee and the tax that is owed. */
-function balanceFaults({ billing, invoices, salesTax }: Round, billed: number): string[] {
-  const { sums, borne, awaited } = orThrow(billing, 'the billing of the round');
-  const supplier = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor) + (awaited?.minor ?? 0);
+/**
+ * Checks that the money of a round adds up, in minor units:
+ * members' invoices + cost that the association bears = supplier's cost + association's fee + tax that it owes.
+ */
+function balanceFaults({ billing, invoices, salesTax }: Round, billedTotal: number): string[] {
+  const { sums, borne: borneByAssociation, awaited: awaitedInvoice } = orThrow(billing, 'the billing of the round');
+  // The supplier's cost is without the tax that the association recovers. It includes an invoice that is still to come.
+  const supplierCost =
+    sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor) + (awaitedInvoice?.minor ?? 0);
   const taxOwed = salesTax === undefined ? 0 : sums.tax;
-  const difference = billed + borne.minor - supplier - sums.fee - taxOwed;
+  const difference = billedTotal + borneByAssociation.minor - supplierCost - sums.fee - taxOwed;
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
 }
 
+/** Creates the check of each allotment, each member's bill and each finished billing. */
 export function billedAsOrdered(): Invariant {
   /** The articles of each price list, by association and id. */
-  const lists = new Map<string, Articles>();
+  const articlesByPriceList = new Map<string, Articles>();
   /** The totals of all members' documents, by the stream of their round. */
-  const billed = new Map<string, number>();
-  return (recorded, after) => {
-    const event = recorded as RecordedEvent<RoundEvent>;
+  const totalsByRound = new Map<string, number>();
+  return (anyEvent, after) => {
+    const event = anyEvent as RecordedEvent<RoundEvent>;
     const round = after as Round;
     const { stream, association } = event;
-    if (recorded.type === 'ArticlesListed')
-      lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
+    if (anyEvent.type === 'ArticlesListed')
+      articlesByPriceList.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
     if (event.type === 'ArticleAllotted')
-      return allotmentFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
-    if (event.type === 'RoundBillingFinished') return balanceFaults(round, billed.get(stream) ?? 0);
+      return allotmentFaults(round, articlesByPriceList.get(`${association} ${round.priceListId}`), event.data);
+    if (event.type === 'RoundBillingFinished') return balanceFaults(round, totalsByRound.get(stream) ?? 0);
     if (event.type !== 'RoundMemberBilled') return [];
-    addTo(billed, stream, event.data.memberInvoice.total.minor);
-    return billFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
+    addTo(totalsByRound, stream, event.data.memberInvoice.total.minor);
+    return billFaults(round, articlesByPriceList.get(`${association} ${round.priceListId}`), event.data);
   };
 }

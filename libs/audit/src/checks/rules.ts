@@ -1,4 +1,6 @@
-// Checks the rights of people, and everything that must always be true.
+// Checks that people had the right to do what the log says they did, and that the invariants hold. For the rights, it
+// rebuilds each command from its first event, and runs the command's rules on the state of the log at that time.
+// `metadata.authority` of an event lists the other streams that its command read, each with the revision that it saw.
 import {
   allCommands,
   associationBook,
@@ -46,24 +48,25 @@ const refusalsForLackOfRights = new Set(
 export function rules(hasServerFigures: boolean): Check {
   const history = new History();
   const allInvariants = invariants();
-  /** What the last event of each stream followed from. */
+  /** The command or the deadline that caused the last event of each stream. */
   const lastCauses = new Map<StreamId, string | undefined>();
   const figures = new Map<AssociationId, Figures>();
   /** The associations that have a changed event, so that their figures can't be computed. */
-  const incomplete = new Set<AssociationId>();
+  const associationsWithChangedEvents = new Set<AssociationId>();
   const check: Check = async (entry) => {
+    // An event is not admitted if it or an earlier event of its stream is hidden or missing.
     if (!history.admit(entry)) return [];
     const { event, place } = entry;
     // Only the first event of a command or a deadline is checked for rights. The others are its consequences, such as a
     // promotion from the waiting list.
     const cause = identifyCause(event);
-    const isFirst = cause === undefined || lastCauses.get(place.stream) !== cause;
+    const isFirstOfItsCause = cause === undefined || lastCauses.get(place.stream) !== cause;
     if (!mayPrecedeEntry(event)) lastCauses.set(place.stream, cause);
     const remarks: Remark[] = [];
     try {
       const currentEvent = history.upcast(event);
       const orderFaults = relianceFaults(currentEvent, history);
-      const rightsRemarks = isFirst ? await authorityRemarks(currentEvent, history) : [];
+      const rightsRemarks = isFirstOfItsCause ? await authorityRemarks(currentEvent, history) : [];
       remarks.push(...orderFaults, ...rightsRemarks);
       remarks.push(...lenderRecordRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
@@ -75,9 +78,11 @@ export function rules(hasServerFigures: boolean): Check {
           translateToResultFacts(before, currentEvent, after),
         );
       }
-      for (const [says, findFaults] of allInvariants)
+      for (const [ruleText, findFaults] of allInvariants)
         remarks.push(
-          ...findFaults(currentEvent as never, after as never).map((violation) => fault(`${violation}, but ${says}`)),
+          ...findFaults(currentEvent as never, after as never).map((violation) =>
+            fault(`${violation}, but ${ruleText}`),
+          ),
         );
     } catch (error) {
       history.hide(place.stream);
@@ -87,22 +92,22 @@ export function rules(hasServerFigures: boolean): Check {
   };
   check.changed = ({ stream, association }) => {
     history.hide(stream);
-    incomplete.add(association);
+    associationsWithChangedEvents.add(association);
   };
-  check.shown = (shown) => {
-    const { association, figure, formula } = shown;
+  check.shown = (shownFigure) => {
+    const { association, figure, formula } = shownFigure;
     if (formula !== findFormulaVersion(figure))
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
-    if (incomplete.has(association))
+    if (associationsWithChangedEvents.has(association))
       return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
-    return compareWithLog(shown, figures.get(association), history);
+    return compareWithLog(shownFigure, figures.get(association), history);
   };
   return check;
 }
 
 /** Computes a figure from the log, and compares its hash with that of the figure that the server showed. */
-function compareWithLog(shown: ShownFigure, figures: Figures | undefined, history: History): Remark[] {
-  const { association, figure, digest } = shown;
+function compareWithLog(shownFigure: ShownFigure, figures: Figures | undefined, history: History): Remark[] {
+  const { association, figure, digest } = shownFigure;
   const stream = associationStream(association);
   if (history.isHidden(stream)) return [];
   const { rules: associationRules } = history.at(stream).state as Partial<ActiveAssociation>;
@@ -111,7 +116,7 @@ function compareWithLog(shown: ShownFigure, figures: Figures | undefined, histor
   return digest === expectedDigest ? [] : [fault(`the server showed ${figure} that do not follow from the log`)];
 }
 
-/** Checks that all that an event relied on was recorded before it. `authority` lists those streams and revisions. */
+/** Checks that every revision which the event's command read comes before the event in the log. */
 function relianceFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {
   return metadata.authority.flatMap(({ stream, revision }) => {
     // Only events of the same association are checked in the order in which they were recorded.
@@ -123,7 +128,7 @@ function relianceFaults({ metadata, association }: RecordedEvent, history: Histo
 
 /** Applies the rules of the command again to the state of the log at that time. */
 async function authorityRemarks(event: RecordedEvent, history: History): Promise<Remark[]> {
-  const { actor, authority: reliedOn } = event.metadata;
+  const { actor, authority: streamsRead } = event.metadata;
   const obstacle = whyUncheckable(event, history);
   if (obstacle) return [fault(`nobody can check whether ${actor} was allowed to do this: ${obstacle}`)];
   const refusal = await replayRules(event, history);
@@ -131,15 +136,18 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
   if (wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
     return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
   // The right may have been taken away while the command was being decided.
-  const overtaken = reliedOn.find(({ stream, revision }) => history.at(stream).revision > revision);
-  if (!overtaken) return [fault(`${actor} was not allowed to do this: ${refusal.message}`)];
-  const { stream, revision } = overtaken;
+  const outdatedRead = streamsRead.find(({ stream, revision }) => history.at(stream).revision > revision);
+  if (!outdatedRead) return [fault(`${actor} was not allowed to do this: ${refusal.message}`)];
+  const { stream, revision } = outdatedRead;
   return [
     harmless(`${actor} relied on event ${revision} of ${stream}, and a later one ended this right at the same time`),
   ];
 }
 
-/** Whether somebody helped a consortium as earlier releases allowed, and broke no rule but that about the role. */
+/**
+ * Whether the actor stood in for a consortium's officers, as earlier releases allowed, and lacked only the role that
+ * today's rules require.
+ */
 async function lackedOnlyRoleOfHelper(event: RecordedEvent, history: History): Promise<boolean> {
   if (!helpedConsortiumFormerly(event, history)) return false;
   const refusal = await replayRules(event, history, withoutRoles);
@@ -156,8 +164,9 @@ const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition =>
 });
 
 /**
- * Whether the event may come before the main event of its command. A member's command first turns down the entries from
- * paper that it replaces (`WordTurnedDown`). Only the event after these has the command's signed paper.
+ * Whether the event may come before the main event of its command. An officer can enter a command from a paper that a
+ * member signed, and that entry then waits for confirmation. A later command first turns down the waiting entries that
+ * it replaces (`WordTurnedDown`). Only the main event after these has the later command's own signed paper.
  */
 const mayPrecedeEntry = ({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean =>
   type === 'WordTurnedDown' && commands.get(metadata.command ?? '')?.input.properties['evidence'] !== undefined;
@@ -209,18 +218,25 @@ async function replayRules(
   }
 }
 
-/** Not every event names its joint action. But the stream's id says whether a consortium's officers decide there. */
+/**
+ * Returns the `book` for a command's input if the stream belongs to a consortium's joint action. The rules need it to
+ * know that the consortium's officers decide. Not every event names the book, but the id of its stream contains it.
+ */
 function bookOfStream(stream: StreamId): { readonly book?: string } {
   const { category, id } = parseStreamId(stream);
   return category === 'consortium' || bookOf(id) === associationBook ? {} : { book: bookOf(id) };
 }
 
-/** The input of the command, as far as the event contains it. A signed paper appears in it as consent. */
+/**
+ * Rebuilds the input of the command, as far as the event contains it. A signed paper is `consent.evidence` in the
+ * event, and `evidence` in the input.
+ */
 function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
   if (mayPrecedeEntry({ type, metadata })) return { ...data, evidence: {} };
-  // A delegate who stood in for an officer left the whole input.
+  // If a member's delegate stood in for an officer, the event's metadata has the command's input.
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
-  // Its events have the `id` of what was corrected under another name.
+  // A proposed correction has its input in `said`. Other corrections have the input's `id` as `subjectId` or
+  // `personId`.
   if (metadata.command === 'CorrectEntry')
     return (
       (data['said'] as JsonObject | undefined) ??

@@ -2,7 +2,7 @@
 import type { JointSaleEvent } from '@jointly/domain';
 import type { Invariant } from './check';
 
-/** Checks that everything that was handed over goes to a buyer in one lot only, across all sales. */
+/** Checks that each delivery of a member is in only one of the lots that are sent to buyers, across all sales. */
 export function soldOnce(): Invariant<JointSaleEvent> {
   const lotOfDelivery = new Map<string, string>();
   const deliveriesOfLot = new Map<string, readonly string[]>();

@@ -9,19 +9,25 @@ interface Allocation {
   readonly minor: number;
 }
 
-/** Checks what members are charged: each its share of every invoice line, and the shares add up to the line. */
+/**
+ * Checks that each member is charged its share of every invoice line, and that the charges add up to the invoice.
+ * `CostsAllocated` states the total and the number of members. One `MemberCostAllocated` follows for each member.
+ */
 export function shares(): Invariant<BulkPurchaseEvent> {
-  const remaining = new Map<string, Allocation>();
+  const remainderByAllocation = new Map<string, Allocation>();
   return ({ type, data }) => {
     if (type === 'CostsAllocated') {
       const { allocationId, total, borneByAssociation, members } = data;
-      remaining.set(allocationId, { members, minor: total.minor - borneByAssociation.minor });
+      remainderByAllocation.set(allocationId, { members, minor: total.minor - borneByAssociation.minor });
     }
     if (type !== 'MemberCostAllocated') return [];
     const { allocationId, lines, amount, enterpriseId } = data;
-    const before = remaining.get(allocationId);
-    const remainder = before && { members: before.members - 1, minor: before.minor - amount.minor };
-    if (remainder) remaining.set(allocationId, remainder);
+    const remainderBefore = remainderByAllocation.get(allocationId);
+    const remainder = remainderBefore && {
+      members: remainderBefore.members - 1,
+      minor: remainderBefore.minor - amount.minor,
+    };
+    if (remainder) remainderByAllocation.set(allocationId, remainder);
     const faults = lines
       .filter((part) => !isExact(part))
       .map(({ lineId }) => `${enterpriseId} is charged too much or too little of ${lineId}`);

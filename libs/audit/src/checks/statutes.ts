@@ -3,11 +3,11 @@ import { compareWithRule, leverageRefusal, type Consortium, type ConsortiumEvent
 import type { DataOfType } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Counted = DataOfType<ConsortiumEvent, 'VotesCounted'>;
+type VoteCount = DataOfType<ConsortiumEvent, 'VotesCounted'>;
 
-/** A rule on the result of every vote. */
+/** Builds an invariant that passes the count of every vote to `faultsIn`. */
 const checkEachVote =
-  (faultsIn: (counted: Counted) => readonly string[]): Invariant<ConsortiumEvent> =>
+  (faultsIn: (voteCount: VoteCount) => readonly string[]): Invariant<ConsortiumEvent> =>
   ({ type, data }) =>
     type === 'VotesCounted' ? faultsIn(data) : [];
 
@@ -26,8 +26,9 @@ export const isQuorate = checkEachVote(({ outcome, present, electorate, quorum }
 );
 
 /**
- * Checks that the statutes allow all guarantees together. The state after the event contains the new one already, so 0
- * is added to them.
+ * Checks that all guarantees together stay within the limit of the statutes. `leverageRefusal` tests the consortium's
+ * guarantees plus a further amount. That amount is 0 here, since the state after the event has the new guarantee
+ * already.
  */
 export const isCovered: Invariant = ({ type }, after) => {
   const refusal = type === 'GuaranteeIssued' ? leverageRefusal(after as Consortium, 0) : undefined;

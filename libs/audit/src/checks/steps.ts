@@ -1,4 +1,6 @@
-// Checks the order of steps, and that two people took part where two are needed.
+// Checks the order of steps, and that two people took part where two are needed. A step is an event of a certain type.
+// `allProposals` has tables by event type, which say what proposal an event opens, approves or lets lapse. Its list
+// `byTwoPeople` has the pairs of steps that need two people without a proposal.
 import { allProposals, confirmedPaperCommandId, lookUp, type NetworkEvent } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
@@ -13,42 +15,43 @@ const inThisOrder = [
 type Steps = readonly (readonly [first: string, second: string, field: string])[];
 
 /**
- * Remembers who took the first step of each pair, and passes them to `judge` at the second. Both events name the thing
- * in the same field.
+ * Builds an invariant that remembers who took the first step of each pair. At the second step it calls `judge`, which
+ * returns a fault or undefined. `firstActor` is undefined if the first step was not taken.
  */
 const checkStepPairs = (
   steps: Steps,
-  judge: (firstActor: string | undefined, actor: string, first: string) => string | undefined,
+  judge: (firstActor: string | undefined, actor: string, firstType: string) => string | undefined,
 ): Invariant => {
   const firstActors = new Map<string, string>();
   return ({ type, data, metadata: { actor } }) => {
-    const stepKey = (first: string, field: string): string => `${first} ${data[field] as string}`;
+    const stepKey = (firstType: string, idField: string): string => `${firstType} ${data[idField] as string}`;
     const faults: string[] = [];
-    for (const [first, second, field] of steps) {
-      if (type !== second) continue;
-      const fault = judge(firstActors.get(stepKey(first, field)), actor, first);
+    for (const [firstType, secondType, idField] of steps) {
+      if (type !== secondType) continue;
+      const fault = judge(firstActors.get(stepKey(firstType, idField)), actor, firstType);
       if (fault !== undefined) faults.push(fault);
     }
-    for (const [first, , field] of steps) {
-      if (type === first) firstActors.set(stepKey(first, field), actor);
+    for (const [firstType, , idField] of steps) {
+      if (type === firstType) firstActors.set(stepKey(firstType, idField), actor);
     }
     return faults;
   };
 };
 
-const didBoth = (actor: string, first: string): string => `${actor} did both this and ${first}`;
+const didBoth = (actor: string, firstType: string): string => `${actor} did both this and ${firstType}`;
 
-/** The person who opened a proposal can't approve it, and the person who took the first step can't take the second. */
+/** Checks that nobody approves their own proposal, and that nobody takes both steps of a pair that needs two people. */
 export const anotherPerson = (): Invariant => {
-  const steps = checkStepPairs(allProposals.byTwoPeople, (firstActor, actor, first) =>
-    firstActor === actor ? didBoth(actor, first) : undefined,
+  const checkSteps = checkStepPairs(allProposals.byTwoPeople, (firstActor, actor, firstType) =>
+    firstActor === actor ? didBoth(actor, firstType) : undefined,
   );
-  const proposals = byAnotherPerson();
+  const checkProposals = byAnotherPerson();
   return (event, stateAfter) => {
-    const stepFaults = steps(event, stateAfter);
-    // Such an event names its approver, who may have taken the first step. Another person proposed it.
+    const stepFaults = checkSteps(event, stateAfter);
+    // This command carries out a step that another person proposed. The event's actor is only the approver, who may
+    // have taken the first step.
     const wasProposed = event.metadata.command === 'ApproveOwnFirmChange';
-    return [...(wasProposed ? [] : stepFaults), ...proposals(event, stateAfter)];
+    return [...(wasProposed ? [] : stepFaults), ...checkProposals(event, stateAfter)];
   };
 };
 
@@ -62,10 +65,10 @@ function byAnotherPerson(): Invariant {
       .map((id) => openers.get(`${association} ${id}`))
       .flatMap((opener) => (opener?.actor === actor ? didBoth(actor, opener.type) : []));
     for (const id of endedProposals(event)) openers.delete(`${association} ${id}`);
-    const opened = lookUp(allProposals.opened, event);
-    if (opened) {
-      const proposalId = signedLists(event)?.[0] ?? opened.id;
-      openers.set(`${association} ${proposalId}`, { type, actor: opened.proposedById ?? actor });
+    const openedProposal = lookUp(allProposals.opened, event);
+    if (openedProposal) {
+      const proposalId = signedLists(event)?.[0] ?? openedProposal.id;
+      openers.set(`${association} ${proposalId}`, { type, actor: openedProposal.proposedById ?? actor });
     }
     return faults;
   };
@@ -81,8 +84,10 @@ const approvedProposals = (event: RecordedEvent): readonly string[] =>
   listApprovals(event).map((approval) => (typeof approval === 'string' ? approval : approval.partly));
 
 /**
- * The signed lists that an event of a network is about. They are one proposal, but different people may have recorded
- * its enterprises, and only those that are confirmed count.
+ * Returns keys that stand in for the proposal's id in an event of a network, or undefined for any other event.
+ * Enterprises can join or leave a network by signed lists. These changes are one proposal, but different people may
+ * have recorded them. So each enterprise has a key of its own, and a confirmation has only the keys of what it
+ * confirms.
  */
 function signedLists(event: RecordedEvent): readonly string[] | undefined {
   const { type, data } = event as RecordedEvent<NetworkEvent>;
@@ -93,8 +98,9 @@ function signedLists(event: RecordedEvent): readonly string[] | undefined {
 }
 
 /**
- * The proposals that wait no longer after this event. A later event can name them again, such as the confirmation of a
- * network's new members, which names the election of its leader.
+ * Lists the proposals that this event approves fully or lets lapse. Their openers must be forgotten, since a later
+ * event can name such a proposal again. For example, the confirmation of a network's new members names its leader's
+ * election.
  */
 const endedProposals = (event: RecordedEvent): readonly string[] =>
   [signedLists(event) ?? listApprovals(event), lookUp(allProposals.lapsed, event) ?? []]
@@ -103,6 +109,6 @@ const endedProposals = (event: RecordedEvent): readonly string[] =>
 
 /** Checks that the first step of each pair was taken before the second. */
 export const inOrder = (): Invariant =>
-  checkStepPairs(inThisOrder, (firstActor, _actor, first) =>
-    firstActor === undefined ? `${first} did not come before it` : undefined,
+  checkStepPairs(inThisOrder, (firstActor, _actor, firstType) =>
+    firstActor === undefined ? `${firstType} did not come before it` : undefined,
   );

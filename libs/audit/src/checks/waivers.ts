@@ -5,7 +5,10 @@ import { reliability } from '@jointly/indicators';
 import { canonicalJson, orThrow, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-/** A waiver may rely on an older revision of the account, if events reached it meanwhile. It is never this far back. */
+/**
+ * The number of recent states that are kept of each account. An account can get further events while a waiver is being
+ * decided, so the waiver may name an older revision. That revision is never this far back.
+ */
 const revisionsKept = 20;
 
 interface Revision {
@@ -13,7 +16,7 @@ interface Revision {
   readonly state: AccountState;
 }
 
-interface Waiving {
+interface EventDataWithWaiver {
   readonly enterpriseId: string;
   readonly waiver?: Waiver;
   readonly estimatedCost?: Money;
@@ -26,22 +29,22 @@ const noEvents: Revision = { revision: -1, state: { status: 'ABSENT' } };
  * the account and the version of the rules that it names.
  */
 export function waivedByRecord(): Invariant {
-  const accounts = new Map<StreamId, readonly Revision[]>();
+  const revisionsByAccount = new Map<StreamId, readonly Revision[]>();
   const rules = new Map<string, AssociationRules>();
   return (event, after) => {
     const { stream, revision, association } = event;
     const { category, id } = parseStreamId(stream);
     if (category === 'account') {
-      const revisions = [...(accounts.get(stream) ?? [noEvents]), { revision, state: after as AccountState }];
-      accounts.set(stream, revisions.slice(-revisionsKept));
+      const revisions = [...(revisionsByAccount.get(stream) ?? [noEvents]), { revision, state: after as AccountState }];
+      revisionsByAccount.set(stream, revisions.slice(-revisionsKept));
     }
     if (category === 'association') {
       const { rules: currentRules } = after as ActiveAssociation;
       rules.set(`${association} ${currentRules.version}`, currentRules);
     }
-    const { enterpriseId, waiver } = event.data as unknown as Waiving;
+    const { enterpriseId, waiver } = event.data as unknown as EventDataWithWaiver;
     if (!waiver) return [];
-    const recentRevisions = accounts.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
+    const recentRevisions = revisionsByAccount.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
     const latestRevision = orThrow(recentRevisions.at(-1), 'the latest revision of the account').revision;
     const isAccountHidden = waiver.accountRevision > latestRevision;
     const isOtherFormula = waiver.formulaVersion !== reliability.formulaVersion;
@@ -53,18 +56,19 @@ export function waivedByRecord(): Invariant {
   };
 }
 
-/** A basket's event does not state its cost with tax, so its waiver is compared with the allowance alone. */
+/** Computes the waiver from the account, and reports a fault if the event states another one. */
 function waiverFaults(
   { stream, recordedAt, data }: RecordedEvent,
   waiver: Waiver,
   account: Revision,
   rules: AssociationRules,
 ) {
-  const { estimatedCost: cost = waiver.amount } = data as unknown as Waiving;
-  const computed = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules);
-  return canonicalJson(computed) === canonicalJson(waiver)
+  // A basket's event does not state its cost. The waived amount stands in for it, so only the allowance is tested.
+  const { estimatedCost: cost = waiver.amount } = data as unknown as EventDataWithWaiver;
+  const computedWaiver = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules);
+  return canonicalJson(computedWaiver) === canonicalJson(waiver)
     ? []
-    : [`it states ${describeWaiver(waiver)}, and the account gives ${describeWaiver(computed)}`];
+    : [`it states ${describeWaiver(waiver)}, and the account gives ${describeWaiver(computedWaiver)}`];
 }
 
 const describeWaiver = ({ amount, allowance, expected = 'none' }: Waiver): string =>

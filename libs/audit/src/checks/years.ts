@@ -4,8 +4,12 @@ import type { Invariant } from './check';
 
 type Year = DataOfType<YearEvent, 'YearClosed'>;
 
-/** Each closed year begins where the one before it ends, and has ended. Only the latest is reopened. */
+/**
+ * Checks the closing of financial years. A year must have ended, and must begin where the last closed year ends. Its
+ * statements are numbered from 1. Only the latest closed year may be reopened.
+ */
 export function yearsInOrder(): Invariant<YearEvent> {
+  // `everClosed` has every closing of a book. `closed` lacks those that were reopened.
   const books = new Map<StreamId, { readonly everClosed: Year[]; readonly closed: Year[] }>();
   return ({ type, data, stream, recordedAt }) => {
     if (type !== 'YearClosed' && type !== 'YearReopened') return [];
@@ -18,11 +22,12 @@ export function yearsInOrder(): Invariant<YearEvent> {
     }
     const { yearStartsAt, yearEndsAt, statementNumber } = data;
     // A year gets a new statement each time that it is closed again.
-    const next = everClosed.filter((year) => year.yearStartsAt === yearStartsAt).length + 1;
+    const expectedNumber = everClosed.filter((year) => year.yearStartsAt === yearStartsAt).length + 1;
+    const expectedStart = closed.at(-1)?.yearEndsAt ?? yearStartsAt;
     const faults = [
-      (closed.at(-1)?.yearEndsAt ?? yearStartsAt) !== yearStartsAt && 'its year does not follow the latest closed one',
+      expectedStart !== yearStartsAt && 'its year does not follow the latest closed one',
       yearEndsAt > recordedAt && 'its year has not ended',
-      statementNumber !== next && `its statement has number ${statementNumber} instead of ${next}`,
+      statementNumber !== expectedNumber && `its statement has number ${statementNumber} instead of ${expectedNumber}`,
     ];
     everClosed.push(data);
     closed.push(data);

@@ -1,4 +1,5 @@
-// Writes and reads exports of a log.
+// Writes and reads exports of a log. An export has one JSON object on each line, in the format of CloudEvents. A line
+// is an event, a signed checkpoint, the key of an encrypted name, or the hash of a figure that the server showed.
 import { ifSet, platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
 import { damageMessage, parseLogEntry, type Entry } from '../entry';
@@ -9,8 +10,8 @@ import type { Finding } from '../checks/check';
 import type { AuditInput } from '../input';
 
 /**
- * The type of events that the reader of the export may not see. Event types begin with a capital letter, so it can't be
- * one of them.
+ * The type on the line of an event that the reader may not see. No real event has this type, since those begin with a
+ * capital letter.
  */
 const hiddenEventType = 'jointly.hidden';
 const checkpointType = 'jointly.checkpoint';
@@ -27,18 +28,18 @@ type Exported = Exclude<AuditInput, { readonly is: 'unreadable' }>;
  */
 type Log = Pick<Checkpoint, 'logId' | 'epoch'>;
 
-/** One line of NDJSON, without its line end, with the attributes of CloudEvents. */
-export function exportLine(log: Log, evidence: Exported): string {
-  if (evidence.is === 'event') return eventLine(log, evidence.entry);
-  if (evidence.is === 'shown') return shownLine(log, evidence);
-  const { association } = evidence.is === 'opened' ? evidence.event : evidence.checkpoint;
+/** Writes one line of an export, without its line end. */
+export function exportLine(log: Log, auditInput: Exported): string {
+  if (auditInput.is === 'event') return eventLine(log, auditInput.entry);
+  if (auditInput.is === 'shown') return shownLine(log, auditInput);
+  const { association } = auditInput.is === 'opened' ? auditInput.event : auditInput.checkpoint;
   const source = { specversion: '1.0', source: originName({ ...log, association }) };
-  if (evidence.is === 'opened') {
+  if (auditInput.is === 'opened') {
     // The data names the field that the key opens by its path in the event.
-    const { event, key } = evidence;
+    const { event, key } = auditInput;
     return JSON.stringify({ ...source, type: openedNameType, id: event.eventId, data: { '/name': key } });
   }
-  const { checkpoint, note: data } = evidence;
+  const { checkpoint, note: data } = auditInput;
   return JSON.stringify({ ...source, type: checkpointType, id: `checkpoint/${checkpoint.size}`, data });
 }
 
@@ -59,7 +60,8 @@ function shownLine(log: Log, { association, sequence, figure, formula, value, di
 const unnamedFormulas: Readonly<Record<string, number>> = { participation: 2, savings: 1, reliability: 1, balances: 1 };
 
 /**
- * The data is exactly the text that was hashed, so that a reader can check the hash without formatting the data again.
+ * Writes the line of an event. Its `data` is exactly the text that was hashed, so that a reader can check the hash
+ * without formatting the data again.
  */
 function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): string {
   const attributes = {
@@ -85,6 +87,7 @@ interface ParsedLine {
   readonly leaf: string;
   readonly formula?: number;
   readonly value?: string;
+  /** Its form depends on `type`. `never` lets each reader pass it on without a cast. */
   readonly data: never;
 }
 
@@ -97,19 +100,19 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
     try {
       const parsed = JSON.parse(line) as ParsedLine;
       const log = parseSource(parsed.source);
-      const evidence =
+      const auditInput =
         parsed.type === openedNameType
           ? readName(parsed, previousEvent, lastPlace)
           : readParsed(line, parsed, log, lastPlace, ids);
-      if (evidence.is === 'event') {
-        lastPlace = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
-        previousEvent = evidence.entry.event;
+      if (auditInput.is === 'event') {
+        lastPlace = { association: auditInput.entry.place.association, sequence: auditInput.entry.sequence };
+        previousEvent = auditInput.entry.event;
       }
-      if (evidence.is === 'checkpoint') {
-        const unconfirmed = ids.noteCheckpoint(log.logId);
-        if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
+      if (auditInput.is === 'checkpoint') {
+        const logIdFault = ids.noteCheckpoint(log.logId);
+        if (logIdFault) yield { is: 'unreadable', ...logIdFault };
       }
-      yield evidence;
+      yield auditInput;
     } catch (error) {
       lastPlace = { ...lastPlace, sequence: lastPlace.sequence + 1 };
       yield { is: 'unreadable', ...lastPlace, says: damageMessage(error) };
@@ -142,7 +145,7 @@ function readShownFigure({ id, data, value, formula: namedFormula }: ParsedLine,
   };
 }
 
-/** @param event the event of the previous line */
+/** Reads a line with a key, and decrypts the name in `event`, which is the last event before that line. */
 function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, place: Place): AuditInput {
   try {
     return openName(event?.eventId === id ? event : undefined, keyFrom(data['/name']));
@@ -151,12 +154,16 @@ function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, plac
   }
 }
 
+/**
+ * Reads the line of a checkpoint, a figure or an event. To find tampering, a checkpoint or an event is written again,
+ * and the result is compared with the line.
+ */
 function readParsed(line: string, parsed: ParsedLine, log: Log, place: Place, ids: ExportedIds): AuditInput {
   const { sequence, type, leaf, data } = parsed;
   if (type === checkpointType) {
-    const evidence = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
-    if (line !== exportLine(evidence.checkpoint, evidence)) throw new InvalidCheckpoint();
-    return evidence;
+    const auditInput = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
+    if (line !== exportLine(auditInput.checkpoint, auditInput)) throw new InvalidCheckpoint();
+    return auditInput;
   }
   if (type === figureType) return readShownFigure(parsed, place);
   // The body is cut out of the line as text, since exactly this text was hashed.

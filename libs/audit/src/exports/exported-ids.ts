@@ -6,8 +6,9 @@ type Place = Pick<Finding, 'association' | 'sequence'>;
 export const changedAttributesMessage = 'its attributes were changed, or belong to another log';
 
 /**
- * The lines of an export name one log. But an export is continued after a checkpoint, and the log may have been moved
- * meanwhile. So the event after a checkpoint may name a new id, if the next checkpoint has that id too.
+ * Usually all lines of an export name the same id. But an export can be continued later, after its last checkpoint, and
+ * a log gets a new id when it is moved to another store. So the event after a checkpoint may name a new id, if the next
+ * checkpoint has that id too.
  */
 export class ExportedIds {
   /** The id of the first event, or the latest new id that a checkpoint has confirmed. */

@@ -3,7 +3,9 @@ import { isWithin, type Permit } from '@jointly/domain';
 import { ifSet, parseStreamId, type StoredEvent, type StreamId } from '@jointly/kernel';
 import { hideEntry, type Entry } from '../entry';
 
-/** These streams contain no quantities and no prices. */
+/**
+ * The categories of streams about parties, such as people and enterprises. They contain no quantities and no prices.
+ */
 const partyCategories = new Set(
   'association auditPermit cluster enterprise identity legalIdentity log network person platform supplier'.split(' '),
 );
@@ -26,15 +28,17 @@ export function isOfNamedActions(
   return listPermitIds({ stream, data }).some((id) => actions.includes(id));
 }
 
-/** The ids by which a permit can name an event: that of its stream, and that of the joint action in its data. */
+/**
+ * Lists the ids by which a permit can name an event: the id of its stream, and the id of a joint action in its data.
+ */
 export function listPermitIds({ stream, data }: Pick<StoredEvent, 'stream' | 'data'>): string[] {
   const { action } = data as { readonly action?: { readonly id: string } };
   return [parseStreamId(stream).id, ...(action ? [action.id] : [])];
 }
 
 /**
- * Whether a permit shows an event. Of the parties, it shows all that happened before its period ends, since the rights
- * in that period follow from it.
+ * Whether a permit shows an event. Events about parties are also shown from before the permit's period, since people's
+ * rights during the period follow from them.
  */
 export function isShownUnder(scope: VisibleScope, event: Pick<StoredEvent, 'stream' | 'data' | 'recordedAt'>): boolean {
   const { stream, recordedAt } = event;
@@ -42,6 +46,6 @@ export function isShownUnder(scope: VisibleScope, event: Pick<StoredEvent, 'stre
   return isAlwaysShown(stream) || (isOfNamedActions(event, scope) && isWithin(period, recordedAt));
 }
 
-/** Of an event that a permit does not show, only the `place` is left: the stream, the revision and the time. */
+/** Hides an entry unless the permit shows it. A hidden entry keeps only its stream, its revision and its time. */
 export const limitToScope = (entry: Entry, scope: VisibleScope): Entry =>
   !entry.event || isShownUnder(scope, entry.event) ? entry : hideEntry(entry);

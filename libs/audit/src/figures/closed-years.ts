@@ -9,7 +9,10 @@ interface ClosedYear {
   readonly balances: Readonly<Record<string, number>>;
 }
 
-/** A closed year has the postings that come before its closing in the log, and are dated before its end. */
+/**
+ * Collects postings, and adds them up by account whenever a year is closed. A posting counts if it comes before the
+ * closing in the log, and is dated before the end of the year.
+ */
 export class ClosedYears {
   /** Every closing of every book in the order of the log, also those that were reopened. */
   readonly closed: ClosedYear[] = [];

@@ -1,4 +1,5 @@
-// Explains the figures of an enterprise with the events that they follow from.
+// Explains the figures of one enterprise: its savings, participation, reliability and balance. Each figure is computed
+// from the log, and listed with the events that it follows from. A "fact" is what an event means for such a figure.
 import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type SavingsState } from '@jointly/indicators';
 import {
   associationStream,
@@ -60,6 +61,7 @@ type NumberedEvent = { readonly sequence: number; readonly event: RecordedEvent 
 
 /** Computes the savings and other figures of one enterprise from the events themselves. */
 export class Explained {
+  /** The enterprise's savings so far. */
   private state: SavingsState = savings.initial;
   private asOf = instant(0);
   /** The number of hidden events of the association. Their effect on a figure is unknown. */
@@ -68,7 +70,7 @@ export class Explained {
   /** The ids of all enterprises and suppliers that have the name which was asked for. */
   readonly namesakes: string[] = [];
   private readonly history = new History();
-  /** What happened in each joint action, as a whole or by the enterprise. */
+  /** The events of each joint action, without those that are about other enterprises. */
   private readonly eventsByAction = new Map<string, NumberedEvent[]>();
   /** For each fact that changed a saving, the sequence number of its event. */
   private readonly sequenceByFact = new Map<string, number>();
@@ -80,7 +82,7 @@ export class Explained {
   private readonly period = new PeriodCheck();
   private readonly eventsInPeriod = new Map<AskedFigure, NumberedEvent[]>();
 
-  /** @param enterprise its id or, if names are opened, its name */
+  /** @param enterprise the id of the enterprise to explain, or its name if the input has the keys of names */
   constructor(
     private readonly enterprise: string,
     private readonly describe: (event: RecordedEvent) => string,
@@ -93,19 +95,25 @@ export class Explained {
       const id = (enterpriseId ?? supplierId) as string | undefined;
       if (id !== undefined) this.namesakes.push(id);
     }
-    const counted = this.period.take(evidence);
+    const countedInPeriod = this.period.take(evidence);
+    // An export for a period hides the earlier events. One of its lines has the streams' states at the period's start.
     if (evidence.is === 'shown' && evidence.figure === periodFigure) this.history.carryOver(this.period.openingStates);
     if (evidence.is !== 'event') return;
     this.takeEvent(evidence.entry);
-    if (!counted) return;
-    const step = { sequence: evidence.entry.sequence, event: counted.event };
-    for (const name of this.figuresChangedBy(counted)) getOrAdd(this.eventsInPeriod, name, () => []).push(step);
+    if (!countedInPeriod) return;
+    const step = { sequence: evidence.entry.sequence, event: countedInPeriod.event };
+    for (const name of this.figuresChangedBy(countedInPeriod)) getOrAdd(this.eventsInPeriod, name, () => []).push(step);
   }
 
   /** The figures of the enterprise in the period of a permit; undefined if the export has no opening values. */
   get ofPeriod(): RecomputedPeriod | undefined {
     const { period } = this.period.result();
-    return period && { ...period, figures: period.figures.filter(({ of }) => of !== null && this.isAsked(of)) };
+    return (
+      period && {
+        ...period,
+        figures: period.figures.filter(({ of: subject }) => subject !== null && this.isAsked(subject)),
+      }
+    );
   }
 
   /** The events of that period which a figure follows from. */
@@ -190,6 +198,7 @@ export class Explained {
     return account.startsWith('party:') && this.isAsked(account.slice('party:'.length));
   }
 
+  /** Whether this is the id of the enterprise that is being explained. */
   private isAsked(enterprise: unknown): boolean {
     return enterprise === this.enterprise || this.names.of(String(enterprise)) === this.enterprise;
   }
@@ -201,12 +210,13 @@ export class Explained {
   }
 }
 
-/** A member takes part by doing something, by getting something with a baseline, or by paying a contribution. */
+/** Whether the fact shows that a member took part: it acted, got something with a baseline, or owes a contribution. */
 function showsParticipation(result: Counted['results'][number]): boolean {
   if (result.fact === 'item') return Boolean(result.isContribution);
   return result.fact === 'tookPart' || result.fact === 'compared';
 }
 
+/** Writes how a member's charge was calculated, with one text for each invoice line. Other events give no texts. */
 function explainCharge({ type, data }: RecordedEvent): string[] {
   if (type === 'RoundMemberBilled') return billedLines(data as unknown as RoundData<'RoundMemberBilled'>);
   if (type !== 'MemberCostAllocated') return [];
@@ -219,14 +229,16 @@ function explainCharge({ type, data }: RecordedEvent): string[] {
 /** The lines of a member's invoice in a round, and how its saving follows from them. */
 function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'RoundMemberBilled'>): string[] {
   const amount = (minor: number): string => formatFigure(money(minor, total.currency));
+  // `covered` is the value of the goods whose price of buying alone is known. `alone` is what they would have cost
+  // alone.
   const { alone, covered, goods, saving } = sums;
-  const saved = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
+  const savingLine = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
   const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
     if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
     const label = kind === 'GOODS' ? code : `${kind} ${code}`;
     // The schema lets a line have a code without a quantity or a unit. Such a log is still explained.
-    const billed = withUnit(String(quantity), String(unit));
-    return `${label}: ${billed} at ${unitPrice}, so ${amount(minor)}`;
+    const billedQuantity = withUnit(String(quantity), String(unit));
+    return `${label}: ${billedQuantity} at ${unitPrice}, so ${amount(minor)}`;
   });
-  return covered > 0 ? [...invoiceLines, saved] : invoiceLines;
+  return covered > 0 ? [...invoiceLines, savingLine] : invoiceLines;
 }

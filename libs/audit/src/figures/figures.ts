@@ -55,7 +55,10 @@ export const findFormulaVersion = (figure: string): number | undefined =>
     ['results', resultsFormulaVersion],
   ]).get(figure);
 
-/** Released exports hash one count for overdue and written-off debts. They still have to verify, so that form stays. */
+/**
+ * Converts a figure to the form in which it is hashed. Only reliability changes: written-off debts are counted among
+ * the overdue ones. Exports of earlier releases hashed that form, and they must still verify.
+ */
 export function toHashedForm(name: string, figure: unknown): unknown {
   if (name !== 'reliability' || !Array.isArray(figure)) return figure;
   return figure.map(({ writtenOff, ...member }: Reliability) => ({ ...member, overdue: member.overdue + writtenOff }));
@@ -78,6 +81,7 @@ export class Figures {
   private readonly years = new ClosedYears();
   private asOf: Instant | undefined;
 
+  /** Adds an event. `facts` and `resultFacts` say what the event means for the indicators and for the results. */
   take(event: RecordedEvent, facts: readonly Fact[], resultFacts: readonly ResultFact[] = []): void {
     this.resultFacts.push(...resultFacts);
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
@@ -85,6 +89,7 @@ export class Figures {
       get: (id: string) => this.invitations.get(id),
       put: this.invitations.set.bind(this.invitations),
     };
+    // The fact that an enterprise is a duplicate is repeated for each joint action that the enterprise was invited to.
     const spreadFacts = facts.flatMap((fact) => spreadOverInvitations(fact, invitations));
     for (const fact of spreadFacts) for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);

@@ -1,4 +1,6 @@
-// Replays the reliability of members against what they did later, from the events alone.
+// Tests how well the reliability of members foretold their behaviour. A member's reliability is a forecast of whether
+// it keeps its next commitments. This file collects each member's commitments from the events, so that the forecasts of
+// earlier days can be computed again and compared with what happened.
 import { associationStream, translateToStoredFacts, type ActiveAssociation } from '@jointly/domain';
 import { forecastCheck, replayForecasts, reliabilityRules } from '@jointly/indicators';
 import type { DatedObligationFact, ForecastCheck } from '@jointly/indicators';
@@ -7,9 +9,11 @@ import { sortBy } from 'es-toolkit';
 import type { Entry } from '../entry';
 import { History } from '../history';
 
-interface Replayed {
+interface AssociationSoFar {
+  /** The latest time and the number of the association's events so far. */
   readonly asOf: Instant;
   readonly sequence: number;
+  /** What the events say about commitments, by the id of the enterprise. */
   readonly facts: Map<string, DatedObligationFact[]>;
 }
 
@@ -19,7 +23,7 @@ export class ForecastReplay {
   /** The number of events that are hidden, or follow a gap in their stream. Their effect is unknown. */
   hidden = 0;
   private readonly history = new History();
-  private readonly associations = new Map<AssociationId, Replayed>();
+  private readonly associations = new Map<AssociationId, AssociationSoFar>();
 
   take(entry: Entry): void {
     if (entry.place.association === platform) return;
@@ -30,9 +34,9 @@ export class ForecastReplay {
     const { sequence, event, place } = entry;
     const currentEvent = this.history.upcast(event);
     const { before, after } = this.history.add(currentEvent);
-    const replayed = this.associations.get(place.association);
-    const asOf = latest(replayed?.asOf ?? event.recordedAt, event.recordedAt);
-    const facts = replayed?.facts ?? new Map<string, DatedObligationFact[]>();
+    const soFar = this.associations.get(place.association);
+    const asOf = latest(soFar?.asOf ?? event.recordedAt, event.recordedAt);
+    const facts = soFar?.facts ?? new Map<string, DatedObligationFact[]>();
     this.associations.set(place.association, { asOf, sequence, facts });
     for (const fact of translateToStoredFacts(before, currentEvent, after))
       if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });

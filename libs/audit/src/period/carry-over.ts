@@ -1,5 +1,9 @@
 // An auditor with a permit for a period sees no earlier events, and gets opening values in their place. This file
 // collects these values from the whole log. They hold only what the period's figures need.
+//
+// Earlier data is handed over in one of two ways. If the period's events change a joint action, its earlier facts and
+// commitments ("obligations") are carried over, so that the auditor can go on from them. For any other joint action,
+// only the finished lines of results that fall into the period are handed over.
 import { carriedAccount, isWithin, type AccountState } from '@jointly/domain';
 import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } from '@jointly/indicators';
 import type { Obligation, ReliabilityState } from '@jointly/indicators';
@@ -20,7 +24,10 @@ interface CarriedStream {
   readonly named: Set<string>;
 }
 
-/** What is carried over as a whole: a joint action, or else a single debt, such as a part of a loan. */
+/**
+ * Returns the id of a commitment's subject, which is the unit that is carried over as a whole. The subject is the joint
+ * action. A debt outside of joint actions, such as an instalment of a loan, is its own subject.
+ */
 const identifySubject = (action: ActionRef, obligation: string): string =>
   kindOfAction(action) ? action.id : obligation;
 
@@ -31,20 +38,24 @@ export class CarryOver {
   private readonly earlierFacts = new Map<string, ResultFact>();
   private readonly earlierObligations = new FoldInParts(folds.reliability);
   private readonly streams = new Map<StreamId, CarriedStream>();
-  /** The joint actions whose results the period's events say something about. */
+  /** The ids of the joint actions whose results are changed by the period's events. */
   private readonly changedResults = new Set<string>();
-  /** The subjects and the parts whose commitments they say something about. */
+  /**
+   * The ids of the subjects and of the parts whose commitments are changed by the period's events. A part is one
+   * enterprise's share in a joint action, such as one booking.
+   */
   private readonly changed = new Set<string>();
 
   constructor(private readonly start: Opening['start']) {}
 
-  /** Takes the events from the first one to the last one of the period. */
+  /** Takes one event. The caller passes all events in order, from the log's first one to the period's last one. */
   take(entry: Required<Entry>): void {
-    const counted = countEvent(entry, this.history);
-    if (isWithin(ifSet({ start: this.start }), entry.place.recordedAt)) this.takeOfPeriod(counted);
-    else this.takeEarlier(counted);
+    const countedEvent = countEvent(entry, this.history);
+    if (isWithin(ifSet({ start: this.start }), entry.place.recordedAt)) this.takeOfPeriod(countedEvent);
+    else this.takeEarlier(countedEvent);
   }
 
+  /** Returns the opening values other than the balances. It is called after the last event. */
   values(times: Times): Pick<Opening, 'streams' | 'facts' | 'obligations' | 'lines'> {
     const facts = [...this.earlierFacts.values()];
     const hasChanged = ({ action }: ResultFact) => this.changedResults.has(action.id);
@@ -54,6 +65,7 @@ export class CarryOver {
     const lines = resultLines(unchangedFacts, unchangedObligations, times.asOf)
       .filter((line) => isInPeriod(line, times))
       .map(({ action, enterprise, at, amounts }) => ({ action, enterprise, at, amounts }));
+    // A stream with the revision -1 begins within the period, and needs no opening state.
     const streams = [...this.streams].filter(([, { revision }]) => revision >= 0).map(openingOfStream);
     const obligations = this.selectObligations({ areCarried: true });
     return { streams, facts: facts.filter(hasChanged), obligations, lines };
@@ -61,6 +73,7 @@ export class CarryOver {
 
   private takeEarlier({ event, facts, results }: Counted): void {
     for (const { account, minor } of postedLines(event)) addTo(this.balances, account, minor);
+    // A later fact replaces an earlier one with the same key.
     for (const fact of results) this.earlierFacts.set(`${fact.action.id}/${standingKey(fact)}`, fact);
     for (const fact of facts) if (fact.fact !== 'membership') this.earlierObligations.take(fact);
   }
@@ -71,11 +84,11 @@ export class CarryOver {
     for (const fact of obligations) this.changed.add(identifySubject(fact.action, fact.obligation)).add(idOfPart(fact));
     if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
     const createCarried = (): CarriedStream => ({ revision: event.revision - 1, state: before, named: new Set() });
-    const { named } = getOrAdd(this.streams, event.stream, createCarried);
+    const { named: namedIds } = getOrAdd(this.streams, event.stream, createCarried);
     if (!event.stream.startsWith('account-')) return;
     // Every word in the event's data is taken for an id, so that no item that it names is missed.
-    for (const id of JSON.stringify(event.data).match(/[\w-]+/g) ?? []) named.add(id);
-    for (const { obligation } of obligations) named.add(obligation);
+    for (const id of JSON.stringify(event.data).match(/[\w-]+/g) ?? []) namedIds.add(id);
+    for (const { obligation } of obligations) namedIds.add(obligation);
   }
 
   /**
@@ -83,23 +96,28 @@ export class CarryOver {
    * carried over if the period's events change its subject, unless its part was over before the period.
    */
   private selectObligations({ areCarried }: { readonly areCarried: boolean }): Record<string, ReliabilityState> {
-    const selected: Record<string, ReliabilityState> = {};
+    const selectedByPart: Record<string, ReliabilityState> = {};
     for (const [part, state] of this.earlierObligations.parts) {
       for (const [enterprise, obligations] of Object.entries(state)) {
         const entries = Object.entries(obligations);
-        const goesOn = this.changed.has(part) || entries.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
+        const isPartStillRunning =
+          this.changed.has(part) || entries.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
         const isCarried = ([id, { action }]: [string, Obligation]) =>
-          goesOn && this.changed.has(identifySubject(action, id));
-        const wanted = entries.filter((entry) => isCarried(entry) === areCarried);
-        if (wanted.length > 0) selected[part] = { [enterprise]: Object.fromEntries(wanted) };
+          isPartStillRunning && this.changed.has(identifySubject(action, id));
+        const selectedEntries = entries.filter((entry) => isCarried(entry) === areCarried);
+        if (selectedEntries.length > 0) selectedByPart[part] = { [enterprise]: Object.fromEntries(selectedEntries) };
       }
     }
-    return selected;
+    return selectedByPart;
   }
 }
 
-function openingOfStream([stream, { revision, state, named }]: [StreamId, CarriedStream]): Opening['streams'][number] {
+/** Writes a stream's state as JSON. An account is cut down to the items that the period's events need. */
+function openingOfStream([stream, { revision, state, named: namedIds }]: [
+  StreamId,
+  CarriedStream,
+]): Opening['streams'][number] {
   const account = stream.startsWith('account-') ? (state as AccountState) : undefined;
-  const carried = account?.status === 'OPEN' ? carriedAccount(account, named) : state;
-  return { stream, revision, state: stateForm.toJson(carried) };
+  const carriedState = account?.status === 'OPEN' ? carriedAccount(account, namedIds) : state;
+  return { stream, revision, state: stateForm.toJson(carriedState) };
 }

@@ -1,4 +1,6 @@
-// Compares the server's figures for a period with those that follow from its opening values and its events.
+// An export for a period hides the earlier events. One of its lines has opening values in their place, such as the
+// balances at the period's start, and also the figures that the server showed for the period. This file computes these
+// figures again from the opening values and the period's events, and reports any difference.
 import { sum } from 'es-toolkit';
 import { isWithin } from '@jointly/domain';
 import { formatFigure, ifSet, money, type AssociationId, type Currency, type StreamState } from '@jointly/kernel';
@@ -30,8 +32,10 @@ interface OpenedPeriod extends ShownPeriod {
 
 /** Follows an export and recomputes its period. It does nothing until it meets the line with the opening values. */
 export class PeriodCheck {
+  /** The period and its replay. It is undefined until the line with the opening values was read. */
   private begun: OpenedPeriod | undefined;
   private readonly remarks: (Finding & Remark)[] = [];
+  /** The number of the last event that counted. The server's figures include the events up to `opening.sequence`. */
   private lastSequence = 0;
   /** The number of the period's events that came after the server had read its figures. */
   private leftOut = 0;
@@ -57,7 +61,7 @@ export class PeriodCheck {
       const remarks = [...this.remarksOnOpening(this.begun), ...reportDifferences(period)];
       return { period, remarks: [...this.remarks, ...remarks.map((remark) => ({ ...location, ...remark }))] };
     } catch (error) {
-      return { remarks: [...this.remarks, { ...location, ...unreadable(error) }] };
+      return { remarks: [...this.remarks, { ...location, ...unreadableFault(error) }] };
     }
   }
 
@@ -73,7 +77,7 @@ export class PeriodCheck {
       else add(harmless(`version ${formula} of the formula of a period was used, which this build can’t compare`));
       this.lastSequence = sequence;
     } catch (error) {
-      add(unreadable(error));
+      add(unreadableFault(error));
     }
   }
 
@@ -81,12 +85,12 @@ export class PeriodCheck {
     const { sequence, place } = entry;
     const add = (says: string) => void this.remarks.push({ association, sequence, stream: place.stream, says });
     const isOfPeriod = isWithin(ifSet({ start: opening.start, end: opening.end }), place.recordedAt);
-    // The period limits which events are shown, except for those about people and their rights.
-    const isLimited = !isOfParties(place.stream);
-    if (isLimited && isOfPeriod !== isShown(entry))
+    // The export must show exactly the events of the period. Events about people and their rights are exempt from this.
+    const isLimitedByPeriod = !isOfParties(place.stream);
+    if (isLimitedByPeriod && isOfPeriod !== isShown(entry))
       return add('the opening values are for another period than the export');
     if (sequence > opening.sequence) {
-      if (isLimited && isOfPeriod) this.leftOut++;
+      if (isLimitedByPeriod && isOfPeriod) this.leftOut++;
     } else {
       this.lastSequence = sequence;
     }
@@ -99,6 +103,7 @@ export class PeriodCheck {
 
   private compare({ opening, figures: shown, replay }: OpenedPeriod): RecomputedPeriod {
     const { start, end, currency } = opening;
+    // The server's figures can only be compared if the export has all events that they include.
     const isComplete = this.lastSequence === opening.sequence;
     const asOf = isComplete ? opening.asOf : replay.now;
     const figures = compareFigures(replay.figures(asOf), isComplete ? shown : null, opening);
@@ -113,7 +118,10 @@ export class PeriodCheck {
   }
 }
 
-/** Whether the groups add up to zero, and the parties to their groups. The names of groups are in capitals. */
+/**
+ * Whether the opening balances add up. A key is a group of accounts, in capitals, or the id of a party. All groups must
+ * add up to zero, the enterprises to the group MEMBERS, and the suppliers to the group SUPPLIERS.
+ */
 function areBalanced(balances: Opening['balances']): boolean {
   const sumMatching = (keys: RegExp) =>
     sum(Object.entries(balances).map(([key, minor]) => (keys.test(key) ? minor : 0)));
@@ -124,7 +132,8 @@ function areBalanced(balances: Opening['balances']): boolean {
   );
 }
 
-const unreadable = (error: unknown): Remark => fault(`the opening values can’t be read: ${(error as Error).message}`);
+const unreadableFault = (error: unknown): Remark =>
+  fault(`the opening values can’t be read: ${(error as Error).message}`);
 
 function reportDifferences({ figures, currency }: RecomputedPeriod): Remark[] {
   return figures.flatMap((figure) => {
@@ -137,13 +146,14 @@ function reportDifferences({ figures, currency }: RecomputedPeriod): Remark[] {
 }
 
 function countOpeningValues({ balances, facts, streams, obligations, lines }: Opening): RecomputedPeriod['given'] {
-  const running = streams
+  // The name of a stream is "<category>-<association>.<id>".
+  const runningActionIds = streams
     .filter(({ stream }) => !stream.startsWith('account-'))
     .map(({ stream }) => stream.split('.')[1]);
-  const carried = Object.values(obligations).flatMap((part) => Object.values(part).flatMap(Object.keys));
+  const carriedCommitmentIds = Object.values(obligations).flatMap((part) => Object.values(part).flatMap(Object.keys));
   return {
     balances: Object.keys(balances).length,
-    actions: new Set([...running, ...facts.map(({ action }) => action.id)]).size,
-    commitments: carried.length + sum(lines.map(({ amounts }) => amounts.due ?? 0)),
+    actions: new Set([...runningActionIds, ...facts.map(({ action }) => action.id)]).size,
+    commitments: carriedCommitmentIds.length + sum(lines.map(({ amounts }) => amounts.due ?? 0)),
   };
 }

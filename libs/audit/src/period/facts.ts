@@ -11,21 +11,23 @@ type FactOfMember = Extract<Fact, { readonly enterprise: string }>;
 /** An event, with what it says about savings, participation and kept commitments. */
 export interface Counted {
   readonly event: RecordedEvent;
-  /** The states of its stream. Undefined if its facts need none. */
+  /** The states of the event's stream before and after the event. They are absent if its facts need no state. */
   readonly before?: unknown;
   readonly after?: unknown;
   /** Memberships, and commitments that count. */
   readonly facts: readonly FactOfMember[];
+  /** What the event says about the results of a joint action, such as who took part and what was saved. */
   readonly results: readonly ResultFact[];
 }
 
-/** Dues enter none of the three figures. */
+/** Whether the fact is about a membership or a commitment. Other debts, such as dues, count for none of the figures. */
 const isCounted = (fact: Fact): fact is FactOfMember =>
   fact.fact === 'membership' || ('obligation' in fact && fact.fact !== 'otherDebt');
 
 /**
- * Adds a shown event to the history. Disputes and votes are counted from the event alone, so that no opening value
- * holds a statement or a ballot.
+ * Returns the facts of an event, and adds the event to the history if the facts need the state of its stream.
+ * The facts of disputes and consortia are derived from the event alone, with empty states. Their states would otherwise
+ * have to be among an export's opening values, and would reveal statements and ballots from before the period.
  * @throws if the state of its stream is unknown, or the event is impossible in it
  */
 export function countEvent(entry: Required<Entry>, history: History): Counted {

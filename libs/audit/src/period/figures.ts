@@ -1,4 +1,5 @@
-// The figures of a period that a server and an auditor compare. Both add them up here.
+// Adds up the figures of a period, and compares two sets of them. The server and the auditor both use this code.
+// In a ratio such as `kept`, `k` counts the hits and `n` all cases: k of n commitments were kept.
 import { sortBy, union } from 'es-toolkit';
 import { accountGroups, groupOfAccount, type AccountGroup, type Balances } from '@jointly/domain';
 import { addUpResults, membersBefore, type MembershipState, type ResultLine } from '@jointly/indicators';
@@ -17,16 +18,20 @@ export interface ComparedFigure {
   readonly figure: FigureName;
   /** The id of a party, or a group of accounts. Null for the whole association. */
   readonly of: string | null;
-  /** Of a balance: what it started from. */
+  /** The value of a balance at the start of the period. Null for any other figure. */
   readonly opening: number | null;
+  /** The value that follows from the events. */
   readonly recomputed: number;
-  /** Null if the server's figure is for a later moment. */
+  /** The value that the server showed. Null if it is for a later moment, and so can't be compared. */
   readonly shown: number | null;
 }
 
 export const isOfParty = ({ of }: Pick<ComparedFigure, 'of'>): boolean => /^(enterprise|supplier)_/.test(of ?? '');
 
-/** Accounts are added up by their group, as in a balance sheet. A member or a supplier also has its own balance. */
+/**
+ * Lists the keys of the balances that an account is added to. The first is the account's group, as in a balance sheet.
+ * The account of a member or a supplier is also added to a balance under that party's id.
+ */
 export function balanceKeys(account: string): string[] {
   const group = groupOfAccount(account);
   return group === 'MEMBERS' || group === 'SUPPLIERS' ? [group, account.slice('party:'.length)] : [group];
@@ -39,9 +44,9 @@ export function groupBalances(balances: Balances): Record<string, number> {
 }
 
 interface Sources {
-  /** By `balanceKeys`. */
+  /** Amounts in minor units, by the keys that `balanceKeys` gives. */
   readonly balances: Readonly<Record<string, number>>;
-  /** Those that lie before the period do not count. */
+  /** Each line is what counts for one member in one joint action on one day. Lines outside the period are ignored. */
   readonly lines: readonly ResultLine[];
   readonly memberships: MembershipState;
 }
@@ -60,6 +65,7 @@ function listMemberFigures(memberId: string, lines: readonly ResultLine[], curre
 
 export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'currency'>): PeriodFigures {
   const lines = sources.lines.filter((line) => isInPeriod(line, period));
+  // One millisecond is added, so that a membership that begins exactly at `asOf` counts.
   const members = membersBefore(sources.memberships, later(period.asOf, 1));
   const { saved, membersSaved, participants, actions, kept } = addUpResults(lines, period.currency, members);
   // The association's own lines have no enterprise.
@@ -81,11 +87,12 @@ export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'c
 }
 
 /**
- * The association's figures come first, then the groups of accounts in the order of a statement, and then the parties.
+ * Pairs each recomputed figure with the one that the server showed. The association's figures come first, then the
+ * groups of accounts in the order of a statement, and then the parties.
  */
 export function compareFigures(recomputed: PeriodFigures, shown: PeriodFigures | null, opening: Opening) {
-  const opened = Object.keys(opening.balances).map((account) => `balance ${account}`);
-  const figures = union(Object.keys({ ...recomputed, ...shown }), opened).map((key): ComparedFigure => {
+  const keysWithOpeningBalance = Object.keys(opening.balances).map((account) => `balance ${account}`);
+  const figures = union(Object.keys({ ...recomputed, ...shown }), keysWithOpeningBalance).map((key): ComparedFigure => {
     const [figure, of = null] = key.split(' ') as [FigureName, string?];
     return {
       figure,

@@ -11,8 +11,9 @@ import { stateForm, type Opening } from './opening';
 export const periodFigure = 'period';
 
 /**
- * Opening values hold states, so the versions of their snapshots count too. Raise that of `stateForm` if the fold of
- * another stream needs a field that its earlier states lack.
+ * The version of the line. A reader compares the figures only if it has the same version. Opening values hold the
+ * states of streams, so the versions of all snapshots are added in. If an aggregate without a snapshot needs a field
+ * that its earlier states lack, raise the version of `stateForm`.
  */
 const periodFormula =
   stateForm.version + resultsFormulaVersion + sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0);
@@ -25,17 +26,17 @@ export interface ShownPeriod {
 const hashText = (value: string): string => hash('sha256', value, 'base64url');
 
 /**
- * Builds the line. It follows the first event, so that a reader has the opening values before the events that need
- * them.
+ * Builds the line. Its `sequence` is 1, which puts it right after the first event of the export. A reader then has the
+ * opening values before the events that need them.
  */
-export function periodLine(association: AssociationId, shown: ShownPeriod): ShownFigure {
-  const value = JSON.stringify(shown);
+export function periodLine(association: AssociationId, shownPeriod: ShownPeriod): ShownFigure {
+  const value = JSON.stringify(shownPeriod);
   const about = { association, sequence: 1, figure: periodFigure, formula: periodFormula };
   return { is: 'shown', ...about, value, digest: hashText(value) };
 }
 
 export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => hashText(value) === digest;
 
-/** Undefined for another figure, or another version of the formula. @throws SyntaxError */
+/** Parses the line. The result is undefined for another figure's line, or another version. @throws SyntaxError */
 export const readPeriod = ({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined =>
   figure === periodFigure && formula === periodFormula ? (JSON.parse(value) as ShownPeriod) : undefined;

@@ -13,15 +13,15 @@ export interface Opening {
   /** The time at which commitments are judged. */
   readonly asOf: Instant;
   readonly currency: Currency;
-  /** Minor units by `balanceKeys`. The income and expenses of earlier times are one sum. */
+  /** The balances in minor units, by group of accounts and by party. All earlier income and expenses are one sum. */
   readonly balances: Readonly<Record<string, number>>;
-  /** The joint actions and accounts that have events before and in the period, as they were before its first one. */
+  /** The states at the period's start, of the joint actions and accounts that have events both before and within it. */
   readonly streams: readonly { readonly stream: StreamId; readonly revision: number; readonly state: JsonValue }[];
   /** What was known of the results of the joint actions that go on in the period. */
   readonly facts: readonly ResultFact[];
-  /** Their commitments that come due or change in the period, by `idOfPart`. */
+  /** The earlier commitments in those joint actions that come due or change in the period, by action and enterprise. */
   readonly obligations: Readonly<Record<string, ReliabilityState>>;
-  /** What counts in the period without any event in it, such as a bill that was paid before it and is due in it. */
+  /** Results that count in the period but have no event in it, such as a bill that is due then and was paid earlier. */
   readonly lines: readonly ResultLine[];
 }
 

@@ -1,4 +1,5 @@
-// Computes the figures of a period from its opening values and its events, by the formulas of the server.
+// Computes the figures of a period by the formulas of the server. It starts from the opening values, which an export
+// has in place of the earlier events, and adds the period's events one by one.
 import { entersResults, type AccountEvent, type OpenAccount } from '@jointly/domain';
 import { FoldInParts, folds, resultLines } from '@jointly/indicators';
 import { addTo, instant, latest, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
@@ -24,23 +25,24 @@ export class PeriodReplay {
     this.obligations = new FoldInParts(folds.reliability, new Map(Object.entries(opening.obligations)));
   }
 
-  /** @throws if the event contradicts the opening values */
+  /** Adds an event, and returns what it means for the figures. @throws if the event contradicts the opening values */
   take(entry: Required<Entry>): Counted {
     this.now = latest(this.now, entry.place.recordedAt);
     for (const { account, minor } of postedLines(this.history.upcast(entry.event)))
       for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
-    const counted = countEvent(entry, this.history);
-    this.results.push(...counted.results);
-    for (const fact of counted.facts) {
+    const countedEvent = countEvent(entry, this.history);
+    this.results.push(...countedEvent.results);
+    for (const fact of countedEvent.facts) {
       if (fact.fact === 'membership') this.memberships.take(fact);
       else this.obligations.take(fact);
     }
-    requireRecordedBills(counted);
-    return counted;
+    requireRecordedBills(countedEvent);
+    return countedEvent;
   }
 
   /** @param asOf the time at which commitments are judged */
   figures(asOf: Instant): PeriodFigures {
+    // If the export ends early, `asOf` is before the server's moment. The opening's later lines then don't count yet.
     const openingLines = this.opening.lines.filter(({ at }) => asOf === this.opening.asOf || at <= asOf);
     const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf)];
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
@@ -48,7 +50,10 @@ export class PeriodReplay {
   }
 }
 
-/** A posting records what is open of each bill after it. So a wrong opening amount shows once the bill is paid. */
+/**
+ * Throws if the replay leaves another amount of a bill open than the event states. A posting lists the open amount of
+ * each affected bill in `standing`. So a wrong amount in the opening values is found when that bill is paid.
+ */
 function requireRecordedBills({ event, after }: Counted): void {
   const { type, data } = event as RecordedEvent<AccountEvent>;
   if (type !== 'ItemPosted') return;

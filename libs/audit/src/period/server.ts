@@ -1,4 +1,6 @@
-// The server's side of a period: opening values from its log, and figures from the read models that its pages show.
+// An export for a period hides the earlier events, and has one extra line instead. This file builds that line on the
+// server. The line has the opening values, which come from the log, and the period's figures, which come from the same
+// read models as the pages. An auditor recomputes the figures from the opening values and the period's events.
 import { balancesOfYear } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
 import { instant, later, latest } from '@jointly/kernel';
@@ -13,8 +15,10 @@ import { groupBalances, periodFigures } from './figures';
 import { periodLine } from './line';
 import { postedLines } from './opening';
 
+/** An answer of a read model, with the number of the last event that it includes. */
 type Dated<Answer> = Answer & { readonly sequence: number };
 
+/** The log and three read models. `upTo` asks for an answer as it was after the event with that number. */
 export interface PeriodSource {
   readonly association: AssociationId;
   readonly log: {
@@ -44,43 +48,54 @@ async function* entriesUpTo(last: number, { association, log }: PeriodSource, pa
   }
 }
 
-/** Reads the log to the end of the period, or as far as both read models have come. */
+/**
+ * Collects the opening values from the log. It reads to the end of the period, but no further than the read models of
+ * indicators and accounts have come. `sequence` and `asOf` of the result say where it stopped.
+ */
 async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause) {
   const indicatorTime = await source.indicators.time();
   const books = await source.accounts.books();
   const carryOver = new CarryOver(start ?? null);
-  const reached = { sequence: 0, asOf: instant(0), currency: '' as Currency };
+  const progress = { sequence: 0, asOf: instant(0), currency: '' as Currency };
   for await (const entry of entriesUpTo(indicatorTime.sequence, source, pause)) {
     const { sequence, place } = entry;
-    if (end && place.recordedAt >= end) return { carryOver, ...reached, asOf: later(end, -1) };
+    if (end && place.recordedAt >= end) return { carryOver, ...progress, asOf: later(end, -1) };
     if (!isShown(entry)) break;
     const isMissingFromBooks = sequence > books.sequence && postedLines(entry.event).length > 0;
     if (isMissingFromBooks) break;
-    if (entry.event.type === 'AssociationFounded') reached.currency = entry.event.data['currency'] as Currency;
+    if (entry.event.type === 'AssociationFounded') progress.currency = entry.event.data['currency'] as Currency;
     carryOver.take(entry);
-    reached.sequence = sequence;
-    reached.asOf = latest(reached.asOf, place.recordedAt);
+    progress.sequence = sequence;
+    progress.asOf = latest(progress.asOf, place.recordedAt);
   }
-  return { carryOver, ...reached };
+  return { carryOver, ...progress };
 }
 
 /** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
 async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause) {
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause);
   const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
-  const { balances: earlier } = carryOver;
-  const opening = { ...times, balances: groupBalances(balancesOfYear(earlier, earlier)), ...carryOver.values(times) };
+  const { balances: balancesBeforePeriod } = carryOver;
+  // `balancesOfYear` merges all income and expenses in its first argument into one account for earlier results.
+  const opening = {
+    ...times,
+    balances: groupBalances(balancesOfYear(balancesBeforePeriod, balancesBeforePeriod)),
+    ...carryOver.values(times),
+  };
   const books = await source.accounts.books({ upTo: sequence });
-  const closing = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
-  const shown = {
-    balances: groupBalances(balancesOfYear(earlier, closing)),
+  const closingBalances = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
+  const shownByServer = {
+    balances: groupBalances(balancesOfYear(balancesBeforePeriod, closingBalances)),
     lines: await source.results.lines({}, { asOf, upTo: sequence }),
     memberships: await source.indicators.memberships(sequence),
   };
-  return { sequence, line: periodLine(source.association, { opening, figures: periodFigures(shown, times) }) };
+  return { sequence, line: periodLine(source.association, { opening, figures: periodFigures(shownByServer, times) }) };
 }
 
-/** The line for an export under a permit. There is none if it names joint actions, or ends before the founding. */
+/**
+ * Returns the line for an export under a permit, in a list. The list is empty if the permit is limited to some joint
+ * actions, or if its period ends before the association was founded.
+ */
 export async function shownPeriod(source: PeriodSource, scope: VisibleScope, pause?: Pause): Promise<ShownFigure[]> {
   if (scope.actions) return [];
   const { sequence, line } = await readPeriodLine(source, scope, pause);

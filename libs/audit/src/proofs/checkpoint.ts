@@ -32,7 +32,7 @@ export const checkpointKey = (logId: string, privateKey: KeyObject): NoteKey => 
   publicKey: createPublicKey(privateKey),
 });
 
-/** A log that is moved to another store gets another id and keeps its key. Only the name of the key changes. */
+/** Renames a key for another id of its log. A log that is moved to another store gets a new id and keeps its key. */
 export const keyUnderId = (logId: string, { publicKey }: NoteKey): NoteKey => ({ name: logName(logId), publicKey });
 
 /** Whether the key, or a checkpoint that was kept, names another id than this one. */
@@ -74,10 +74,13 @@ export function readCheckpoint(note: string, key?: NoteKey): Checkpoint {
   };
 }
 
-/** Another id is shown to the auditor, so it may have no characters that control a terminal. */
+/** Matches a harmless id. An unexpected id is printed for the auditor, so it must not have control characters. */
 const plainId = /^[\w-]{1,64}$/;
 
-/** The signature covers the log's id. So with each checkpoint, the key vouches for the id that the log has now. */
+/**
+ * Throws unless the key signed the note. The note may name another id than the key does, if the log was moved. That is
+ * safe to accept, since the signature covers the id.
+ */
 function requireSignature(note: string, logId: string, key: NoteKey): void {
   if (!hasOtherId(logId, key)) openNote(note, key);
   else if (!plainId.test(logId) || !isSignedBy(note, keyUnderId(logId, key)))
@@ -101,7 +104,7 @@ export interface Kept {
 export const shortCheckpoint = ({ size, root }: Pick<Checkpoint, 'size' | 'root'>): string =>
   `${size} ${Buffer.from(root).toString('base64').slice(0, 32)}`;
 
-/** @throws InvalidCheckpoint, UntrustedNote */
+/** Parses a kept checkpoint, in its short form or as a signed note. @throws InvalidCheckpoint, UntrustedNote */
 export function readKept(text: string, key?: NoteKey): Kept {
   const [, size, root] = /^\s*(\d+)\s+([A-Za-z0-9+/]{32})\s*$/.exec(text) ?? [];
   if (size && root) return { size: Number(size), root };

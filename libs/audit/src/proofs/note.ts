@@ -1,4 +1,5 @@
-// Signed notes, which contain the checkpoints of a log.
+// Signs and verifies notes in the format of https://c2sp.org/signed-note. A note is a text, an empty line, and one line
+// for each signature. A log publishes its checkpoints as such notes.
 import { createHash, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { NamedError, orThrow } from '@jointly/kernel';
 

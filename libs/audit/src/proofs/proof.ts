@@ -1,4 +1,6 @@
-// Proofs that an event is in a log, or that a log has only grown.
+// Makes and checks proofs that an event is in a log, or that a log has only grown. The events are the leaves of a
+// Merkle tree, and a checkpoint signs the root of that tree. A proof lists the roots of a few subtrees, from which the
+// reader computes the signed root again. A `Frontier` is a tree that is built leaf by leaf.
 import {
   consistencySpans,
   emptyFrontier,
@@ -112,28 +114,31 @@ const fromBase64 = (hash: string): Buffer => Buffer.from(hash, 'base64');
 export const provesEvent = (proof: string): boolean => proof.startsWith(inclusionHeader);
 
 /**
- * The event that a proof is about, and the checkpoint that covers it.
+ * Checks the proof of an event, and returns the event with the checkpoint that covers it.
  * @throws InvalidProof, InvalidCheckpoint, UntrustedNote
  */
 export function checkEvent(proof: string, key: NoteKey): { readonly entry: Entry; readonly checkpoint: Checkpoint } {
   const { lines, checkpoint } = splitProof(proof, key);
   // The lines are the header, "extra <the event in base64>", "index <its position from 0>" and the hashes.
-  const [, extra = '', place = '', ...hashes] = lines;
-  const index = /^index (\d+)$/.exec(place)?.[1];
-  if (!extra.startsWith('extra ') || index === undefined)
+  const [, extraLine = '', indexLine = '', ...hashes] = lines;
+  const index = /^index (\d+)$/.exec(indexLine)?.[1];
+  if (!extraLine.startsWith('extra ') || index === undefined)
     throw new InvalidProof('it does not have the format of a proof');
-  const entry = parseLogEntry(Number(index) + 1, fromBase64(extra.slice('extra '.length)).toString());
+  const entry = parseLogEntry(Number(index) + 1, fromBase64(extraLine.slice('extra '.length)).toString());
   const root = provenRoot(entry.leaf, Number(index), checkpoint.size, hashes.map(fromBase64));
   if (!root || !Buffer.from(root).equals(checkpoint.root))
     throw new InvalidProof('the event is not in the tree that was signed');
   return { entry, checkpoint };
 }
 
-/** The later checkpoint, if its log begins with the events of the earlier one. @throws InvalidProof, UntrustedNote */
+/**
+ * Checks that the log still begins with the events of the earlier checkpoint, and returns the proof's later checkpoint.
+ * @throws InvalidProof, UntrustedNote
+ */
 export function checkGrowth(proof: string, earlier: Checkpoint, key: NoteKey): Checkpoint {
   const { lines, checkpoint } = splitProof(proof, key);
-  const [old, ...hashes] = lines;
-  if (old !== `old ${earlier.size}`)
+  const [oldSizeLine, ...hashes] = lines;
+  if (oldSizeLine !== `old ${earlier.size}`)
     throw new InvalidProof('it is about another checkpoint than the one that was kept');
   if (!isConsistent(earlier, checkpoint, hashes.map(fromBase64)))
     throw new InvalidProof('the log no longer begins with the same events: its past was changed');

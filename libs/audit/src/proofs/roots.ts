@@ -1,4 +1,6 @@
-// Compares the events of a log with checkpoints.
+// Builds the hash tree of each association's events, and compares its root with checkpoints. There are two sorts of
+// checkpoints. Those that come with the events locate damage. Those that somebody kept from an earlier day (`Kept`)
+// show whether the past was rewritten.
 import { LogRestored, type AssociationId } from '@jointly/kernel';
 import { emptyFrontier, withLeaf, calculateTreeRoot, type Frontier } from '@jointly/merkle';
 import type { Kept } from './checkpoint';
@@ -24,7 +26,7 @@ export class Roots {
   private readonly unmatched: Set<Kept>;
   /** The sequence number of each association's first event after a restore from a backup. */
   private readonly restored = new Map<AssociationId, number>();
-  /** For each association, the latest checkpoint that somebody kept and that matched. */
+  /** For each association, the number of events in the latest kept checkpoint that matched. */
   readonly confirmed = new Map<AssociationId, number>();
 
   constructor(kept: readonly Kept[]) {
@@ -49,8 +51,8 @@ export class Roots {
   }
 
   /**
-   * The range of events that contains a difference from this checkpoint; undefined if there is none. After the first
-   * changed event, later checkpoints show nothing more.
+   * Compares the tree so far with a checkpoint, and describes the difference if there is one. `from` is the first event
+   * that may be at fault. A different root is reported only once, since all later roots then differ too.
    */
   contradiction({ association, size, root }: Claim): { readonly from: number; readonly says: string } | undefined {
     const tree = this.trees.get(association) ?? emptyFrontier;
@@ -71,20 +73,20 @@ export class Roots {
       .filter(({ size, sequence }) => sequence <= size);
   }
 
-  /** Checkpoints that were kept and do not match: somebody changed the past, removed its end, or shows another log. */
+  /** Returns a message for each kept checkpoint that never matched: the log was changed, cut off, or is another one. */
   unmet(): string[] {
     return [...this.unmatched].map((kept) => {
       const sizes = [...this.trees].filter(([association]) => isAbout(kept, association)).map(([, { size }]) => size);
-      const longest = Math.max(0, ...sizes);
+      const mostEvents = Math.max(0, ...sizes);
       const says =
-        longest < kept.size
-          ? `The checkpoint that was kept has ${kept.size} events, and there are only ${longest} here. The end was cut off, or this is another log.`
+        mostEvents < kept.size
+          ? `The checkpoint that was kept has ${kept.size} events, and there are only ${mostEvents} here. The end was cut off, or this is another log.`
           : `The first ${kept.size} events are not those of the checkpoint that was kept. They were changed since then, or this is another log.`;
       return `${says}${this.restoreNote(kept)}`;
     });
   }
 
-  /** A restore loses events. It is named if it may be the reason why a checkpoint does not match. */
+  /** Returns a sentence about a restore from a backup, if that restore may have lost events of this checkpoint. */
   private restoreNote(kept: Kept): string {
     const restore = [...this.restored].find(
       ([association, restoredAt]) => isAbout(kept, association) && restoredAt <= kept.size,
