@@ -24,7 +24,7 @@ const compression = { level: 1, chunkSize: 65_536 };
 /** tar-stream has streams of its own, which work with those of Node.js but have other types. */
 const asStream = (stream: object): NodeJS.ReadWriteStream => stream as NodeJS.ReadWriteStream;
 
-/** `Readable.toWeb` of Node.js 20 reads thousands of chunks ahead. This reads one. */
+/** Wraps chunks in a web stream that reads one chunk ahead. `Readable.toWeb` of Node.js 20 would read thousands. */
 function toWebStream(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> {
   return new ReadableStream({
     async pull(controller) {
@@ -39,7 +39,7 @@ function toWebStream(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Arr
 export async function* writeArchive(entries: AsyncIterable<Entry>, encrypter: Encrypter): Bytes {
   const tar = pack();
   const gzip = createGzip(compression);
-  // Each fault reaches the reader of `gzip`.
+  // An error in either step destroys `gzip`, and is thrown where `gzip` is read. So neither promise needs to reject.
   const filling = fill(tar, entries).catch((error: unknown) => void gzip.destroy(error as Error));
   const compressing = pipeline(asStream(tar), gzip).catch(() => undefined);
   try {
@@ -68,7 +68,8 @@ export async function readArchive(bytes: Bytes, secret: string, handleFile: File
     const decrypter = new Decrypter();
     decrypter.addIdentity(secret);
     const decoding = pipeline(await decrypter.decrypt(toWebStream(source)), createGunzip(), asStream(tar));
-    // If one of the two fails, the other does too. A full disk must not be taken for a damaged file.
+    // If the decoding or the handler fails, the other one fails too. A fault of the storage is reported first, so that
+    // a full disk is not taken for a damaged file.
     const results = await Promise.allSettled([handleEachFile(tar, handleFile), decoding]);
     const errors = results.filter((result) => result.status === 'rejected').map(({ reason }) => reason as Error);
     const error = errors.find(isStorageFault) ?? errors[0];
@@ -92,7 +93,7 @@ async function handleEachFile(tar: ReturnType<typeof extract>, handleFile: FileH
   }
 }
 
-/** Whether it is a fault of a disk or a bucket. All others come from the content. */
+/** Whether the error comes from a disk or a bucket. All other errors come from the content of the backup. */
 const isStorageFault = (error: Error): boolean => error instanceof NamedError || 'syscall' in error;
 
 function explainError(error: Error): Error {

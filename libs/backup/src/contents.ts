@@ -1,4 +1,5 @@
-// What goes into a backup, in an order that is consistent while the server writes.
+// Collects what goes into a backup: the log, the keys, the sealed bids, the papers and the files for signing in. The
+// server may be writing meanwhile, so they are read in an order that keeps them consistent with each other.
 import { hash } from 'node:crypto';
 import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +37,8 @@ export class Contents {
   }
 
   async *entries(): AsyncIterable<Entry> {
-    // A bid is deleted when it is opened, and the log may be from before that. So bids are read before and after it.
+    // The file of a sealed bid is deleted when the bid is opened, but the copied log may be from before that. New bids
+    // may arrive too. So the bids are read both before and after the log is copied.
     yield* this.bids();
     const masterKey = await copyKeysAround(() => this.copyLog(), this.places, join(this.work, 'keys'));
     yield* this.bids();
@@ -47,7 +49,7 @@ export class Contents {
     yield toEntry('keys/master.key', Buffer.from(`${masterKey.toString('base64url')}\n`));
     yield* this.files('auth', storedFiles(this.places.dataDir));
     yield* this.files('sign-in');
-    // A paper is stored before the event that names it. So those read after the log are all that it needs.
+    // A paper is stored before the event that names it. So papers are read after the log, and none is missed.
     yield* this.files('evidence');
     const keys = openKeys(join(this.work, 'keys'), masterKey);
     const getPaperState = (name: string): PaperState => this.papers.get(name) ?? 'missing';
@@ -67,7 +69,9 @@ export class Contents {
     }
   }
 
-  /** A bid that has changed is written again. The later entry replaces the earlier one when they are unpacked. */
+  /**
+   * Yields the bids that are new or changed since the last call. On unpacking, a later entry replaces an earlier one.
+   */
   private async *bids(): AsyncIterable<Entry> {
     for await (const name of this.shared.names('bids')) {
       const bytes = await this.shared.read(name);

@@ -7,9 +7,11 @@ import { BackupFailed } from './failure';
 import type { InstallationPlaces } from './settings';
 
 /**
- * A key is made before its first event, and destroyed after the event of its erasure. So the log needs the keys as they
- * were before it was copied, and those that were made meanwhile.
- * @returns the master key, wherever the server has it from. With it, the secret alone opens a backup.
+ * Copies the keys to the folder `to`, runs `copyLog`, and then adds the keys that were made meanwhile. A key is made
+ * before its first event, and destroyed after the event of its erasure. So the copied log finds every key that it
+ * needs.
+ * @returns the master key, from the settings or from its file. The backup includes it, so that a restore needs only
+ * the backup's secret.
  */
 export async function copyKeysAround(
   copyLog: () => Promise<void>,
@@ -48,8 +50,8 @@ function findMasterKey({ dataDir, masterKey }: InstallationPlaces, copy: string)
   // After an interrupted change of the master key there are two files, and one of them is valid.
   const files = ['master.key', 'master.key.next'].map((name) => join(from, name)).filter((path) => existsSync(path));
   const texts = masterKey ? [masterKey] : files.map((path) => readFileSync(path, 'utf8'));
-  const valid = texts.map((text) => Buffer.from(text.trim(), 'base64')).find((key) => canOpen(copy, key));
-  if (valid) return valid;
+  const validKey = texts.map((text) => Buffer.from(text.trim(), 'base64')).find((key) => canOpen(copy, key));
+  if (validKey) return validKey;
   const reason = texts.length > 0 ? `The master key does not open ${from}.` : `There is no master key in ${from}.`;
   throw new BackupFailed(`${reason} Run this with the settings of the server, such as JOINTLY_MASTER_KEY.`);
 }

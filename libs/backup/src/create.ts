@@ -15,9 +15,11 @@ import { inWorkFolder } from './work-folder';
 
 /** Says which installation is backed up, and where to. */
 export interface BackupOrder extends BackupSettings, InstallationPlaces {
-  /** A folder or a bucket. Old backups are deleted only if it is `backupTo`. */
+  /** A folder or a bucket. Old backups are deleted only if this is `backupTo`, the place of the daily backups. */
   readonly to: string;
+  /** How many backups are kept. */
   readonly backupKeep: number;
+  /** The version of Jointly. */
   readonly version: string;
 }
 
@@ -37,19 +39,20 @@ interface MadeBackup {
  * Makes a whole backup of an installation with an embedded log. A server may be running.
  * @throws BackupFailed, and the errors of the log, the disk and the store of papers
  */
-export async function createBackup(order: BackupOrder): Promise<MadeBackup> {
-  const { dataDir } = order;
+export async function createBackup(options: BackupOrder): Promise<MadeBackup> {
+  const { dataDir } = options;
   const identity = readLogIdentity(dataDir);
   const lock = await writingTo(dataDir, async () => holdLock(backupFolder(dataDir))).catch((error: unknown) => {
     throw error instanceof LogLocked ? new BackupRuns() : error;
   });
   try {
-    const place = openPlace(order.to, dataDir);
-    const { name, ...backup } = await writeBackup(order, identity, place);
-    const isDaily = order.backupTo !== undefined && openPlace(order.backupTo).shown === place.shown;
-    if (isDaily || !order.backupTo) recordSuccess(order, name, backup);
-    if (!isDaily) return { ...backup, removed: [] };
-    return { ...backup, ...(await removeOldBackups(order, identity, place, name)) };
+    const place = openPlace(options.to, dataDir);
+    const { name, ...backup } = await writeBackup(options, identity, place);
+    // `shown` is a place's path or address. A backup to another place than the daily one does not count as the day's.
+    const isPlaceOfDailyBackups = options.backupTo !== undefined && openPlace(options.backupTo).shown === place.shown;
+    if (isPlaceOfDailyBackups || !options.backupTo) recordSuccess(options, name, backup);
+    if (!isPlaceOfDailyBackups) return { ...backup, removed: [] };
+    return { ...backup, ...(await removeOldBackups(options, identity, place, name)) };
   } finally {
     lock.close();
   }
@@ -61,36 +64,36 @@ function readLogIdentity(dataDir: string): LogIdentity {
   return log.identity;
 }
 
-async function writeBackup(order: BackupOrder, { logId, clock }: LogIdentity, place: Place) {
-  const { version } = order;
-  const settings = Object.keys(process.env).filter((name) => name.startsWith('JOINTLY_') && process.env[name]);
-  const encrypter = encrypterFor(order.backupPublicKey);
+async function writeBackup(options: BackupOrder, { logId, clock }: LogIdentity, place: Place) {
+  const { version } = options;
+  const settingNames = Object.keys(process.env).filter((name) => name.startsWith('JOINTLY_') && process.env[name]);
+  const encrypter = encrypterFor(options.backupPublicKey);
   await place.removeDrafts((name) => isBackupOf(logId, name));
   const time = await waitForUnusedTime(place, logId);
   const name = backupName(time, logId);
-  const work = join(backupFolder(order.dataDir), 'work');
-  const { lastComplete } = readRecord(order.dataDir);
-  const header = { version, createdAt: time.toISOString(), logId, clock, settings, lastComplete };
-  const contents = new Contents(order, work, header);
+  const work = join(backupFolder(options.dataDir), 'work');
+  const { lastComplete } = readRecord(options.dataDir);
+  const header = { version, createdAt: time.toISOString(), logId, clock, settings: settingNames, lastComplete };
+  const contents = new Contents(options, work, header);
   const size = await inWorkFolder(work, () => place.write(name, writeArchive(contents.entries(), encrypter)));
   return { name, path: place.shown + name, size, manifest: contents.manifest, lostPapers: contents.lostPapers };
 }
 
-/** Names count in seconds, and a backup never replaces another. */
+/** Waits until no backup has the current second in its name, so that a backup never replaces another one. */
 async function waitForUnusedTime(place: Place, logId: string): Promise<Date> {
-  const taken = new Set((await place.list()).map(({ name }) => name));
+  const takenNames = new Set((await place.list()).map(({ name }) => name));
   let time = new Date();
-  while (taken.has(backupName(time, logId))) {
+  while (takenNames.has(backupName(time, logId))) {
     await sleep(200);
     time = new Date();
   }
   return time;
 }
 
-function recordSuccess(order: BackupOrder, name: string, backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
+function recordSuccess(options: BackupOrder, name: string, backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
   const missingPapers = backup.lostPapers.length;
-  changeRecord(order.dataDir, {
-    target: hashBackupTarget(order),
+  changeRecord(options.dataDir, {
+    target: hashBackupTarget(options),
     lastGoodAt: backup.manifest.createdAt,
     failure: undefined,
     missingPapers,
@@ -100,19 +103,22 @@ function recordSuccess(order: BackupOrder, name: string, backup: Pick<MadeBackup
 
 /**
  * Deletes all but the newest `backupKeep` backups of this installation. The last backup with all papers stays too,
- * since it may have the only copy of one.
+ * since it may have the only copy of a paper that was lost later.
  */
-async function removeOldBackups(order: BackupOrder, { logId }: LogIdentity, place: Place, newest: string) {
-  const { lastComplete } = readRecord(order.dataDir);
+async function removeOldBackups(options: BackupOrder, { logId }: LogIdentity, place: Place, newestName: string) {
+  const { lastComplete } = readRecord(options.dataDir);
   const removed: string[] = [];
   try {
     const names = (await listStoredBackups(place)).map(({ name }) => name);
     const ownNames = names.filter((name) => isBackupOf(logId, name)).toReversed();
-    // Those with a later date than the newest were made while the clock was ahead.
-    const newestFirst = [...ownNames.filter((name) => name < newest), ...ownNames.filter((name) => name > newest)];
+    // A backup with a later date than the newest one was made while the clock was ahead. It counts as the oldest.
+    const newestFirst = [
+      ...ownNames.filter((name) => name < newestName),
+      ...ownNames.filter((name) => name > newestName),
+    ];
     // The newest backup is not in this list, and counts as one of those that are kept.
-    const expired = newestFirst.slice(order.backupKeep - 1).filter((name) => name !== lastComplete);
-    for (const name of expired) {
+    const expiredNames = newestFirst.slice(options.backupKeep - 1).filter((name) => name !== lastComplete);
+    for (const name of expiredNames) {
       await place.remove(name);
       removed.push(name);
     }

@@ -6,6 +6,7 @@ import { LogRows } from '@jointly/event-store';
 import type { BackupOrder } from './create';
 import { backupState, changeRecord, readRecord, hashBackupTarget, type BackupRecord, type BackupState } from './state';
 
+/** The result of one attempt. `busy` means that another process is making a backup. */
 export type Outcome =
   | { is: 'made'; path: string; size: number; missingPapers: number; whyNotRemoved: string | undefined }
   | { is: 'failed'; cause: string }
@@ -20,17 +21,23 @@ const retryWhenBusyMs = 60_000;
 /** A backup that hangs, as on a lost network disk, must not keep later ones from being made. */
 const longestMs = 12 * 3_600_000;
 
-/** A backup is due if there has been none since the last daily hour, or none with these settings. */
+/**
+ * Whether a backup is due. It is due after a failure, after a change of the settings, or if there has been no good one
+ * since the last daily hour. `target` and `ownTarget` are hashes of the recorded and of the current settings.
+ */
 export function isDue({ lastGoodAt, target, failure }: BackupRecord, ownTarget: string, now: Date): boolean {
   if (failure || !lastGoodAt || target !== ownTarget) return true;
   const day = now.getHours() < dailyHour ? now.getDate() - 1 : now.getDate();
   const lastDailyHour = new Date(now.getFullYear(), now.getMonth(), day, dailyHour);
-  const last = new Date(lastGoodAt);
+  const lastGoodTime = new Date(lastGoodAt);
   // A backup from the future was made while the clock was wrong.
-  return last < lastDailyHour || last > now;
+  return lastGoodTime < lastDailyHour || lastGoodTime > now;
 }
 
-/** Makes the daily backup of a running server, in a process of its own. */
+/**
+ * Makes the daily backup of a running server, in a process of its own. The "record" is a small file in the data
+ * directory, which says when the last backup succeeded or failed.
+ */
 export class DailyBackup {
   private readonly stopping = new AbortController();
   private running: Promise<void> = Promise.resolve();
@@ -70,7 +77,9 @@ export class DailyBackup {
     this.report(outcome);
   }
 
-  /** A pause that is longer than the usual one began while the clock was ahead, so it is ignored. */
+  /**
+   * Whether the pause after the last attempt still lasts. An overlong pause comes from a wrong clock, and is ignored.
+   */
   private isPausing(now: Date): boolean {
     const remainingMs = this.retryAt - now.getTime();
     return remainingMs > 0 && remainingMs <= retryAfterMs;
@@ -78,10 +87,10 @@ export class DailyBackup {
 
   /** Reads the stored record, and adds the unrecorded change. An unrecorded failure is dropped after a good backup. */
   private readCurrentRecord(): BackupRecord {
-    const stored = readRecord(this.order.dataDir);
+    const storedRecord = readRecord(this.order.dataDir);
     const { failure } = this.unrecorded;
-    if (failure && stored.lastGoodAt && stored.lastGoodAt > failure.at) this.unrecorded = {};
-    return { ...stored, ...this.unrecorded };
+    if (failure && storedRecord.lastGoodAt && storedRecord.lastGoodAt > failure.at) this.unrecorded = {};
+    return { ...storedRecord, ...this.unrecorded };
   }
 
   private note(change: BackupRecord): void {
@@ -111,7 +120,10 @@ export class DailyBackup {
   }
 }
 
-/** An empty server makes no backups. After a loss of the data, the newest backup is then still the one to restore. */
+/**
+ * Whether the log has an association. A server without one makes no backups. Otherwise a server that has lost its data
+ * would make an empty backup, and the newest backup would be the wrong one to restore.
+ */
 function hasAssociation(dataDir: string): boolean {
   const log = new LogRows(join(dataDir, 'log'));
   try {
@@ -122,11 +134,11 @@ function hasAssociation(dataDir: string): boolean {
   }
 }
 
-/** The order has secrets, so it is sent as a message and not as an argument. */
+/** Makes a backup in a child process. The options have secrets, so they are sent as a message and not as arguments. */
 function backUpInOwnProcess(order: BackupOrder, signal: AbortSignal): Promise<Outcome> {
   const child = fork(join(__dirname, 'daily.worker.js'), { execArgv: ['--max-old-space-size=256'], signal });
-  const limit = setTimeout(() => child.kill('SIGKILL'), longestMs).unref();
-  child.once('close', () => clearTimeout(limit));
+  const killTimer = setTimeout(() => child.kill('SIGKILL'), longestMs).unref();
+  child.once('close', () => clearTimeout(killTimer));
   return new Promise((resolve) => {
     let outcome: Outcome | undefined;
     child.once('message', (message: Outcome) => (outcome = message));

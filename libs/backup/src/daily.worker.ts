@@ -7,17 +7,17 @@ import { BackupRuns } from './failure';
 // These events end the process through `process.exit`, whose listener removes the work folder.
 for (const ending of ['disconnect', 'SIGTERM', 'SIGINT']) process.once(ending, () => process.exit(1));
 
-async function tryBackup(order: BackupOrder): Promise<Outcome> {
+async function tryBackup(options: BackupOrder): Promise<Outcome> {
   try {
-    const { path, size, lostPapers, whyNotRemoved } = await createBackup(order);
+    const { path, size, lostPapers, whyNotRemoved } = await createBackup(options);
     return { is: 'made', path, size, missingPapers: lostPapers.length, whyNotRemoved };
   } catch (error) {
     return error instanceof BackupRuns ? { is: 'busy' } : { is: 'failed', cause: (error as Error).message };
   }
 }
 
-process.once('message', (order: BackupOrder) => {
-  void tryBackup(order).then((outcome) => process.send?.(outcome, () => process.exit(0)));
+process.once('message', (options: BackupOrder) => {
+  void tryBackup(options).then((outcome) => process.send?.(outcome, () => process.exit(0)));
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {

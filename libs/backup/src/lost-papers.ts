@@ -1,4 +1,6 @@
-// Compares the papers that a log names with those that are there.
+// Finds papers, such as photos and PDFs, that the log names but the store has lost. An event names a paper by its hash
+// and its address (`uri`), which may be encrypted. The address says whether the paper was uploaded or is kept
+// elsewhere.
 import { createHash } from 'node:crypto';
 import { LogRows } from '@jointly/event-store';
 import { isSealed, readLeafBody, type JsonValue, type StoredEvent } from '@jointly/kernel';
@@ -33,23 +35,24 @@ export async function findLostPapers(
   keys: Keys | undefined,
   getPaperState: (name: string) => PaperState | Promise<PaperState>,
 ): Promise<LostPaper[]> {
-  const lost: LostPaper[] = [];
-  const seen = new Set<string>();
+  const lostPapers: LostPaper[] = [];
+  const checkedNames = new Set<string>();
   for (const { event, sequence } of eventsWithPapers(logDirectory))
     for (const { uri, sha256 } of findReferences(event.data)) {
       const name = `evidence/${paperFileName(event.association, sha256)}`;
-      if (seen.has(name)) continue;
+      if (checkedNames.has(name)) continue;
       const address = openAddress(uri, event, keys);
+      // The address of an uploaded paper is its hash behind a prefix. Lists that members signed have their own prefix.
       const isUploaded = address === paperScheme + sha256 || address === listScheme + sha256;
       const isAddressKnown = address !== undefined;
       if (isAddressKnown && !isUploaded) continue;
-      seen.add(name);
+      checkedNames.add(name);
       const state = await getPaperState(name);
       const { type, recordedAt } = event;
       if (state !== 'intact')
-        lost.push({ name, state, event: { type, recordedAt, sequence }, isCertain: isAddressKnown });
+        lostPapers.push({ name, state, event: { type, recordedAt, sequence }, isCertain: isAddressKnown });
     }
-  return lost;
+  return lostPapers;
 }
 
 function* eventsWithPapers(directory: string): Iterable<{ event: StoredEvent; sequence: number }> {

@@ -14,8 +14,8 @@ import { sharedKinds } from './stored-files';
 import { ownFolders, skip, unpack, type BackupToOpen, type OpenedBackup } from './unpack';
 import { inWorkFolder } from './work-folder';
 
-interface RestoreOrder extends InstallationPlaces {
-  /** Sets the data aside that is there, instead of refusing. */
+interface RestoreOptions extends InstallationPlaces {
+  /** If true, an existing installation is moved into a folder. If false, it makes the restore fail. */
   readonly replace: boolean;
   /** Makes the read models of the restored installation, which is in another directory until then. */
   readonly prepare: (directory: string) => Promise<void>;
@@ -26,8 +26,12 @@ interface RestoredBackup extends OpenedBackup {
   readonly setAside: string | undefined;
 }
 
-/** @throws BackupFailed if a restore would be refused, which can be told before the secret is asked for */
-export function requireEmptyPlace({ dataDir, replace }: Pick<RestoreOrder, 'dataDir' | 'replace'>): void {
+/**
+ * Refuses a data directory that holds an installation, unless `replace` is set. A caller can test this before it asks
+ * for the backup's secret.
+ * @throws BackupFailed
+ */
+export function requireEmptyPlace({ dataDir, replace }: Pick<RestoreOptions, 'dataDir' | 'replace'>): void {
   if (replace || !holdsData(dataDir)) return;
   throw new BackupFailed(
     `${dataDir} holds an installation already. Stop its server, and restore with --replace, which keeps that data in a folder.`,
@@ -38,17 +42,17 @@ export function requireEmptyPlace({ dataDir, replace }: Pick<RestoreOrder, 'data
  * Makes an installation of a backup, ready to start. If it fails, the data directory stays as it was.
  * @throws BackupFailed, LogLocked, LogDamaged, BucketRefused
  */
-export async function restoreBackup(backup: BackupToOpen, order: RestoreOrder): Promise<RestoredBackup> {
-  const { dataDir } = order;
+export async function restoreBackup(backup: BackupToOpen, options: RestoreOptions): Promise<RestoredBackup> {
+  const { dataDir } = options;
   const log = join(dataDir, 'log');
   const hadLog = existsSync(log);
   const createdDirectory = await writingTo(dataDir, async () => mkdirSync(dataDir, { recursive: true, mode: 0o700 }));
   // No server starts while the log is locked.
   const lock = await writingTo(dataDir, async () => holdLock(log));
   try {
-    requireEmptyPlace(order);
+    requireEmptyPlace(options);
     const work = join(dataDir, 'restoring');
-    return await inWorkFolder(work, () => restoreThrough(work, backup, order));
+    return await inWorkFolder(work, () => restoreThrough(work, backup, options));
   } catch (error) {
     // Removes the folders that were created above, unless the restored log is in them already.
     if (!hadLog && !existsSync(join(log, 'log.db'))) rmSync(log, { recursive: true });
@@ -60,24 +64,32 @@ export async function restoreBackup(backup: BackupToOpen, order: RestoreOrder): 
 }
 
 /** Builds the installation in the folder `work`, and then moves it into the data directory. */
-async function restoreThrough(work: string, backup: BackupToOpen, order: RestoreOrder): Promise<RestoredBackup> {
-  const { dataDir, papersDir, masterKey } = order;
+async function restoreThrough(work: string, backup: BackupToOpen, options: RestoreOptions): Promise<RestoredBackup> {
+  const { dataDir, papersDir, masterKey } = options;
   const arePapersElsewhere = papersDir !== undefined && resolve(papersDir) !== resolve(dataDir);
   const paperStore = arePapersElsewhere ? await openSharedFiles({ dataDir, papersDir }) : undefined;
-  const opened = await unpack(backup, work, paperStore ? ownFolders : [...ownFolders, ...sharedKinds]);
+  // `ownFolders` are the log and the keys. `sharedKinds` are papers, bids and sign-in files, which may have their own
+  // store.
+  const openedBackup = await unpack(backup, work, paperStore ? ownFolders : [...ownFolders, ...sharedKinds]);
   await beginEpoch(work);
-  // Without this record, the server's first backup could delete the only one that has a lost paper.
-  changeRecord(work, { lastComplete: opened.lostPapers.length > 0 ? opened.manifest.lastComplete : backup.name });
+  // This records the last backup that had all papers. The server never deletes that backup, since it may have the only
+  // copy of a lost paper.
+  changeRecord(work, {
+    lastComplete: openedBackup.lostPapers.length > 0 ? openedBackup.manifest.lastComplete : backup.name,
+  });
   if (masterKey) adoptMasterKey(join(work, 'keys'), Buffer.from(masterKey, 'base64'));
-  await order.prepare(work);
+  await options.prepare(work);
   if (paperStore && papersDir) {
     await writingTo(papersDir, () => addSharedFiles(backup, paperStore.filesOf));
     if (!isBucket(papersDir) && existsSync(papersDir)) for (const kind of sharedKinds) giveToOwner(papersDir, kind);
   }
-  return { ...opened, setAside: putInPlace(work, dataDir) };
+  return { ...openedBackup, setAside: putInPlace(work, dataDir) };
 }
 
-/** Records the restore in the log, so that everything that was lost with later events is noticed. */
+/**
+ * Gives the unpacked log a new epoch, and records the restore in it. The events after the backup are lost. The new
+ * epoch tells everything that remembers a position in the log, such as a read model, that this position is invalid.
+ */
 async function beginEpoch(work: string): Promise<void> {
   const backup = join(work, 'log-of-backup');
   renameSync(join(work, 'log'), backup);
@@ -85,7 +97,10 @@ async function beginEpoch(work: string): Promise<void> {
   rmSync(backup, { recursive: true });
 }
 
-/** The server will use the key in its settings, which may have been changed since the backup. */
+/**
+ * Encrypts the restored keys with the master key from the server's settings, which may have been changed since the
+ * backup. The file with the backup's master key is removed.
+ */
 function adoptMasterKey(directory: string, masterKey: Buffer): void {
   const file = join(directory, 'master.key');
   const fromBackup = Buffer.from(readFileSync(file, 'utf8').trim(), 'base64url');
@@ -94,8 +109,9 @@ function adoptMasterKey(directory: string, masterKey: Buffer): void {
 }
 
 /**
- * Reads the backup a second time, since the local disk may have no room for the papers. Files that are there stay, as
- * they are the same or newer. Only a damaged paper is replaced. After a failure, the added files are removed.
+ * Copies the backup's papers, bids and sign-in files into their own store. It reads the backup a second time, since the
+ * local disk may have no room for these files. A file that the store has already stays, as it is the same or newer.
+ * Only a damaged paper is replaced. After a failure, the added files are removed.
  */
 async function addSharedFiles({ place, name: file, secret }: BackupToOpen, filesOf: FilesOf): Promise<void> {
   const removalsOfAdded = new Map<string, () => Promise<void>>();
@@ -106,10 +122,11 @@ async function addSharedFiles({ place, name: file, secret }: BackupToOpen, files
       const files = filesOf(kind);
       const name = path.slice(kind.length + 1);
       const bytes = await buffer(content);
-      const present = await files.read(name);
-      if (!present) removalsOfAdded.set(path, () => files.remove(name));
+      const existingBytes = await files.read(name);
+      if (!existingBytes) removalsOfAdded.set(path, () => files.remove(name));
       // A bid can be in the backup twice. Its later entry replaces the one that was just added.
-      const mustWrite = removalsOfAdded.has(path) || (present && (await repairsPaper(path, present, bytes)));
+      const mustWrite =
+        removalsOfAdded.has(path) || (existingBytes && (await repairsPaper(path, existingBytes, bytes)));
       if (mustWrite) await files.write(name, bytes);
     });
   } catch (error) {
@@ -122,7 +139,7 @@ async function addSharedFiles({ place, name: file, secret }: BackupToOpen, files
   }
 }
 
-const repairsPaper = async (path: string, present: Buffer, fromBackup: Buffer): Promise<boolean> =>
+const repairsPaper = async (path: string, existingBytes: Buffer, fromBackup: Buffer): Promise<boolean> =>
   isPaper(path) &&
-  (await stateOfPaper(path, [present])) === 'damaged' &&
+  (await stateOfPaper(path, [existingBytes])) === 'damaged' &&
   (await stateOfPaper(path, [fromBackup])) === 'intact';

@@ -7,7 +7,7 @@ export async function newSecret(): Promise<{ readonly secret: string; readonly p
   return { secret, publicKey: await identityToRecipient(secret) };
 }
 
-/** A secret has none of these characters. They are what people read or type instead of the right ones. */
+/** Maps characters that never occur in the body of a secret to the similar ones that people must have meant. */
 const lookalikes: Readonly<Record<string, string>> = { O: '0', I: 'L', '1': 'L', B: '8' };
 
 /** Finds a secret in pasted text, whatever its case, spaces, line breaks, quotes and the words around it. */
@@ -24,7 +24,7 @@ export function extractBackupSecret(text: string): string | undefined {
   return `AGE-SECRET-KEY-1${body.replaceAll(/[OI1B]/g, (character) => lookalikes[character] ?? character)}`;
 }
 
-/** @throws BackupFailed, which never repeats the text */
+/** Finds the secret in pasted text, and checks that it is valid. @throws BackupFailed, which never repeats the text */
 export async function readSecret(text: string): Promise<string> {
   const secret = extractBackupSecret(text);
   if (secret === undefined) throw new BackupFailed(whyNoSecret(text));

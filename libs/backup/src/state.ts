@@ -17,6 +17,7 @@ export interface BackupState {
   readonly cause?: string | undefined;
 }
 
+/** The content of the file last.json, from which the state is computed. */
 export interface BackupRecord {
   /** A hash of the place and the public key. If either is changed, a backup is due at once. */
   readonly target?: string;
@@ -39,7 +40,7 @@ const recordPath = (dataDir: string): string => join(backupFolder(dataDir), 'las
 export const hashBackupTarget = ({ backupTo, backupPublicKey }: BackupSettings): string =>
   hash('sha256', `${backupTo} ${backupPublicKey}`).slice(0, 8);
 
-/** A record that is missing or damaged counts as empty, so that a backup is made. */
+/** Reads the record. A missing or damaged file counts as an empty record, so that a backup is made. */
 export function readRecord(dataDir: string): BackupRecord {
   try {
     return { ...(JSON.parse(readFileSync(recordPath(dataDir), 'utf8')) as BackupRecord) };
@@ -48,7 +49,7 @@ export function readRecord(dataDir: string): BackupRecord {
   }
 }
 
-/** @returns false if the disk did not take the change */
+/** Merges a change into the stored record. @returns false if the file could not be written */
 export function changeRecord(dataDir: string, change: BackupRecord): boolean {
   const draft = `${recordPath(dataDir)}.new`;
   try {
@@ -68,9 +69,9 @@ export function backupState(
   record = readRecord(settings.dataDir),
 ): BackupState {
   const { lastGoodAt, firstDueAt, failure, missingPapers = 0 } = record;
-  // A time in the future comes from a wrong clock, and says nothing of how old the backup is.
-  const age = Math.abs(now.getTime() - Date.parse(lastGoodAt ?? firstDueAt ?? now.toISOString()));
-  const details = { lastGoodAt, missingPapers, isOverdue: Boolean(settings.backupTo) && age > overdueAfterMs };
+  // A time in the future comes from a wrong clock. `Math.abs` keeps such a backup from counting as fresh for long.
+  const ageMs = Math.abs(now.getTime() - Date.parse(lastGoodAt ?? firstDueAt ?? now.toISOString()));
+  const details = { lastGoodAt, missingPapers, isOverdue: Boolean(settings.backupTo) && ageMs > overdueAfterMs };
   if (!settings.backupTo) return { status: 'not set up', ...details };
   if (failure) return { status: 'failed', cause: failure.cause, ...details };
   if (details.isOverdue) return { status: 'overdue', ...details };

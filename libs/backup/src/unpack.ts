@@ -23,7 +23,7 @@ export interface OpenedBackup {
   readonly lostPapers: readonly LostPaper[];
 }
 
-/** The folders without which nothing can be checked. */
+/** The folders that are always in the data directory, and always unpacked. Papers and bids can be stored elsewhere. */
 export const ownFolders = ['log', 'keys', 'auth'];
 
 /**

@@ -11,25 +11,29 @@ const partBytes = 16 * 1_048_576;
 /** The time limit for one part, which is enough at 0.5 Mbit/s. */
 const patienceMs = 300_000;
 
-/** All parts but the last have the same size, as Cloudflare R2 demands. Each is valid until the next one is read. */
+/**
+ * Cuts a stream of bytes into parts. All parts but the last have the same size, as Cloudflare R2 demands. They share
+ * one buffer, so a part is valid only until the next one is read.
+ */
 async function* inParts(bytes: Bytes): AsyncIterable<Buffer> {
   const part = Buffer.alloc(partBytes);
-  let used = 0;
+  let filledBytes = 0;
   for await (const chunk of bytes) {
-    let taken = 0;
-    while (taken < chunk.length) {
-      const piece = chunk.subarray(taken, taken + partBytes - used);
-      part.set(piece, used);
-      taken += piece.length;
-      used = (used + piece.length) % partBytes;
-      if (used === 0) yield part;
+    let copiedBytes = 0;
+    while (copiedBytes < chunk.length) {
+      const piece = chunk.subarray(copiedBytes, copiedBytes + partBytes - filledBytes);
+      part.set(piece, filledBytes);
+      copiedBytes += piece.length;
+      filledBytes = (filledBytes + piece.length) % partBytes;
+      if (filledBytes === 0) yield part;
     }
   }
-  if (used > 0) yield part.subarray(0, used);
+  if (filledBytes > 0) yield part.subarray(0, filledBytes);
 }
 
 /** Backups in a bucket of an S3-compatible store. */
 export class BackupBucket implements Place {
+  /** The address without the key, as messages show it. */
   readonly shown: string;
   private readonly client: BucketClient;
 
@@ -94,7 +98,8 @@ export class BackupBucket implements Place {
       size += body.length;
     }
     const body = Buffer.from(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`);
-    // If the first answer was lost, the second request finds no upload any more.
+    // The client repeats a request whose answer was lost. The upload is then complete already, and the store answers
+    // 404.
     await this.ask('POST', upload, { body, expected: [404] });
     return size;
   }
@@ -104,7 +109,10 @@ export class BackupBucket implements Place {
     return ok ? Number(headers.get('content-length')) : undefined;
   }
 
-  /** Sends a request. The client's errors are replaced, since they speak of papers and not of backups. */
+  /**
+   * Sends a request. The option `expected` lists the error statuses that don't throw. The client's errors are replaced,
+   * since they speak of papers and not of backups.
+   */
   private readonly ask: Ask = (...request) =>
     this.client.ask(...request).catch(() => {
       throw this.failure(this.client.fault);

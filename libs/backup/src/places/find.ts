@@ -13,10 +13,13 @@ export interface FoundBackup {
   readonly name: string;
 }
 
-/** Any scheme counts, so that a mistyped bucket is refused, and its secret does not become the name of a folder. */
+/**
+ * Whether the text is a URL, and so means a bucket. Any scheme counts, so that a mistyped address is refused. Otherwise
+ * its secret would become the name of a folder.
+ */
 const isAddress = (place: string): boolean => /^\w+:\/\//.test(place);
 
-/** @throws BackupFailed, which does not repeat the address, since that has a secret */
+/** Parses the address of a bucket. @throws BackupFailed, which does not repeat the address, since that has a secret */
 function parseBucketAddress(text: string): URL {
   const encoded = withEncodedLogin(text, { hasPath: true });
   const address = URL.canParse(encoded) ? new URL(encoded) : undefined;
@@ -41,10 +44,11 @@ export const openPlace = (place: string, dataDir?: string): Place =>
 export async function findBackup(text: string, backupTo: string | undefined): Promise<FoundBackup> {
   if (/secret.key/i.test(text) && !isAddress(text))
     throw new BackupFailed('Name the backup here. The command asks for the secret.');
-  // `jointly backup list` prints addresses without the key.
-  const isListed = backupTo !== undefined && isAddress(text) && text.startsWith(openPlace(backupTo).shown);
-  if (isAddress(text) && !isListed) return findInBucket(parseBucketAddress(text));
-  // The server's user can't read the working directory if that is root's home.
+  // `jointly backup list` prints addresses without the key (`shown`). Such an address is looked up in `backupTo` below.
+  const isInDailyBucket = backupTo !== undefined && isAddress(text) && text.startsWith(openPlace(backupTo).shown);
+  if (isAddress(text) && !isInDailyBucket) return findInBucket(parseBucketAddress(text));
+  // The server's user can't read the working directory if that is root's home. The error is held back, since the text
+  // may still be the name of a backup in `backupTo`.
   const [statError, file] = attempt(() => statSync(text, { throwIfNoEntry: false }));
   if (file?.isDirectory()) return findNewest(openPlace(text));
   if (file) return { place: openPlace(dirname(text)), name: basename(text) };
@@ -61,8 +65,8 @@ export async function findBackup(text: string, backupTo: string | undefined): Pr
 
 async function findByName(place: Place, text: string): Promise<FoundBackup | undefined> {
   if (text === 'latest') return findNewest(place);
-  const listed = (await place.list()).find(({ name }) => text === name || text === place.shown + name);
-  return listed && { place, name: listed.name };
+  const storedFile = (await place.list()).find(({ name }) => text === name || text === place.shown + name);
+  return storedFile && { place, name: storedFile.name };
 }
 
 async function findInBucket(address: URL): Promise<FoundBackup> {

@@ -28,6 +28,7 @@ export function requireRoom(folder: string, bytes: number): void {
 
 /** Backups in a folder. Each is written as a draft, and renamed when it is whole. */
 export class BackupFolder implements Place {
+  /** The absolute path of the folder, with a slash at its end. Messages show it too. */
   readonly shown: string;
 
   /** @param dataDir the server's data directory, which may be on the same disk */

@@ -4,6 +4,7 @@ import type { BucketClient } from '@jointly/papers';
 import { BackupFailed } from '../failure';
 import type { StoredFile } from './place';
 
+/** Sends a request to the store. The option `expected` lists the error statuses that don't throw. */
 export type Ask = BucketClient['ask'];
 
 /** The parts of the store's answers that are read. */
@@ -27,7 +28,10 @@ export const encodeBucketQuery = (values: Readonly<Record<string, string>>): str
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
     .join('&');
 
-/** The path of the bucket itself, and the folder in it. The bucket's name is in the path or else in the host. */
+/**
+ * Splits an address into the path of the bucket (`root`) and the folder in it (`prefix`). The bucket's name is either
+ * the first part of the path or a part of the host. Only a request to the store can tell which.
+ */
 export async function splitAddress(ask: Ask, { pathname }: URL): Promise<{ root: string; prefix: string }> {
   const [, first = '', ...rest] = pathname.split('/');
   const { status } = await ask('GET', `/${first}?list-type=2&max-keys=1`, { expected: [404] });
