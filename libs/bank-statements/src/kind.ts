@@ -1,4 +1,5 @@
-// A bank's list as a kind of list: a table, messages of mobile money, CAMT, OFX or MT940.
+// Tells the general reader of lists (libs/tables) how to read a bank's list. The list can be a table, messages of
+// mobile money, or a file in CAMT, OFX or MT940. A "meaning" is what a column contains, such as the day or the fee.
 import { join } from 'node:path';
 import { omit, uniqBy } from 'es-toolkit';
 import type { ListKind, ListRow } from '@jointly/tables';
@@ -11,25 +12,33 @@ import { bookingReader } from './table/table';
 
 export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   name: 'bank',
+  // The worker that reads lists loads this declaration from the built file.
   file: join(__dirname, 'kind.js'),
   meanings: bankMeanings,
+  // Several columns can have each of these meanings.
   several: ['text', 'fee', 'refund'],
-  // The cells of each column are checked in `decide`.
+  // A column is taken even if only one word of its heading is known, since `decide` checks its cells.
   takesProposed: bankMeanings,
+  // A table needs a column for one meaning of each group.
   needs: [['day'], ['amount', 'net', 'in', 'out']],
+  // In these columns, a cell that is merged over several rows counts only once.
   countsOnce: ['amount', 'in', 'out', 'net', 'fee', 'refund', 'balance'],
   readsAllSheets: true,
   ownFormat: readOwnFormat,
   reshape: joinSplitTexts,
   decide: decideColumns,
   rowReader: bookingReader,
+  // The list has a closing balance only if each of its tables has one.
   check(lines) {
     const closings = uniqBy(lines, ({ table }) => table).map(({ value }) => value.closing);
     return closings.every((closing) => closing !== undefined) ? pickClosingBalance(closings) : {};
   },
 };
 
-/** The rows of a list, where a fee is a row of its own below its payment. Only the payment has the cells to correct. */
+/**
+ * Turns each fee into a row of its own below its payment. Only the first of these rows keeps `used`, the cells that a
+ * person can correct.
+ */
 export const withFeeRows = (rows: readonly ListRow<Booking>[]): ListRow<BankRow>[] =>
   rows.flatMap<ListRow<BankRow>>((row) => {
     if (!row.value) return row;

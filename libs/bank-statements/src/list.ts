@@ -6,7 +6,10 @@ export type Direction = 'IN' | 'OUT';
 export interface Books {
   readonly currency: string;
   readonly decimals: number;
-  /** Set for a program. It is asked about fees only if the list can mean two things, while a person always is. */
+  /**
+   * Set if a program imports the list. A person is always asked how a list shows its fees. A program is asked only if
+   * the list leaves that unclear.
+   */
   readonly isUnattended?: boolean;
 }
 
@@ -29,7 +32,7 @@ export interface BankRow {
 
 /** A payment with its gross amount. */
 export interface Booking extends BankRow {
-  /** What the provider took for it, and calls that. With a minus, the provider gave it back. */
+  /** The provider's fee, and the list's word for that fee. An amount with a minus is a fee that was given back. */
   readonly fee?: { readonly amount: string; readonly name: string };
   /** The closing balance of its table. */
   readonly closing?: ClosingBalance | undefined;
@@ -51,7 +54,7 @@ export interface BankSummary {
   readonly isOfMessages?: true;
 }
 
-/** The latest of the balances in a file, unless they are of several accounts. */
+/** Picks the latest balance in a file. It picks none if the balances are of several accounts or currencies. */
 export function pickClosingBalance(balances: readonly ClosingBalance[]): BankSummary {
   if (new Set(balances.map(({ account, currency }) => `${account} ${currency}`)).size !== 1) return {};
   return { closing: balances.reduce((latest, balance) => (balance.day >= latest.day ? balance : latest)) };
@@ -69,4 +72,5 @@ export interface UncheckedList extends BankSummary {
   readonly rows: readonly PlacedRow[];
 }
 
+/** The fields of a row that could not be read as a booking. */
 export const noBooking = { day: '', amount: '', direction: 'IN' } as const;

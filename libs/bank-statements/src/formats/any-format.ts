@@ -7,7 +7,10 @@ import { readMessages } from './messages';
 import { readMt940 } from './mt940';
 import { readOfx } from './ofx';
 
-/** Undefined for a text in none of these formats. @throws UnreadableTable */
+/**
+ * Reads the rows and the closing balance of such a list. Returns undefined for a text in none of these formats.
+ * @throws UnreadableTable if the file is incomplete
+ */
 export function readOwnFormat(text: string, books: Books, report: Report) {
   const list = readStandard(text) ?? readMessages(text, books, report);
   if (!list) return undefined;
@@ -26,7 +29,7 @@ function readStandard(text: string): UncheckedList | undefined {
   return /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text) ? readMt940(text) : undefined;
 }
 
-/** A download that broke off lacks bookings, so nothing of it is read. */
+/** Returns the text if it has its closing tag, and throws otherwise. A download that broke off would lack bookings. */
 function requireEnd(end: RegExp, text: string): string {
   if (!end.test(text)) throw new UnreadableTable('INCOMPLETE');
   return text;
@@ -48,11 +51,11 @@ function findObstacle({ isPending, amount, day }: PlacedRow, currency: string): 
 function toCheckedRow(unchecked: PlacedRow, books: Books): ListRow<Booking> {
   const { row, isPending, currency: namedCurrency, ...booking } = unchecked;
   const currency = namedCurrency || books.currency;
-  const placed = { place: `${row}`, cells: [booking.day, booking.text, booking.amount] };
+  const placeAndCells = { place: `${row}`, cells: [booking.day, booking.text, booking.amount] };
   const code = findObstacle(unchecked, currency);
-  if (code) return { ...placed, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values: {} }] };
+  if (code) return { ...placeAndCells, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values: {} }] };
   return {
-    ...placed,
+    ...placeAndCells,
     status: 'TAKEN',
     remarks: [],
     value: { ...booking, ...(currency !== books.currency && { currency }) },

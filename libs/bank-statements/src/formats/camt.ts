@@ -3,8 +3,10 @@ import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedLi
 import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xml';
 
 /**
- * Reads bank statements in the formats CAMT.052, 053 and 054 of ISO 20022, in any version. Each entry is one booking, or
- * several payments booked together.
+ * Reads bank statements in the formats CAMT.052, 053 and 054 of ISO 20022, in any version. Each entry is one booking,
+ * or several payments booked together. The standard abbreviates its names: `Stmt` is a statement, `Rpt` a report,
+ * `Ntry` an entry, `Sts` its status and `TxDtls` the details of one payment. `textAt` reads the first of its paths that
+ * exists.
  */
 export function readCamt(text: string): UncheckedList {
   const file = parsedXml(text);
@@ -18,7 +20,7 @@ export function readCamt(text: string): UncheckedList {
   };
 }
 
-/** CLBD is the code of the closing balance of what is booked. */
+/** Reads the closing balances of a statement. The code CLBD marks the closing balance of the booked entries. */
 const readClosingBalances = (statement: Element): ClosingBalance[] =>
   elementsAt(statement, 'Bal')
     .filter((balance) => textAt(balance, 'Tp/CdOrPrtry/Cd') === 'CLBD')
@@ -29,25 +31,28 @@ const readClosingBalances = (statement: Element): ClosingBalance[] =>
       account: textAt(statement, 'Acct/Id/IBAN', 'Acct/Id/Othr/Id'),
     }));
 
-const details = 'NtryDtls/TxDtls';
+const paymentsPath = 'NtryDtls/TxDtls';
 
 function readEntry(entry: Element): BankRow[] {
-  const payments = elementsAt(entry, details);
+  const payments = elementsAt(entry, paymentsPath);
   const sum = sumBy(payments, (payment) => Number(readAmount(payment)));
   // Payments booked together become a row each, but only if they add up to the booking.
-  const isWhole = payments.length > 1 && Math.abs(sum - Number(textAt(entry, 'Amt'))) < 0.0005;
-  return isWhole ? payments.map((payment) => toRow(entry, [payment], payment)) : [toRow(entry, payments, entry)];
+  const canBeSplit = payments.length > 1 && Math.abs(sum - Number(textAt(entry, 'Amt'))) < 0.0005;
+  return canBeSplit ? payments.map((payment) => toRow(entry, [payment], payment)) : [toRow(entry, payments, entry)];
 }
 
 const readAmount = (payment: Element): string => textAt(payment, 'Amt', 'AmtDtls/TxAmt/Amt');
 
-/** @param source the entry, or the part of it that the row is for */
+/**
+ * Builds the row for a whole entry, or for one of the payments that the entry books together.
+ * @param source the element that has the row's amount and reference: the entry, or that one payment
+ */
 function toRow(entry: Element, payments: readonly Element[], source: Element): BankRow {
   const reference = textAt(
     source,
     'AcctSvcrRef',
     'Refs/AcctSvcrRef',
-    `${details}/Refs/AcctSvcrRef`,
+    `${paymentsPath}/Refs/AcctSvcrRef`,
     'NtryRef',
     'Refs/EndToEndId',
   );
@@ -63,7 +68,7 @@ function toRow(entry: Element, payments: readonly Element[], source: Element): B
 
 const isCredit = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CRDT';
 
-/** The other party, what the payment is for, and what the bank adds. */
+/** Builds the text of a row: the other party, what the payment is for, and what the bank adds. */
 function describeEntry(entry: Element, payments: readonly Element[]): string {
   // The standard's names for the debtor, who paid, and the creditor, who was paid.
   const otherParty = isCredit(entry) ? 'Dbtr' : 'Cdtr';

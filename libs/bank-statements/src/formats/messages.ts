@@ -9,7 +9,7 @@ const balancesAndFees =
 
 const feeWord =
   /\b((transaction )?cost|fees?|charge[ds]?|levy|tax|vat|frais|taxe|commission|comisi[oó]n|costo|makato)\b/i;
-/** The words before a fee, or a tax on it, with no other figure and no balance between. */
+/** Matches a text that ends just before a fee or a tax: a word for it, followed by no figure and no "balance". */
 const beforeFee = new RegExp(`${feeWord.source}(?!\\D*(balance|solde|saldo|salio))\\D{0,20}$`, 'i');
 
 /** A day, as in "2026-01-18", "18/01/26" or "18 January 2026". */
@@ -18,9 +18,9 @@ const dayText =
 /** The transaction numbers of Orange Money contain the day: PP260118.1012.A12345 is of 18 January 2026. */
 const dayInCode = /\b[A-Z]{2}(\d{2})(\d{2})(\d{2})\.\d{4}\./;
 /** A code of capital letters and digits. If it is long enough, it is a transaction number. */
-const code = /(?<![\w*])(?=[\w.]*\d)(?=[\w.]*[A-Z])[A-Z0-9]+(?:\.[A-Z0-9]+)*(?![\w*])/g;
+const codePattern = /(?<![\w*])(?=[\w.]*\d)(?=[\w.]*[A-Z])[A-Z0-9]+(?:\.[A-Z0-9]+)*(?![\w*])/g;
 /** A figure. Digits after an asterisk are left out, since they belong to a masked telephone number. */
-const figure = /(?<![\d*])\d(?:[\d.,\u00a0\u202f ]*\d)?/g;
+const figurePattern = /(?<![\d*])\d(?:[\d.,\u00a0\u202f ]*\d)?/g;
 
 interface Message {
   readonly text: string;
@@ -63,17 +63,23 @@ export function readMessages(text: string, books: Books, report: Report): Unchec
       day,
       amount,
       direction: message.direction,
-      ...describe(message, fee.toFixed(books.decimals)),
+      ...describePayment(message, fee.toFixed(books.decimals)),
     };
   });
   return { rows, isOfMessages: true };
 }
 
-/** The rows of a table can sound like messages, such as "Received from Awa;500 KES". */
+/**
+ * Whether a line looks like the headings of a table. A table has to be ruled out first, because its rows can sound like
+ * messages, such as "Received from Awa;500 KES".
+ */
 const isHeadingRow = (line: string): boolean =>
   !/\d/.test(line) && line.split(/[;,\t]/).length > 2 && /amount|montant|importe|monto|cr[eé]dit|paid in/i.test(line);
 
-/** Empty lines separate messages. So do line breaks, if there are no empty lines or several lines are whole messages. */
+/**
+ * Splits a text into messages at its empty lines. Each line is a message of its own if the text has no empty lines, or
+ * if several lines of a paragraph are whole messages.
+ */
 function splitMessages(text: string, books: Books): string[] {
   const parts = text.split(/\r?\n\s*\n/);
   return parts.flatMap((part) => {
@@ -82,14 +88,17 @@ function splitMessages(text: string, books: Books): string[] {
   });
 }
 
-/** The first amount in the account's currency is that of the payment. Fees and balances come after it. */
+/**
+ * Reads one message. Returns undefined if the text names no direction or no amount. The first amount in the account's
+ * currency is the payment. Fees and balances come after it.
+ */
 function parseMessage(text: string, { currency }: Books): Message | undefined {
   const direction = directionInSentence(text);
-  // A message is short. The limit keeps a long text from taking long.
-  const figures = [...text.slice(0, 1_000).matchAll(figure)];
+  // A message is short. The limit keeps the search in a long text fast.
+  const figures = [...text.slice(0, 1_000).matchAll(figurePattern)];
   const [amount, ...laterAmounts] = figures.filter((match) => isAmountOfMoney(match, text, currency));
   const fees = laterAmounts.filter(({ index }) => beforeFee.test(text.slice(0, index).slice(-60))).map(([fee]) => fee);
-  const day = dayText.exec(text)?.[0] ?? dayInNumber(text);
+  const day = dayText.exec(text)?.[0] ?? readDayInTransactionNumber(text);
   return direction && amount && { text, direction, amount: amount[0], fees, day };
 }
 
@@ -102,13 +111,13 @@ function isAmountOfMoney(match: RegExpExecArray, text: string, currency: string)
   return namesCurrency(wordBefore) || namesCurrency(wordAfter) || /\b(fee|frais):\s*$/i.test(textBefore);
 }
 
-function dayInNumber(text: string): string {
+function readDayInTransactionNumber(text: string): string {
   const [, year, month, day] = dayInCode.exec(text) ?? [];
   return year ? `20${year}-${month}-${day}` : '';
 }
 
-function describe({ text }: Message, fee: string): Pick<PlacedRow, 'text' | 'reference' | 'fee'> {
-  const reference = text.match(code)?.find(({ length }) => length >= 8);
+function describePayment({ text }: Message, fee: string): Pick<PlacedRow, 'text' | 'reference' | 'fee'> {
+  const reference = text.match(codePattern)?.find(({ length }) => length >= 8);
   const content = text.replace(/^dear \S+ /i, '').replace(balancesAndFees, '');
   return { text: content, reference, fee: { amount: fee, name: feeWord.exec(text)?.[0] ?? '' } };
 }

@@ -8,10 +8,11 @@ import {
 } from '../list';
 
 /**
- * Value date, booking date, direction, amount, type, the customer's reference and the bank's reference. The customer's
- * reference may contain single slashes, and two slashes end it.
+ * Matches a booking: its value date, booking date, direction, amount, type, the customer's reference and the bank's
+ * reference. The customer's reference may contain single slashes, and two slashes end it.
  */
-const booking = /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
+const bookingPattern =
+  /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
 
 /** A field such as ":61:2701180118C250,00NTRF", with the number of the line in which it begins. */
 interface Field {
@@ -53,20 +54,23 @@ function splitFields(text: string): Field[] {
   return fields;
 }
 
-/** A hyphen on a line of its own ends a message. Before another booking or a closing balance, it is wrapped text. */
+/**
+ * Cuts a field off where its SWIFT message ends, which is at a hyphen on a line of its own. If a booking or a closing
+ * balance follows the field, the message goes on, so such a hyphen is only a part of the text.
+ */
 function withinMessage(field: string, nextTag = ''): string {
   if (/^6[1-5]/.test(nextTag)) return field;
   const end = field.search(/\n-[ \t]*(?:\n|$)/);
   return end < 0 ? field : field.slice(0, end);
 }
 
-/** The lines below a booking: its supplementary details, and a bank's own field NS, whose lines are numbered. */
+/** Reads the lines below a booking: its further details, and a bank's own field NS without its line numbers. */
 function readFurtherLines(field: string): string {
-  const [details = '', ...numbered] = withinMessage(field).replace(/.*/, '').split('\n:NS:');
-  return `${details} ${numbered.join('\n').replace(/^\d\d/gm, '')}`.replace(/\s+/g, ' ').trim();
+  const [details = '', ...numberedLines] = withinMessage(field).replace(/.*/, '').split('\n:NS:');
+  return `${details} ${numberedLines.join('\n').replace(/^\d\d/gm, '')}`.replace(/\s+/g, ' ').trim();
 }
 
-/** Field 25 names the account. Field 62F is its closing balance, in the same form as the opening balance. */
+/** Reads the closing balances, which are the fields 62F. The field 25 before each one names its account. */
 function readClosingBalances(fields: readonly Field[]): ClosingBalance[] {
   let account = '';
   return fields.flatMap(({ tag, value }) => {
@@ -80,7 +84,7 @@ function readClosingBalances(fields: readonly Field[]): ClosingBalance[] {
 }
 
 function readBooking(field: string, text: string, currency: string | undefined): BankRow | undefined {
-  const match = booking.exec(field);
+  const match = bookingPattern.exec(field);
   if (!match) return undefined;
   const [line, year, month, bookingDay, side, whole, cents, bankReference] = match;
   const day = bookingDay ?? line.slice(2, 6);
@@ -108,14 +112,16 @@ function joinNumberedParts(description: string): string | undefined {
 }
 
 /**
+ * Reads field 86 as plain text.
+ *
  * German banks number the parts of the description: 00 is the type, 20 to 29 and 60 to 63 the purpose, 32 and 33 the
  * other party. A part with the full length of 27 characters continues in the next one. Labels within the text, such as
  * EREF+ before a reference and SVWZ+ before the purpose, are left out.
  */
 function readDescription(field: string): string {
-  const plain = field.replace(/\r?\n/g, '');
-  const unnumbered = plain.startsWith('/') ? plain : field;
-  return (joinNumberedParts(plain) ?? unnumbered)
+  const oneLine = field.replace(/\r?\n/g, '');
+  const textWithoutParts = oneLine.startsWith('/') ? oneLine : field;
+  return (joinNumberedParts(oneLine) ?? textWithoutParts)
     .replace(/\b(EREF|KREF|MREF)\+(NOTPROVIDED|NONREF)?/g, ' ')
     .replace(/\b(SVWZ|CRED|DEBT|ABWA|ABWE)\+/g, ' ')
     .replace(/\s+/g, ' ')

@@ -35,6 +35,6 @@ export interface Known {
   readonly items: readonly OpenItem[];
   readonly parties: readonly KnownParty[];
   readonly payments: readonly Payment[];
-  /** At least those whose references the rows name. */
+  /** It has to contain at least the bills whose payment references appear in the rows. */
   readonly bills: readonly Bill[];
 }

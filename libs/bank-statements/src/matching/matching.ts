@@ -27,15 +27,15 @@ const maxItems = 4;
 export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded: (index: number) => boolean): Match[] {
   const openItems = new OpenItems(known.items);
   const byReference = billMatcher(known.bills, openItems);
-  const byName = nameMatcher(known, openItems);
+  const matchByName = nameMatcher(known, openItems);
   const firstMatches = rows.map((row, index): Match | undefined => {
-    // Only rows in a foreign currency have one. The items are in the currency of the books.
+    // `currency` is set only for a foreign currency. Such a row fits no item, as items are in the books' currency.
     if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
     if (isRecorded(index)) return { certainty: 'ENTERED', itemIds: [] };
-    // A fee has the text of its payment, and is no payment of that party.
+    // A fee has the text of its payment, but the party in that text did not pay or receive it.
     return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : byReference(row);
   });
-  return rows.map((row, index) => firstMatches[index] ?? byName(row));
+  return rows.map((row, index) => firstMatches[index] ?? matchByName(row));
 }
 
 /** The payment references in a row. The bank writes them in the text or in a column of their own. */
@@ -52,19 +52,23 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
   return (row) => {
     const namedBills =
       row.direction === 'IN' ? referencesIn(row).flatMap((reference) => byReference.get(reference) ?? []) : [];
-    const [bill, another] = namedBills;
+    const [bill, secondBill] = namedBills;
     if (!bill) return undefined;
     const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
-    const isSure = !another && Number(row.amount) <= openItems.leftOf(bill.id);
+    const isSure = !secondBill && Number(row.amount) <= openItems.leftOf(bill.id);
     // If the named bills are paid already, the row may be for another open item of these parties.
     const partyItems = openItems.of(partyIds, 'IN');
-    const unpaid = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
-    const mayPaySeveral = !isSure && partyIds.length === 1 && unpaid.length >= namedBills.length;
+    const unpaidNamedItems = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
+    const mayPaySeveral = !isSure && partyIds.length === 1 && unpaidNamedItems.length >= namedBills.length;
     // `addingUpTo` returns the very list that it was given if all of its items add up to the row.
     const isPaidInFull = (items: readonly OpenItem[]) => openItems.addingUpTo(row, items) === items;
-    const paidTogether = mayPaySeveral && [unpaid, partyItems].find(isPaidInFull);
+    const paidTogether = mayPaySeveral && [unpaidNamedItems, partyItems].find(isPaidInFull);
     if (paidTogether) return settleSeveral(paidTogether, openItems);
-    return applySuggestion(row, { isSure, items: unpaid.length > 0 ? unpaid : partyItems, partyIds }, openItems);
+    return applySuggestion(
+      row,
+      { isSure, items: unpaidNamedItems.length > 0 ? unpaidNamedItems : partyItems, partyIds },
+      openItems,
+    );
   };
 }
 
@@ -77,15 +81,16 @@ function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Matc
   const findParties = partyFinderAmong(known);
   return (row) => {
     const partyIds = findParties(row.text);
-    const exact = openItems.settledBy(row);
-    const exactAndNamed = exact.filter(({ partyId }) => partyIds.includes(partyId));
-    const isSure = partyIds.length === 1 && exactAndNamed.length === 1;
-    const mayPaySeveral = partyIds.length === 1 && exactAndNamed.length === 0;
+    const itemsOfSameAmount = openItems.settledBy(row);
+    const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
+    const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;
+    const mayPaySeveral = partyIds.length === 1 && namedItemsOfSameAmount.length === 0;
     const paidTogether = mayPaySeveral && openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
     if (paidTogether) return settleSeveral(paidTogether, openItems);
-    if (exactAndNamed.length > 0) return applySuggestion(row, { isSure, items: exactAndNamed, partyIds }, openItems);
+    if (namedItemsOfSameAmount.length > 0)
+      return applySuggestion(row, { isSure, items: namedItemsOfSameAmount, partyIds }, openItems);
     // The person chooses among the items of the named parties, or else among all items with this amount.
-    const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : exact;
+    const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : itemsOfSameAmount;
     return applySuggestion(row, { isSure, items, partyIds }, openItems);
   };
 }

@@ -7,9 +7,9 @@ import type { BankRow, Direction } from '../list';
 type Paid = Pick<BankRow, 'amount' | 'direction'>;
 
 /** The most items that one payment can name. */
-const mostInPayment = 50;
+const mostItemsInPayment = 50;
 
-/** The most items whose combinations are tried. Among more, some add up to almost any amount. */
+/** The most items whose combinations are tried. With more items, some combination fits almost any amount. */
 const mostItemsCombined = 6;
 
 /** The open items, without the amounts that earlier rows of the list pay. */
@@ -33,34 +33,36 @@ export class OpenItems {
 
   /** The items of these parties that are still open. */
   of(partyIds: readonly string[], direction: Direction): OpenItem[] {
-    const theirs = partyIds.flatMap((id) => this.byParty.get(id) ?? []);
-    return theirs.filter((item) => item.direction === direction && this.leftOf(item.id) > 0);
+    const itemsOfParties = partyIds.flatMap((id) => this.byParty.get(id) ?? []);
+    return itemsOfParties.filter((item) => item.direction === direction && this.leftOf(item.id) > 0);
   }
 
   /**
-   * Two or more of these items whose open amounts add up to the payment: all of them, or else the only such choice.
+   * Finds two or more of these items whose open amounts add up to the payment. If all items do, it returns `items`
+   * itself. Otherwise it returns the only combination that fits, or undefined if none or several fit.
    */
   addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
     const addsUp = (chosen: readonly OpenItem[]): boolean =>
       Math.abs(sumBy(chosen, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
-    if (items.length < 2 || items.length > mostInPayment) return undefined;
+    if (items.length < 2 || items.length > mostItemsInPayment) return undefined;
     if (addsUp(items)) return items;
     if (items.length > mostItemsCombined) return undefined;
     // Each bit of a choice stands for one item.
     const choices = Array.from({ length: 2 ** items.length }, (_, bits) =>
       items.filter((_item, index) => bits & (2 ** index)),
     );
-    const [only, another] = choices.filter(addsUp);
-    return only && only.length > 1 && !another ? only : undefined;
+    const [firstFit, secondFit] = choices.filter(addsUp);
+    return firstFit && firstFit.length > 1 && !secondFit ? firstFit : undefined;
   }
 
+  /** The amount of an item that is still open. */
   leftOf(id: string): number {
     return this.openAmounts.get(id) ?? 0;
   }
 
   /** Subtracts a payment from the open amount of an item. */
   take(id: string, amount: string): void {
-    // Rounded, since binary fractions do not add up.
+    // The result is rounded, since floating-point subtraction is not exact.
     this.openAmounts.set(id, Number((this.leftOf(id) - Number(amount)).toFixed(6)));
   }
 }

@@ -1,4 +1,5 @@
-// Pairs the rows of a bank's list with the entries that record them. The preview and the comparison both use these pairs.
+// Pairs the rows of a bank's list with the entries that record them. The preview and the comparison both use these
+// pairs.
 import { groupBy, sortBy } from 'es-toolkit';
 import { significantWords } from './parties-named';
 
@@ -11,7 +12,7 @@ export interface Movement {
   readonly reference: string;
   /** The parties that a row names, or the party of an entry. The book's own entries have none. */
   readonly partyIds: readonly string[];
-  /** Set for an entry that only a row with its own day and words can stand for. */
+  /** Set for an entry that may be paired only with a row that has the entry's day and the entry's words. */
   readonly isExact?: boolean;
 }
 
@@ -19,8 +20,8 @@ export interface Movement {
 export const daysApart = 7;
 
 /**
- * Transaction numbers have letters and digits. The same number is in the message of a mobile money service and in its
- * monthly list.
+ * Finds the transaction numbers in a reference: words of at least eight characters with both letters and digits. A
+ * mobile money service writes the same number in its message and in its monthly list.
  */
 export const transactionNumbers = (reference: string): string[] =>
   (reference.toUpperCase().match(/[\p{L}\p{N}]+(?:\.[\p{L}\p{N}]+)*/gu) ?? []).filter(
@@ -62,21 +63,30 @@ const fits: readonly Fit[] = [
   (row, line) => !line.isExact && isNoOtherParty(row, line),
 ];
 
-/** The entry of each row that has one. An entry stands for one row only, so two equal rows are two payments. */
-export function findPairs<Line extends Movement>(rows: readonly Movement[], lines: readonly Line[], reach = daysApart) {
+/**
+ * Finds the entry that records each row, if there is one. An entry records only one row, so two equal rows are two
+ * payments. Two ways of pairing are tried, and the one with more pairs wins.
+ * @param maxDaysApart the most days between a row and its entry
+ */
+export function findPairs<Line extends Movement>(
+  rows: readonly Movement[],
+  lines: readonly Line[],
+  maxDaysApart = daysApart,
+) {
   const entries = lines.map(describe);
   const amounts = new Set(lines.map(({ minor }) => minor));
-  // Each row is looked up 150 times, which takes seconds for a long list. Most have an amount that no entry has.
-  const described = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
+  // Rows with an amount that no entry has are dropped first. Each remaining row is looked up as many as 150 times.
+  const describedRows = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
   // The days from a row to its entry, such as -7 to 7.
-  const offsets = Array.from({ length: 2 * reach + 1 }, (_, index) => index - reach);
+  const offsets = Array.from({ length: 2 * maxDaysApart + 1 }, (_, index) => index - maxDaysApart);
   const roundsByDistance = offsets
     .toSorted((left, right) => Math.abs(left) - Math.abs(right))
     .map((offset) => [offset]);
-  const nearestFirst = pairInRounds(described, entries, roundsByDistance);
-  // If equal payments are all typed some days late, the nearest entry is that of the payment before.
-  const inTheirOrder = pairInRounds(described, entries, [offsets]);
-  return inTheirOrder.size > nearestFirst.size ? inTheirOrder : nearestFirst;
+  const pairsByNearestDay = pairInRounds(describedRows, entries, roundsByDistance);
+  // If equal payments were all entered some days late, the entry nearest to a row records the payment before that row.
+  // So the second way gives each row the earliest entry that fits.
+  const pairsByEarliestDay = pairInRounds(describedRows, entries, [offsets]);
+  return pairsByEarliestDay.size > pairsByNearestDay.size ? pairsByEarliestDay : pairsByNearestDay;
 }
 
 /**

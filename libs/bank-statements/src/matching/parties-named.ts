@@ -11,8 +11,9 @@ interface PartyWords {
 }
 
 /**
- * Returns the parties that a text names. One word is enough if no other party has it in its name. Otherwise all words
- * of the name are needed, since twenty names may contain "Press". A number alone names nobody.
+ * Returns a function that finds the ids of the parties that a text names. One word is enough if no other party has it
+ * in its name. Otherwise all words of the name are needed, since twenty names may contain "Press". A number alone names
+ * nobody.
  */
 function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
   const partiesWithWords = parties.map(({ id, name }) => ({
@@ -34,13 +35,13 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
   return (text) => {
     const textWords = new Set(significantWords(text));
     const candidates = new Set([...textWords].flatMap((word) => byWord.get(word)?.map(({ party }) => party) ?? []));
-    const isInFull = ({ words }: PartyWords): boolean => words.every((word) => textWords.has(word));
-    const named = [...candidates].filter(
-      (party) => isInFull(party) || party.words.some((word) => isUnique(word) && textWords.has(word)),
+    const isFullyNamed = ({ words }: PartyWords): boolean => words.every((word) => textWords.has(word));
+    const namedParties = [...candidates].filter(
+      (party) => isFullyNamed(party) || party.words.some((word) => isUnique(word) && textWords.has(word)),
     );
     // A party that is named in full takes precedence over others that share a word with it.
-    const inFull = named.filter(isInFull);
-    return uniq(idsOf(inFull.length > 0 ? inFull : named));
+    const fullyNamedParties = namedParties.filter(isFullyNamed);
+    return uniq(idsOf(fullyNamedParties.length > 0 ? fullyNamedParties : namedParties));
   };
 }
 
@@ -57,7 +58,10 @@ const extractPayer = (text: string): string =>
     .filter((word) => !/\d/.test(word) && !bankWords.has(word))
     .join(' ');
 
-/** Returns the party for which earlier payments by the same payer were entered, so that a person chooses it once. */
+/**
+ * Returns a function that finds the one party for which earlier payments by the same payer were entered. So a person
+ * has to choose the party of a payer only once.
+ */
 function partyFinderByPayer(payments: readonly Payment[]): (text: string) => string | undefined {
   const paymentsByPayer = groupBy(payments, ({ reference }) => extractPayer(reference));
   return (text) => {
@@ -67,13 +71,16 @@ function partyFinderByPayer(payments: readonly Payment[]): (text: string) => str
   };
 }
 
-/** Returns the party that a text stood for before or, without one, those that it names. */
+/**
+ * Returns a function that finds the ids of the parties for a payment's text. If earlier payments of this payer were
+ * entered for one party, it finds that party. Otherwise it finds the parties whose names are in the text.
+ */
 export function partyFinderAmong({ parties, payments }: Known): (text: string) => string[] {
-  const named = partyFinder(parties);
-  const knownPayer = partyFinderByPayer(payments);
+  const findPartiesByName = partyFinder(parties);
+  const findPartyByPayer = partyFinderByPayer(payments);
   return (text) => {
-    const payer = knownPayer(text);
-    return payer ? [payer] : named(text);
+    const partyId = findPartyByPayer(text);
+    return partyId ? [partyId] : findPartiesByName(text);
   };
 }
 

@@ -1,4 +1,5 @@
-// Follows the running balance of a table. Amounts are in minor units.
+// Follows the running balance in a bank's list. The balance shows which way an amount without a sign went, which rows
+// don't add up, and what the account held at the end. Amounts are in minor units.
 import { sumBy } from 'es-toolkit';
 
 export type Sign = 1 | -1;
@@ -6,11 +7,11 @@ export type Sign = 1 | -1;
 /** What a line does to the account. */
 export interface Step {
   readonly day: string | undefined;
-  /** Without a sign. It is 0 for a line that only has a balance, and NaN for one that can't be read. */
+  /** The amount has no sign. It is 0 for a line that only has a balance, and NaN for one that can't be read. */
   readonly amount: number;
   /** Undefined while it is not known whether the money came in. */
   sign: Sign | undefined;
-  /** What the provider takes in addition. */
+  /** The fee that leaves the account in addition to the amount. */
   charged: number;
   /** The balance after it, if the line shows one. */
   readonly balance: number | undefined;
@@ -56,18 +57,18 @@ function splitAtBalances<Line extends Step>(steps: readonly Line[]): Stretch<Lin
 }
 
 /**
- * Finds the steps whose balance follows from no other balance. It need not be the one before, since banks list the
- * payments of one day in any order.
+ * Finds the steps whose balance does not follow from any other balance in the list. That other balance need not be
+ * the previous one, since banks list the payments of one day in any order.
  */
 export function findBreaks<Line extends Step>(steps: readonly Line[]): Line[] {
   // NaN is included, so that a stretch with an unreadable amount is no break.
   const balances = new Set<number | undefined>([NaN, ...steps.map(({ balance }) => balance)]);
   const breaksByOrder = listPossibleOrders(steps).map((ordered) => {
     const stretches = splitAtBalances(ordered);
-    const unconnected = stretches.filter((stretch) => !balances.has(stretch.to - sumChanges(stretch.steps)));
-    // One balance begins the chain, unless the list has an opening balance.
+    const unconnectedStretches = stretches.filter((stretch) => !balances.has(stretch.to - sumChanges(stretch.steps)));
+    // Without an opening balance, the first payment has no balance to follow from. That is no break.
     const lacksOpeningBalance = Boolean(sumChanges(stretches[0]?.steps ?? []));
-    return unconnected.slice(lacksOpeningBalance ? 1 : 0).map(({ lastStep }) => lastStep);
+    return unconnectedStretches.slice(lacksOpeningBalance ? 1 : 0).map(({ lastStep }) => lastStep);
   });
   return breaksByOrder.reduce((fewest, breaks) => (breaks.length < fewest.length ? breaks : fewest));
 }
@@ -80,7 +81,7 @@ export function findSigns(steps: readonly Step[]): Map<Step, Sign> | undefined {
 }
 
 /** The most amounts between two balances whose signs are tried out. More could add up to any change. */
-const amountsTried = 10;
+const mostAmountsTried = 10;
 
 /**
  * Tries all combinations of the missing signs, and returns those on which all fitting combinations agree. If the
@@ -88,25 +89,27 @@ const amountsTried = 10;
  */
 function deduceSigns({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign])[] | undefined {
   if (from === undefined) return [];
-  const unsigned = steps.filter(({ sign }) => !sign);
+  const unsignedSteps = steps.filter(({ sign }) => !sign);
   // `sumChanges` counts an unsigned amount as money in. Each one that went out lowers that by twice its amount.
   const paidOut = (sumChanges(steps) - (to - from)) / 2;
-  if (Number.isNaN(paidOut) || unsigned.length > amountsTried) return [];
+  if (Number.isNaN(paidOut) || unsignedSteps.length > mostAmountsTried) return [];
   // Each bit of a combination says whether the amount with that index went out.
   const isOut = (combination: number, index: number): boolean => (combination & (2 ** index)) > 0;
   const sumPaidOut = (combination: number) =>
-    sumBy(unsigned, ({ amount }, index) => (isOut(combination, index) ? amount : 0));
-  const fitting = [...Array(2 ** unsigned.length).keys()].filter((combination) => sumPaidOut(combination) === paidOut);
+    sumBy(unsignedSteps, ({ amount }, index) => (isOut(combination, index) ? amount : 0));
+  const fitting = [...Array(2 ** unsignedSteps.length).keys()].filter(
+    (combination) => sumPaidOut(combination) === paidOut,
+  );
   if (fitting.length === 0) return undefined;
   const signs: [Step, Sign][] = [];
-  for (const [index, step] of unsigned.entries()) {
+  for (const [index, step] of unsignedSteps.entries()) {
     if (fitting.every((combination) => isOut(combination, index))) signs.push([step, -1]);
     if (fitting.every((combination) => !isOut(combination, index))) signs.push([step, 1]);
   }
   return signs;
 }
 
-/** Finds the balance after the last step, if each balance follows from the one before. Otherwise a person types it. */
+/** Finds the balance after the last step. Returns undefined unless each balance follows from the previous one. */
 export function findLastBalance(steps: readonly Step[]): number | undefined {
   const withBalance = steps.filter(({ balance }) => balance !== undefined);
   // A single balance in a line by itself can be the opening or the closing one.

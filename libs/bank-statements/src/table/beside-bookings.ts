@@ -3,13 +3,13 @@ import { type Cell, wordsOf, writtenDay } from '@jointly/tables';
 import { directionInCell } from './sides';
 
 /** Words for "balance", and what banks write before and behind them. */
-const balance = 'balance|solde|saldo|kontostand';
-const before =
+const balanceWords = 'balance|solde|saldo|kontostand';
+const wordsBefore =
   'opening|closing|beginning|starting|ending|previous|ancien|nouveau|anfangs|end|schluss|alter|neuer|saldo inicial|saldo final';
-const behind =
+const wordsBehind =
   'b f|c f|bf|cf|brought forward|carried forward|forward|crediteur|debiteur|initial|final|precedent|anterior|inicial|acreedor|deudor|contable|en debut de periode|en fin de periode|as of|at|on|au|al|per|vom|le';
 const balanceRow = new RegExp(
-  `^(((${before}) ?)+(ledger )?(${balance})|(${balance})(?= (${behind})\\b))( (${behind}))*\\b`,
+  `^(((${wordsBefore}) ?)+(ledger )?(${balanceWords})|(${balanceWords})(?= (${wordsBehind})\\b))( (${wordsBehind}))*\\b`,
 );
 
 /** Whether a text says that the row is a balance, perhaps with its day. "Solde facture 12" is a payment. */

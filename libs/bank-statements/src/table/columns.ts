@@ -1,4 +1,7 @@
-// Finds out what each column of a bank's list contains. Headings propose, and cells decide.
+// Finds out what each column of a bank's list contains. A heading proposes a meaning, and the cells below confirm it or
+// rule it out. Columns are given by their indexes. `sample.headed(meaning)` lists the columns whose headings propose a
+// meaning, and `sample.whole(meaning)` those of them whose whole heading is known. The meaning `side` is a column that
+// says in words whether money came in or went out.
 import { difference, intersection, maxBy, uniq } from 'es-toolkit';
 import { withDayForNumber, type Columns } from '@jointly/tables';
 import type { Books } from '../list';
@@ -11,7 +14,10 @@ import { dayMeanings, isDay, Sample } from './sample';
 import { directionInCell, directionInSide, findPair } from './sides';
 import { findTextColumns } from './text-columns';
 
-/** If the column of the days or of the amounts is unclear, the result has none or several, and the person is asked. */
+/**
+ * Returns the columns for each meaning. If the column of the days or of the amounts is unclear, that meaning gets no
+ * column or several, and the person is asked.
+ */
 export function decideColumns(table: BankTable, books: Books): Columns<Meaning> {
   const sample = new Sample(table);
   const headedDays = sample.headed(...dayMeanings);
@@ -23,21 +29,26 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
     sample.columnsWith((cell) => isAmount(cell, books.currency)),
     dayColumns,
   );
-  const money = findMoneyColumns(sample, amountColumns, books);
+  const moneyColumns = findMoneyColumns(sample, amountColumns, books);
   const columns = {
-    ...money,
+    ...moneyColumns,
     day: findDayColumns(sample, dayColumns),
-    side: money.in ? [] : findSide(sample, difference(sample.columns, [...dayColumns, ...Object.values(money).flat()])),
+    side: moneyColumns.in
+      ? []
+      : findSide(sample, difference(sample.columns, [...dayColumns, ...Object.values(moneyColumns).flat()])),
     currency: findCurrencyColumn(sample),
     status: findStatus(sample),
   };
   // A bank's own number can look like a day.
   const otherDays = difference(dayColumns, sample.whole('reference'));
-  const used = [...otherDays, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
-  return { ...columns, ...findTextColumns(sample, amountColumns, difference(sample.columns, used)) };
+  const usedColumns = [...otherDays, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
+  return { ...columns, ...findTextColumns(sample, amountColumns, difference(sample.columns, usedColumns)) };
 }
 
-/** A column "State" can have a part of an address, so those with known statuses come first. */
+/**
+ * Finds the columns with the status of a payment. Columns whose cells are known statuses are preferred, since a column
+ * "State" can also hold a part of an address.
+ */
 function findStatus(sample: Sample): number[] {
   const withStatuses = (columns: readonly number[]) => sample.columnsWith((cell) => isStatus(`${cell}`), columns, 0.6);
   const headed = sample.headed('status');
@@ -45,14 +56,14 @@ function findStatus(sample: Sample): number[] {
 }
 
 /**
- * The column that gives the direction of most rows, under any heading. A column "Type" often stands beside the one with
- * DR and CR. If no word is known, two short values such as I and O may still be the directions.
+ * Finds the column that gives the direction of most rows. Its heading is not enough, since a column "Type" often stands
+ * beside the one with DR and CR. If no word is known, two short values such as I and O may still be the directions.
  */
-function findSide(sample: Sample, free: readonly number[]): number[] {
+function findSide(sample: Sample, freeColumns: readonly number[]): number[] {
   const headed = sample.headed('side');
-  const columns = difference(free, sample.headed('other', 'status'));
-  const marked = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, 0.6);
-  const candidates = uniq([...intersection(headed, columns), ...marked]);
+  const columns = difference(freeColumns, sample.headed('other', 'status'));
+  const markedColumns = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, 0.6);
+  const candidates = uniq([...intersection(headed, columns), ...markedColumns]);
   const readDirections = (column: number) => sample.lines.flatMap((line) => directionInSide(line.text(column)) ?? []);
   // A column with both directions says more than one with the same word in each row.
   const score = (column: number) => new Set(readDirections(column)).size * 1_000 + readDirections(column).length;
@@ -65,7 +76,10 @@ function findSide(sample: Sample, free: readonly number[]): number[] {
   return side === undefined ? [] : [side];
 }
 
-/** Below an unknown heading, every row has to name its currency. Else it is that of an original amount. */
+/**
+ * Finds the column with the currency of each payment. A column with an unknown heading counts only if every row has a
+ * currency code in it. A column with gaps names the original currency of foreign payments.
+ */
 function findCurrencyColumn(sample: Sample): number[] {
   const isCode = (text: string) => findCurrency(text) === text;
   const withCodes = [...sample.headed('valueDay'), ...sample.unknown].filter(

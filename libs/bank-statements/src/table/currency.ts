@@ -16,7 +16,7 @@ const signs: Readonly<Record<string, string>> = {
 export const findCurrency = (text: string): string | undefined =>
   text.match(/\b[A-Z]{3}\b/g)?.find((code) => codes.has(code)) ?? signs[/\p{Sc}/u.exec(text)?.[0] ?? ''];
 
-/** In a title, only a code beside a word for "currency" counts. */
+/** Finds the currency in the title of a list. Only a code that follows a word for "currency" counts. */
 export const findCurrencyInTitle = (title: string): string | undefined =>
   findCurrency(/(?:currency|devise|moneda|monnaie|w[äa]hrung)[\s:]*([A-Z]{3})\b/i.exec(title)?.[1] ?? '');
 

@@ -1,5 +1,6 @@
 // Finds out whether each payment came in or went out. A list shows that by its columns, by a minus, by a mark such as
 // "DR" and "CR", or only by its running balance. A "signed" list is one that writes a minus before money out.
+// A payment's `sign` is 1 for money in and -1 for money out. Its `doubts` are shown to the person to check.
 import { sortBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Direction } from '../list';
@@ -11,7 +12,10 @@ import { directionInSide, findPair } from './sides';
 const signs = { IN: 1, OUT: -1 } as const;
 export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
 
-/** Sets the signs that the lines themselves show. @returns whether the list writes a minus before money out */
+/**
+ * Sets the signs that the lines themselves show.
+ * @returns whether the list is signed. A list with separate columns for money in and out counts as signed.
+ */
 export function setWrittenSigns(payments: readonly Payment[], table: BankTable): boolean {
   if (table.columns.in ?? table.columns.out) return setSignsByColumn(payments);
   const readSide = sideReader(payments, table);
@@ -35,13 +39,13 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   return isSigned;
 }
 
-/** For a table with one column for money in and one for money out. */
+/** Sets the signs in a table with one column for money in and one for money out. */
 function setSignsByColumn(payments: readonly Payment[]): true {
-  const hasPlainOut = payments.some(({ written }) => written.column === 'out' && written.minor > 0);
+  const hasMoneyOutWithoutMinus = payments.some(({ written }) => written.column === 'out' && written.minor > 0);
   for (const payment of payments) {
     const { column, mark } = payment.written;
     // A minus means that a payment was taken back, unless the bank writes one before all money out.
-    const isTakenBack = hasMinus(payment) && (column === 'in' || hasPlainOut);
+    const isTakenBack = hasMinus(payment) && (column === 'in' || hasMoneyOutWithoutMinus);
     // "4.50Dr" went out, whichever column it is in.
     const isMarked = mark && /\p{L}/u.test(payment.line.text(column));
     const cameIn = column === 'in' ? !isTakenBack : isTakenBack;
@@ -53,15 +57,19 @@ function setSignsByColumn(payments: readonly Payment[]): true {
 
 const mostMarks = 6;
 
-/** If nothing else shows the directions, the person says which unknown mark stands for money in, and which for money out. */
+/**
+ * Returns a function that reads the direction from a cell of the column `side`. If the column has unknown marks and
+ * nothing else shows the directions, the person is asked which mark stands for money in, and which for money out.
+ * `report.require` returns the answer, and throws while there is none.
+ */
 function sideReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
   const texts = payments.map(({ line }) => line.text('side').slice(0, 30).trim());
-  const pair = findPair(texts);
+  const twoUsualMarks = findPair(texts);
   const distinctMarks = sortByFrequency(texts.filter(Boolean));
-  const isChosen =
+  const isSideChosenByPerson =
     [...table.chosen.values()].includes('side') && distinctMarks.length > 1 && distinctMarks.length <= mostMarks;
-  const usual = pair.length === 0 && isChosen ? distinctMarks : pair;
-  if (usual.every(directionInSide) || payments.some(hasMinus) || table.columns.balance) return directionInSide;
+  const usualMarks = twoUsualMarks.length === 0 && isSideChosenByPerson ? distinctMarks : twoUsualMarks;
+  if (usualMarks.every(directionInSide) || payments.some(hasMinus) || table.columns.balance) return directionInSide;
   const marks = distinctMarks.slice(0, mostMarks);
   const moneyIn = table.report.require('MONEY_IN', [...marks, 'BOTH'], { text: marks.join(', ') });
   if (moneyIn === 'BOTH') return () => 'IN';
@@ -78,23 +86,27 @@ const sortByFrequency = (texts: readonly string[]): string[] =>
   sortBy([...groupBy(texts, (text) => text)], [([, { length }]) => -length]).map(([text]) => text);
 
 /**
- * Sets the other signs, as far as anything shows them. The running balances decide first. In a list with minus signs, all
- * other money came in. @param entries the lines of one currency
+ * Sets the signs that are still missing, as far as anything shows them. The running balances decide first. In a signed
+ * list, the remaining amounts came in, unless the balances show that an amount without a minus went out.
+ * @param entries the lines of one currency
  */
 export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): void {
   const payments = entries.filter(isPayment);
   const signsByBalance = isSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
   const showsMoneyOut = [...(signsByBalance?.values() ?? [])].includes(-1);
-  const usual: Sign | undefined = isSigned && !showsMoneyOut ? 1 : undefined;
+  const defaultSign: Sign | undefined = isSigned && !showsMoneyOut ? 1 : undefined;
   for (const payment of payments.filter(({ sign }) => !sign)) {
-    payment.sign = signsByBalance?.get(payment) ?? usual;
+    payment.sign = signsByBalance?.get(payment) ?? defaultSign;
     // The balance contradicts a list that writes a minus before other money out.
     if (isSigned && payment.sign === -1) payment.doubts.push('DIRECTION');
   }
   if (signsByBalance) guessSignBeforeFirstBalance(payments);
 }
 
-/** Nothing shows the direction of a row before the first balance. It probably came in if all other payments did. */
+/**
+ * Guesses that the only payment without a sign came in, if all other payments did. This is for the first row, which has
+ * no balance before it that could show its direction.
+ */
 function guessSignBeforeFirstBalance(payments: readonly Payment[]): void {
   const [payment, another] = payments.filter(({ sign }) => sign !== 1);
   if (!payment || payment.sign || another || !payment.line.table.columns.balance) return;

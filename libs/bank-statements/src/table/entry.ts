@@ -6,6 +6,7 @@ import type { BankLine } from './meanings';
 export interface Entry extends Step {
   readonly line: BankLine;
   readonly currency: string;
+  /** The payment as the line states it, or the `remark` that says why the line is no payment. */
   readonly written: Written | NoPayment;
   /** The codes of what the person should check. */
   readonly doubts: ('DIRECTION' | 'FEE' | 'FEE_TWICE' | 'BALANCE')[];

@@ -1,4 +1,8 @@
-// Asks how a payment service shows its fees. The running balance may object to an answer, and never changes an amount.
+// Asks the person how a payment service shows its fees, and sets them. A receipt of 100 with a fee of 2 can mean that
+// the payer paid 100 and the account rose by 98, or that the payer paid 102 and the account rose by 100. The running
+// balance can only raise a doubt about the answer. It never changes an amount.
+//
+// A payment's `fee` is the fee in minor units. Its `charged` is what leaves the account in addition to its amount.
 import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Books } from '../list';
@@ -17,28 +21,35 @@ type FeeReading = (typeof readings)[number];
 export const calculateSignedGross = ({ amount, sign = 1, fee, charged }: Entry): number =>
   amount * sign + fee - charged;
 
-/** Sets the fees of a table as the person says. @param entriesByCurrency its lines, by their currency */
+/**
+ * Sets the fees of a table by the person's answer. `report.require` returns that answer, or else the proposed one, and
+ * throws if there is neither.
+ * @param entriesByCurrency the lines of the table, grouped by their currency
+ */
 export function setFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
   const payments = entriesByCurrency.flat().filter(isPayment);
   readFees(payments);
-  const withFee = payments.filter(({ fee }) => fee !== 0);
-  const example = withFee.find(({ sign }) => sign !== -1) ?? withFee[0];
+  const paymentsWithFee = payments.filter(({ fee }) => fee !== 0);
+  const example = paymentsWithFee.find(({ sign }) => sign !== -1) ?? paymentsWithFee[0];
   if (!example) return;
-  const repeated = findRepeated(payments);
-  const stated = readingByHeadings(withFee);
-  const isClear = books.isUnattended && repeated.size === 0 && showsFeesLeaving(entriesByCurrency);
-  const proposed = stated ?? (isClear ? 'BESIDE_AMOUNT' : undefined);
-  const reading = table.report.require('FEES', readings, describe(example, books), proposed);
-  for (const payment of withFee) {
-    const isRepeated = reading !== 'OWN_ROW' && repeated.has(payment) && payment.written.net === undefined;
-    if (isRepeated) payment.doubts.push('FEE_TWICE');
-    if (stated && reading !== stated) payment.doubts.push('FEE');
+  const paymentsWithFeeRow = findPaymentsWithFeeRow(payments);
+  const impliedReading = readingByHeadings(paymentsWithFee);
+  const isClear = books.isUnattended && paymentsWithFeeRow.size === 0 && showsFeesLeaving(entriesByCurrency);
+  const proposedReading = impliedReading ?? (isClear ? 'BESIDE_AMOUNT' : undefined);
+  const reading = table.report.require('FEES', readings, describeExample(example, books), proposedReading);
+  for (const payment of paymentsWithFee) {
+    const mayCountTwice = reading !== 'OWN_ROW' && paymentsWithFeeRow.has(payment) && payment.written.net === undefined;
+    if (mayCountTwice) payment.doubts.push('FEE_TWICE');
+    if (impliedReading && reading !== impliedReading) payment.doubts.push('FEE');
     if (reading === 'OWN_ROW') payment.fee = 0;
     payment.charged = reading === 'BESIDE_AMOUNT' ? payment.fee : 0;
   }
 }
 
-/** Some lists write a minus before each fee. A fee with the rarer sign was given back, unless the net amount says otherwise. */
+/**
+ * Sets each payment's `fee`: above zero if it was taken, and below zero if it was given back. Some lists write a minus
+ * before each fee. So a fee with the rarer sign was given back, unless the net amount says otherwise.
+ */
 function readFees(payments: readonly Payment[]): void {
   const signs = payments.map(({ written }) => Math.sign(written.fee));
   const usualSign = signs.filter((sign) => sign > 0).length > signs.filter((sign) => sign < 0).length ? 1 : -1;
@@ -46,16 +57,19 @@ function readFees(payments: readonly Payment[]): void {
     const { fee, net } = payment.written;
     const gross = payment.amount * (payment.sign ?? 1);
     const explainsNet = (signedFee: number) => net !== undefined && Math.abs(gross - signedFee) === Math.abs(net);
-    const byNet = [fee * usualSign, -fee * usualSign].find(explainsNet);
-    payment.fee = byNet ?? fee * usualSign;
-    if (byNet === undefined && (net !== undefined || payment.fee < 0)) payment.doubts.push('FEE');
+    const feeByNetAmount = [fee * usualSign, -fee * usualSign].find(explainsNet);
+    payment.fee = feeByNetAmount ?? fee * usualSign;
+    if (feeByNetAmount === undefined && (net !== undefined || payment.fee < 0)) payment.doubts.push('FEE');
   }
 }
 
-/** A column of net amounts says what the amounts are, by itself or beside them. */
-function readingByHeadings(withFee: readonly Payment[]): FeeReading | undefined {
-  if (withFee.every(({ written }) => written.column === 'net')) return 'IN_AMOUNT';
-  return withFee.every(({ written }) => written.net !== undefined) ? 'BESIDE_AMOUNT' : undefined;
+/**
+ * Finds the reading that a column of net amounts implies. If the table has only net amounts, they contain the fees. If
+ * it has net amounts beside other amounts, those others are the amounts before fees.
+ */
+function readingByHeadings(paymentsWithFee: readonly Payment[]): FeeReading | undefined {
+  if (paymentsWithFee.every(({ written }) => written.column === 'net')) return 'IN_AMOUNT';
+  return paymentsWithFee.every(({ written }) => written.net !== undefined) ? 'BESIDE_AMOUNT' : undefined;
 }
 
 /**
@@ -71,19 +85,22 @@ function showsFeesLeaving(entriesByCurrency: readonly (readonly Entry[])[]): boo
   return countMisfits(({ fee }) => fee) === 0 && countMisfits(() => 0) > 0;
 }
 
-/** The payments whose fee may be a row too: one has just this amount, or that of all fees of the day or of the list. */
-function findRepeated(payments: readonly Payment[]): Set<Payment> {
-  const withFee = payments.filter(({ fee }) => fee > 0);
+/**
+ * Finds the payments whose fee may also be listed as a row of its own. That is so if an outgoing row equals the fee, or
+ * the sum of the day's fees, or the sum of all fees in the list.
+ */
+function findPaymentsWithFeeRow(payments: readonly Payment[]): Set<Payment> {
+  const paymentsWithFee = payments.filter(({ fee }) => fee > 0);
   const possibleFeeRows = payments.filter(({ sign, fee }) => sign !== 1 && fee === 0);
-  const paidOut = new Set(possibleFeeRows.map(({ amount }) => amount));
-  const singly = withFee.map((payment) => [payment]);
-  const byDay = groupBy(withFee, ({ written }) => written.day).values();
-  const groups = [...singly, ...byDay, withFee];
-  return new Set(groups.filter((group) => paidOut.has(sumBy(group, ({ fee }) => fee))).flat());
+  const outgoingAmounts = new Set(possibleFeeRows.map(({ amount }) => amount));
+  const singlePayments = paymentsWithFee.map((payment) => [payment]);
+  const byDay = groupBy(paymentsWithFee, ({ written }) => written.day).values();
+  const groups = [...singlePayments, ...byDay, paymentsWithFee];
+  return new Set(groups.filter((group) => outgoingAmounts.has(sumBy(group, ({ fee }) => fee))).flat());
 }
 
-/** The example of the question. `gross` is what the payment would be if its fee were in the amount. */
-function describe(payment: Payment, { decimals }: Books) {
+/** Builds the example that the question shows. `gross` is what the payment would be if its fee were in the amount. */
+function describeExample(payment: Payment, { decimals }: Books) {
   const { line, amount, fee, text } = payment;
   const write = (minor: number) => (Math.abs(minor) / 10 ** decimals).toFixed(decimals);
   return {

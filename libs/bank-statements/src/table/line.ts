@@ -47,12 +47,14 @@ export interface NoPayment {
     | 'NOT_COMPLETED'
     | 'NO_PAYMENT'
     | 'MORE_TEXT';
+  /** The cell that the remark is about, by the meaning or the index of its column. */
   readonly at?: Meaning | number | undefined;
 }
 
 export const joinTextCells = (line: BankLine): string =>
   (line.table.columns.text ?? []).flatMap((column) => line.text(column) || []).join(' ');
 
+/** Reads the payment in a line, or says why the line has none. */
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
   const day = format.readDay(line.cell('day'));
   const text = joinTextCells(line);
@@ -81,7 +83,10 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
 
 const mostStatuses = 6;
 
-/** Each unknown status is asked about once. A column with many different or long texts has no statuses. */
+/**
+ * Asks the person whether payments with an unknown status were booked, and returns the answer if there is one. Nothing
+ * is asked about a long text, or after six different texts, since such a column holds no statuses.
+ */
 function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
   const code = `STATUS:${text}`;
   const otherQuestions = report.questions.filter(
@@ -91,24 +96,27 @@ function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
   return report.ask(code, ['BOOKED', 'NOT_BOOKED'], { row: place, text });
 }
 
-/** A line has one amount that is not zero, perhaps with fees and the amount after them. */
+/**
+ * Reads the amount of a line, its fees, and its net amount after fees. It returns a remark if a cell is unreadable, if
+ * two columns have an amount, or if a fee is in another currency.
+ */
 function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> | NoPayment {
   const { columns } = line.table;
   const read = memoize((at: Meaning | number) => readAmount(line.cell(at), format));
   const grossColumns = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
   const feeColumns = columns.fee ?? [];
-  const unreadable = [...grossColumns, 'net' as const, ...feeColumns].find((at) => !read(at));
-  if (unreadable !== undefined) return { remark: 'NO_AMOUNT', at: unreadable };
+  const unreadableColumn = [...grossColumns, 'net' as const, ...feeColumns].find((at) => !read(at));
+  if (unreadableColumn !== undefined) return { remark: 'NO_AMOUNT', at: unreadableColumn };
   const requireAmount = (at: Meaning | number) => orThrow(read(at), 'an amount that was found readable');
 
-  const [filledColumn, another] = grossColumns.filter((meaning) => requireAmount(meaning).minor !== 0);
-  if (another) return { remark: 'NO_AMOUNT', at: another };
+  const [filledColumn, secondFilledColumn] = grossColumns.filter((meaning) => requireAmount(meaning).minor !== 0);
+  if (secondFilledColumn) return { remark: 'NO_AMOUNT', at: secondFilledColumn };
   const column = filledColumn ?? grossColumns[0] ?? 'net';
   const amount = requireAmount(column);
-  const foreignFee = feeColumns.find((at) =>
+  const foreignFeeColumn = feeColumns.find((at) =>
     isOtherCurrency(requireAmount(at), amount.currency ?? findLineCurrency(line, format)),
   );
-  if (foreignFee !== undefined) return { remark: 'NO_AMOUNT', at: foreignFee };
+  if (foreignFeeColumn !== undefined) return { remark: 'NO_AMOUNT', at: foreignFeeColumn };
   const net = column === 'net' || isBlank(line.cell('net')) ? undefined : requireAmount('net').minor;
   return { ...amount, column, net, fee: sumBy(feeColumns, (at) => requireAmount(at).minor) };
 }
@@ -120,7 +128,7 @@ const isOtherCurrency = (fee: Amount, currency: string): boolean =>
 export const findLineCurrency = (line: BankLine, format: TableFormat): string =>
   findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
 
-/** An empty cell is zero. Undefined if the cell has something else than an amount. */
+/** Reads the amount in a cell. An empty cell is zero. Undefined if the cell has something else than an amount. */
 function readAmount(cell: Cell, { readFigure, books, isInMinorUnits }: TableFormat): Amount | undefined {
   const decimals = isInMinorUnits ? 0 : books.decimals;
   const figure = readFigure(isBlank(cell) ? 0 : cell);
@@ -139,7 +147,7 @@ function readCurrency(words: string, { currency }: Books): string | undefined {
   return namesMeasure(words, { currency }) ? currency : (findCurrency(words) ?? 'UNKNOWN');
 }
 
-/** In minor units. "120.00 DR" is an overdraft. */
+/** Reads the running balance of a line in minor units, if it shows one. "120.00 DR" is an overdraft. */
 export function readBalance(line: BankLine, format: TableFormat): number | undefined {
   const amount = isBlank(line.cell('balance')) ? undefined : readAmount(line.cell('balance'), format);
   return amount?.mark === 'OUT' ? -Math.abs(amount.minor) : amount?.minor;

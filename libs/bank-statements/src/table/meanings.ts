@@ -2,7 +2,7 @@ import type { ListLine, ListTable } from '@jointly/tables';
 
 /**
  * What a person can say that a column contains. `side` is the direction in words, and `net` the amount after fees.
- * `refund` is what was paid back later. The list does not say when, so it is named with its row and not entered.
+ * `refund` is what was paid back later. The list does not say when, so a refund is not entered. Its row gets a remark.
  */
 export const bankMeanings = [
   'day',

@@ -1,5 +1,6 @@
 // Finds the columns with the amounts, the fees and the running balance. Columns are given by their indexes. A column is
-// "headed" with a meaning if its heading or the person proposes that meaning.
+// "headed" with a meaning if its heading or the person proposes that meaning. `sample.whole` lists the headed columns
+// whose whole heading is known, and `sample.unknown` the columns whose heading says nothing.
 import { orThrow } from '@jointly/kernel';
 import { difference, intersection, union } from 'es-toolkit';
 import { namesMeasure, withPlainDigits, writtenFigure, type Cell } from '@jointly/tables';
@@ -11,7 +12,7 @@ import { directionInCell } from './sides';
 
 type MoneyColumns = Partial<Record<Meaning, number[]>>;
 
-/** A figure with nothing beside it but a currency or "CR". So "MEMBER 12" is not an amount. */
+/** Whether a cell is a figure with nothing beside it but a currency or "CR". So "MEMBER 12" is not an amount. */
 export function isAmount(cell: Cell, currency: string): boolean {
   if (typeof cell === 'number') return true;
   // Only the number of a transaction or an account is that long.
@@ -22,37 +23,41 @@ export function isAmount(cell: Cell, currency: string): boolean {
 
 const isFilled = (line: BankLine, column: number): boolean => /[1-9]/.test(withPlainDigits(line.text(column)));
 
-/** Amounts have decimals or a currency. Account numbers have neither. */
+/** Whether a column has a figure with decimals or a currency. A column of account numbers has neither. */
 const hasMoney = ({ lines }: Sample, column: number): boolean =>
   lines.some((line) => isFilled(line, column) && /[.,]\d{1,3}\D*$|\p{Sc}|\b[A-Z]{3}\b/u.test(line.text(column)));
 
-/** @param amounts the columns whose cells are amounts */
+/**
+ * Finds the columns for each meaning of money. `unexplained` lists the other columns of amounts, which are not used.
+ * @param amounts the columns whose cells are amounts
+ */
 export function findMoneyColumns(
   sample: Sample,
   amounts: readonly number[],
   { currency, decimals }: Books,
 ): MoneyColumns {
-  const unknown = intersection(sample.unknown, amounts);
+  const unknownColumns = intersection(sample.unknown, amounts);
   const payments = findPayments(sample, amounts);
   const paymentColumns = Object.values(payments).flat();
   const balance = findBalance(
     sample,
     headedAmong(sample, amounts, 'balance'),
-    difference(unknown, paymentColumns),
+    difference(unknownColumns, paymentColumns),
     paymentColumns,
   );
-  // A fee that can't be read is named with its row. Only a rate or a code is no fee.
+  // A column headed as a fee is kept even if its cells are unreadable, so that the person is told of those rows. It is
+  // dropped if it holds percentages or codes.
   const rates = sample.columnsWith((cell) => `${cell}`.includes('%'));
   const codes = sample.columnsWith((cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency), sample.columns, 1);
-  const named = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
-  const fee = difference(named, [...paymentColumns, ...rates, ...codes]);
+  const headedFeeColumns = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
+  const fee = difference(headedFeeColumns, [...paymentColumns, ...rates, ...codes]);
   const refund = difference(intersection(sample.headed('refund'), amounts), paymentColumns);
-  const unused = difference(
-    [...unknown, ...headedAmong(sample, amounts, 'amount', 'in', 'out')],
+  const unusedColumns = difference(
+    [...unknownColumns, ...headedAmong(sample, amounts, 'amount', 'in', 'out')],
     [...paymentColumns, ...balance],
   );
   // Beside columns for money in and out, a column of amounts may only repeat them.
-  const unexplained = unused.filter(
+  const unexplained = unusedColumns.filter(
     (column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paymentColumns),
   );
   return { ...payments, balance, fee, refund, unexplained };
@@ -60,16 +65,16 @@ export function findMoneyColumns(
 
 const hasAny = ({ lines }: Sample, column: number): boolean => lines.some((line) => isFilled(line, column));
 
-/** The candidates for a meaning. A column of zeros is none beside one that has amounts. */
+/** Lists the columns of amounts that are headed with these meanings. Columns of zeros count only if all are so. */
 function headedAmong(sample: Sample, amounts: readonly number[], ...meanings: readonly Meaning[]): number[] {
   const candidates = sample
     .headed(...meanings)
     .filter((column) => amounts.includes(column) || sample.table.chosen.has(column));
-  const filled = candidates.filter((column) => hasAny(sample, column));
-  return filled.length > 0 ? filled : candidates;
+  const filledColumns = candidates.filter((column) => hasAny(sample, column));
+  return filledColumns.length > 0 ? filledColumns : candidates;
 }
 
-/** Whether a column has in each row the size that one of the others has. */
+/** Whether a column only repeats the other columns: in each row it has their amount, apart from the sign. */
 function repeats({ lines }: Sample, column: number, otherColumns: readonly number[]): boolean {
   const readSize = (line: BankLine, index: number | undefined) => Math.abs(toNumber(line.cell(index), 'GROUPS')) || 0;
   return lines.every((line) => {
@@ -78,62 +83,77 @@ function repeats({ lines }: Sample, column: number, otherColumns: readonly numbe
   });
 }
 
-/** One column of amounts, or one for each direction. Empty if the headings have both, and neither is clearly meant. */
+/**
+ * Finds the columns with the amounts of the payments. A table has either one column for all amounts, or one column for
+ * money in and one for money out. The result is empty if the headings suggest both layouts and neither is clearly
+ * meant.
+ */
 function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns {
   const headed = (...meanings: readonly Meaning[]) => headedAmong(sample, amounts, ...meanings);
-  const unknown = intersection(sample.unknown, amounts);
+  const unknownColumns = intersection(sample.unknown, amounts);
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
   const amount = headed('amount').length > 0 ? headed('amount') : headed('valueDay', 'side');
   const net = headed('net');
-  const single = {
-    amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknown, headed('balance')),
+  const singleColumnLayout = {
+    amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknownColumns, headed('balance')),
     net,
   };
-  if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return single;
+  if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return singleColumnLayout;
   // Beside money in, a column such as "Charges" can have all money out.
-  const outgoing = headed('in').length > 0 ? headed('fee', 'refund') : [];
-  const pair = withOpposite(sample, headed('in'), headed('out'), [...unknown, ...outgoing]);
-  const sides = Object.values(pair).flat();
-  const rival = intersection(amount, sample.whole('amount')).find((column) => !repeats(sample, column, sides));
-  if (rival === undefined || sample.isChosen('in', 'out')) return pair;
-  if (sample.whole('in', 'out').length === 0) return single;
-  return sample.headed('in').length > 0 && sample.headed('out').length > 0 ? pair : {};
+  const possibleOutColumns = headed('in').length > 0 ? headed('fee', 'refund') : [];
+  const twoColumnLayout = withOpposite(sample, headed('in'), headed('out'), [...unknownColumns, ...possibleOutColumns]);
+  const inAndOutColumns = Object.values(twoColumnLayout).flat();
+  const rivalAmountColumn = intersection(amount, sample.whole('amount')).find(
+    (column) => !repeats(sample, column, inAndOutColumns),
+  );
+  if (rivalAmountColumn === undefined || sample.isChosen('in', 'out')) return twoColumnLayout;
+  if (sample.whole('in', 'out').length === 0) return singleColumnLayout;
+  return sample.headed('in').length > 0 && sample.headed('out').length > 0 ? twoColumnLayout : {};
 }
 
-/** Of several balances, or below an unknown heading, the running one is that which follows from the amounts. */
+/**
+ * Finds the column with the running balance. If several columns are headed as a balance, or none is, it prefers those
+ * whose figures follow from the amounts.
+ */
 function findBalance(
   sample: Sample,
   headed: number[],
-  unknown: readonly number[],
+  unknownColumns: readonly number[],
   paymentColumns: readonly number[],
 ): number[] {
   if (headed.length === 1) return headed;
-  const following = (headed.length > 0 ? headed : unknown).filter((column) =>
+  const runningBalances = (headed.length > 0 ? headed : unknownColumns).filter((column) =>
     isRunningBalance(sample, paymentColumns, column),
   );
-  const candidates = following.length > 0 ? following : headed;
-  // What is available includes an overdraft, and lacks what is held back.
-  const booked = candidates.filter((column) => !/availab|disponib/i.test(sample.table.headingOf(column)));
-  return booked.length > 0 ? booked : candidates;
+  const candidates = runningBalances.length > 0 ? runningBalances : headed;
+  // An "available" balance is the last choice, since it includes the overdraft limit and lacks money that is on hold.
+  const bookedBalances = candidates.filter((column) => !/availab|disponib/i.test(sample.table.headingOf(column)));
+  return bookedBalances.length > 0 ? bookedBalances : candidates;
 }
 
-/** If only one heading is known, the other direction is in the column beside it that is filled in the other rows. */
+/**
+ * Returns the columns for money in and money out. If only one of them has a known heading, the other is a neighbouring
+ * column that is never filled in the same row.
+ */
 function withOpposite(sample: Sample, credit: number[], debit: number[], candidates: readonly number[]): MoneyColumns {
-  const known = credit[0] ?? orThrow(debit[0], 'a column for money in or out');
+  const knownColumn = credit[0] ?? orThrow(debit[0], 'a column for money in or out');
   const opposite = candidates
-    .filter((column) => Math.abs(column - known) === 1)
-    .filter((column) => !sample.lines.some((line) => isFilled(line, column) && isFilled(line, known)));
+    .filter((column) => Math.abs(column - knownColumn) === 1)
+    .filter((column) => !sample.lines.some((line) => isFilled(line, column) && isFilled(line, knownColumn)));
   return { in: credit.length > 0 ? credit : opposite, out: debit.length > 0 ? debit : opposite };
 }
 
-/** Without a heading: the only column with figures, the one that fits a running balance, or the only one with money. */
+/**
+ * Guesses the column of the amounts if no heading names it. It is the only column with figures, or else the only one
+ * that fits a running balance, or else the only one with decimals or a currency.
+ */
 function guessAmount(sample: Sample, figures: readonly number[], headedBalance: readonly number[]): number[] {
   const balances = headedBalance.length > 0 ? headedBalance : figures;
-  const fitting = figures.filter((column) =>
+  const fittingColumns = figures.filter((column) =>
     balances.some((balance) => balance !== column && isRunningBalance(sample, [column], balance)),
   );
   const money = figures.filter((column) => hasMoney(sample, column));
-  return [[...figures], fitting, money].find(({ length }) => length === 1) ?? [];
+  return [[...figures], fittingColumns, money].find(({ length }) => length === 1) ?? [];
 }
 
 /** A figure such as "1.250" is 1250 if its mark separates groups, and 1.25 if it stands before decimals. */

@@ -1,4 +1,5 @@
-// Asks what an amount without a sign is, where neither a mark nor a running balance shows it.
+// Asks the person whether "plain" amounts, which have no sign and no mark, came in or went out. On a bank account they
+// usually came in. On a credit card they are purchases. A payment's `sign` is 1 for money in and -1 for money out.
 import { partition } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
 import { hasMinus } from './directions';
@@ -13,27 +14,32 @@ const outWords = /\b(refund|chargeback|payout|withdraw|rembours|retrait|reembols
 
 /** Whether it may be the list of a credit card, where purchases have no sign and repayments have a minus. */
 function looksLikeCard(payments: readonly Payment[], { title, heading }: BankTable): boolean {
-  const [withMinus, plain] = partition(payments, hasMinus);
-  if (withMinus.length === 0 || withMinus.length > plain.length) return false;
-  const isNamedSo = cardWords.test(wordsOf(`${title} ${heading.cells.join(' ')}`));
-  return isNamedSo || withMinus.some(({ text }) => thanks.test(wordsOf(text)));
+  const [paymentsWithMinus, plainPayments] = partition(payments, hasMinus);
+  if (paymentsWithMinus.length === 0 || paymentsWithMinus.length > plainPayments.length) return false;
+  const mentionsCard = cardWords.test(wordsOf(`${title} ${heading.cells.join(' ')}`));
+  return mentionsCard || paymentsWithMinus.some(({ text }) => thanks.test(wordsOf(text)));
 }
 
-/** Gives each payment its sign by the answer. An amount with a minus goes the other way, and one with a plus or CR came in. */
+/**
+ * Asks which way the plain amounts went, and sets the signs by the answer. An amount with a minus goes the other way,
+ * and an amount with a plus or CR came in. Nothing is asked if a running balance can tell, except for a credit card.
+ * `report.require` returns the answer, or else the proposed one, and throws if there is neither.
+ */
 export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable): void {
   const payments = entries.filter(isPayment);
-  const plain = payments.filter(({ sign }) => !sign);
-  const [example] = plain;
+  const plainPayments = payments.filter(({ sign }) => !sign);
+  const [example] = plainPayments;
   const isCard = looksLikeCard(payments, table);
   if (!example || (!isCard && entries.some(({ balance }) => balance !== undefined))) return;
   const { line, written, text } = example;
   const values = { row: line.place, amount: line.text(written.column), text: text.slice(0, 60) };
-  // The lists of an account and of its card can have the same headings.
+  // The answer for an earlier list is remembered. It may not fit this one, since the lists of an account and of its
+  // card can have the same headings.
   const contradictsEarlierAnswer = table.report.earlier('PLAIN_AMOUNTS') === (isCard ? 'IN' : 'OUT');
   if (contradictsEarlierAnswer) table.report.forget('PLAIN_AMOUNTS');
-  const proposed = contradictsEarlierAnswer || isCard ? undefined : 'IN';
-  const arePlainAmountsIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposed) === 'IN';
-  const isAllIn = arePlainAmountsIn && plain.length === payments.length;
+  const proposedAnswer = contradictsEarlierAnswer || isCard ? undefined : 'IN';
+  const arePlainAmountsIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposedAnswer) === 'IN';
+  const isAllIn = arePlainAmountsIn && plainPayments.length === payments.length;
   if (isAllIn) table.report.note('ALL_RECEIVED');
   if (arePlainAmountsIn && isCard) table.report.note('CARD_SIGNS');
   for (const payment of payments) {

@@ -1,17 +1,20 @@
-// A bank can call its balances and totals anything. Whoever leaves out such a row can say that its text means no payment.
+// A bank can give its rows of balances and totals any text, so not all of them are recognised. If the person leaves out
+// a row, they are asked whether only this row is no payment (`ONE`), or every row with the same text (`ALL`).
 import { uniq } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
 import { joinTextCells } from './line';
 import type { BankLine, BankTable } from './meanings';
 
-const mostAsked = 6;
+const mostQuestions = 6;
 
-/** The text of a balance often has its day, so digits do not count. */
+/**
+ * Returns the words by which lines are compared. Digits are left out, since the text of a balance often has its day.
+ */
 const extractWords = (line: BankLine): string => wordsOf(joinTextCells(line).replace(/\d/g, ' ')).slice(0, 80).trim();
 
-/** The lines whose text the person has called no payment, for this list or an earlier one. */
+/** Returns the lines whose text the person has called no payment, for this list or an earlier one. */
 export function askWhichAreNoPayments({ lines, leftOut, report }: BankTable): Set<BankLine> {
-  const leftOutTexts = new Set(uniq(leftOut.map(extractWords)).slice(0, mostAsked));
+  const leftOutTexts = new Set(uniq(leftOut.map(extractWords)).slice(0, mostQuestions));
   const isCalledNoPayment = (line: BankLine): boolean => {
     const words = extractWords(line);
     const code = `SAME_TEXT:${words}`;

@@ -4,7 +4,7 @@ import type { BankLine, BankTable, Meaning } from './meanings';
 
 export const isDay = (cell: Cell): boolean => typeof cell === 'string' && writtenDay(cell) !== undefined;
 
-/** Banks write a dash in the column that a payment is not in. */
+/** Whether a cell is empty or has only a dash, as banks write it in the unused one of two columns. */
 export const isBlank = (cell: Cell): boolean => /^[-–—]?$/.test(`${cell}`);
 
 export const dayMeanings = ['bookingDay', 'day', 'startDay', 'valueDay'] as const;
@@ -14,23 +14,23 @@ export class Sample {
   readonly lines: readonly BankLine[];
   /** The columns that the person has not left out. */
   readonly columns: readonly number[];
-  /** Those whose heading says nothing, and that the person did not explain. */
+  /** The columns whose heading says nothing, and that the person did not explain. */
   readonly unknown: readonly number[];
 
   constructor(readonly table: BankTable) {
-    const days = this.headed(...dayMeanings);
+    const dayColumns = this.headed(...dayMeanings);
     // Titles, totals and notes between the bookings have no day.
     const hasDay = ({ cells }: BankLine) =>
-      cells.some((cell, column) => isDay(days.includes(column) ? withDayForNumber(cell) : cell));
-    const dated = [...table.lines, ...table.leftOut].slice(0, 1_000).filter(hasDay);
-    const widths = dated.map(({ cells }) => cells.length).sort((left, right) => left - right);
+      cells.some((cell, column) => isDay(dayColumns.includes(column) ? withDayForNumber(cell) : cell));
+    const datedLines = [...table.lines, ...table.leftOut].slice(0, 1_000).filter(hasDay);
+    const widths = datedLines.map(({ cells }) => cells.length).sort((left, right) => left - right);
     const medianWidth = widths[Math.floor((widths.length - 1) / 2)] ?? 0;
     const width = Math.max(table.heading.cells.length, medianWidth);
     // In a row with a cell too many, the cells are not below their headings.
-    this.lines = dated.filter(({ cells }) => cells.length <= width);
+    this.lines = datedLines.filter(({ cells }) => cells.length <= width);
     this.columns = range(Math.min(200, width)).filter((column) => table.chosen.get(column) !== 'none');
-    const known = Object.values(table.columns).flat();
-    this.unknown = this.columns.filter((column) => !known.includes(column));
+    const knownColumns = Object.values(table.columns).flat();
+    this.unknown = this.columns.filter((column) => !knownColumns.includes(column));
   }
 
   /** The columns that headings or the person propose for these meanings. */
@@ -38,13 +38,14 @@ export class Sample {
     return meanings.flatMap((meaning) => this.table.columns[meaning] ?? []);
   }
 
-  /** The same, without those whose heading has unknown words too. */
+  /** The columns that the person chose for these meanings, or whose whole heading is a known term for one of them. */
   whole(...meanings: readonly Meaning[]): number[] {
     const { proposed, chosen } = this.table;
-    const unsure = meanings.flatMap((meaning) => proposed[meaning] ?? []);
-    return this.headed(...meanings).filter((column) => chosen.has(column) || !unsure.includes(column));
+    const partlyKnownColumns = meanings.flatMap((meaning) => proposed[meaning] ?? []);
+    return this.headed(...meanings).filter((column) => chosen.has(column) || !partlyKnownColumns.includes(column));
   }
 
+  /** Whether the person chose a column for one of these meanings. */
   isChosen(...meanings: readonly Meaning[]): boolean {
     return this.headed(...meanings).some((column) => this.table.chosen.has(column));
   }

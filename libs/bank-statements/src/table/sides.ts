@@ -37,7 +37,7 @@ export function directionInSentence(text: string): Direction | undefined {
 export const directionInSide = (text: string): Direction | undefined =>
   directionInCell(text) ?? directionInSentence(text);
 
-/** The two texts of a column that has hardly any others. Empty for any other column. */
+/** Finds the two most frequent texts, if together they are at least 80 % of all. Otherwise the result is empty. */
 export function findPair(texts: readonly string[]): string[] {
   const groups = sortBy([...groupBy(texts, (text) => text).values()], [({ length }) => -length]).slice(0, 2);
   const pair = groups.flatMap(([text]) => text || []);

@@ -14,8 +14,8 @@ function classifyCell(cell: Cell): string {
 const describeShape = (cells: Cells): string => cells.map(classifyCell).join('');
 
 /**
- * A separator within a text makes one cell too many. Its two parts are joined if the row then looks like one of the
- * others.
+ * Repairs rows that have one cell too many, because a text such as "Dues, March" contains the separator. The first two
+ * neighbouring cells of words are joined, if the row then has the shape of one of the other rows.
  */
 export function joinSplitTexts(rows: readonly Cells[]): readonly Cells[] {
   const shapes = rows.map(describeShape).filter((shape) => shape.includes('1'));

@@ -13,6 +13,7 @@ import { askAboutPlainAmounts } from './plain-amounts';
 import type { BankLine, BankTable } from './meanings';
 import { askWhichAreNoPayments } from './same-texts';
 
+/** Analyses the whole table, and returns the function that gives the booking of each line. */
 export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
   const format = findFormat(table, books);
   const linesWithoutPayment = askWhichAreNoPayments(table);
@@ -31,19 +32,23 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
 
 function findFormat(table: BankTable, books: Books): TableFormat {
   const { columns, title, language, report } = table;
-  const money = (['amount', 'in', 'out', 'net', 'balance', 'fee'] as const).flatMap(
+  const moneyColumns = (['amount', 'in', 'out', 'net', 'balance', 'fee'] as const).flatMap(
     (meaning) => columns[meaning] ?? [],
   );
   return {
     books,
-    currency: findCurrency(money.map((column) => table.headingOf(column)).join(' ')) ?? findCurrencyInTitle(title),
+    currency:
+      findCurrency(moneyColumns.map((column) => table.headingOf(column)).join(' ')) ?? findCurrencyInTitle(title),
     isInMinorUnits: books.decimals > 0 && countsMinorUnits(table),
     readDay: dayReader(table.cells('day'), title, report),
-    readFigure: figureReader(table.cells(...money), books.decimals, language, report),
+    readFigure: figureReader(table.cells(...moneyColumns), books.decimals, language, report),
   };
 }
 
-/** Payment services export 45.00 as 4500 below a heading such as "amount_cents". */
+/**
+ * Whether the amounts are in minor units. Payment services export 45.00 as 4500 below a heading such as "amount_cents".
+ * For such a heading, the person is asked.
+ */
 function countsMinorUnits({ columns, lines, heading }: BankTable): boolean {
   const column = (['amount', 'in', 'out', 'net'] as const)
     .flatMap((meaning) => columns[meaning] ?? [])
@@ -67,18 +72,21 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
   return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
 }
 
-/** A long text continues in the next line, which has neither a day nor an amount. */
+/**
+ * Appends a line that has only text to the payment above it, and empties the text of that line. Returns the entries
+ * without the appended lines.
+ */
 function joinTexts(entries: readonly Entry[]): Entry[] {
-  const joined: Entry[] = [];
+  const joinedEntries: Entry[] = [];
   for (const entry of entries) {
-    const last = joined.at(-1);
-    const goesOn = last && isPayment(last) && 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
-    if (goesOn) {
+    const last = joinedEntries.at(-1);
+    const continuesText = last && isPayment(last) && 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
+    if (continuesText) {
       last.text = `${last.text} ${entry.text}`;
       entry.text = '';
-    } else joined.push(entry);
+    } else joinedEntries.push(entry);
   }
-  return joined;
+  return joinedEntries;
 }
 
 /** Finds the directions and the fees, and checks them by the running balance of each currency. */
@@ -89,13 +97,13 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table);
   setFees(table, entriesByCurrency, books);
-  const unsigned = payments.filter(({ sign }) => !sign);
+  const unsignedPayments = payments.filter(({ sign }) => !sign);
   for (const entriesOfCurrency of entriesByCurrency) {
     setOtherSigns(entriesOfCurrency, isSigned);
     if (entriesOfCurrency.every(({ sign }) => sign))
       for (const entry of findBreaks(entriesOfCurrency)) entry.doubts.push('BALANCE');
   }
-  if (!isSigned && unsigned.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
+  if (!isSigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
 
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
@@ -107,7 +115,10 @@ function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBal
   return balance === undefined || !day ? undefined : { day, amount: `${balance / 10 ** decimals}` };
 }
 
-/** Undefined for a text that was joined to the line above. @throws the line's refusal */
+/**
+ * Builds the booking of a line. Returns undefined for a line whose text was appended to the line above. `line.skip` and
+ * `line.refuse` note on the line why it is not taken. Throwing their result ends the reading of this line only.
+ */
 function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefined): Booking | undefined {
   const { line, text, currency, written } = entry;
   if ('remark' in written) {

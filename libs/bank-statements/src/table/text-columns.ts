@@ -1,39 +1,49 @@
-// Finds the columns that say who paid and what for, and the one with the bank's own number.
+// Finds the columns that say who paid and what for, and the one with the bank's own number (`reference`). Columns
+// are given by their indexes. `sample.headed(meaning)` lists the columns whose headings propose a meaning.
 import { difference, uniq } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
 import type { Sample } from './sample';
 
-/** Banks number their bookings with digits and codes. Words come from the payer. */
+/** Whether a text has a real word. Then the payer wrote it, since banks number their bookings with digits and codes. */
 const hasWords = (text: string): boolean =>
   /(?:^|\s)\p{L}{3,}(?:\s|$)/u.test(text) && !/^(NONREF|NOTPROVIDED)$/.test(text);
 
-/** Such a heading names a reference. Others name the number of a customer, a card or an item. */
+/** Whether a heading has a word for "reference". Other headings can name the number of a customer, card or item. */
 const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(wordsOf(heading));
 
-/** @param free the columns that have no other meaning */
-export function findTextColumns(sample: Sample, amounts: readonly number[], free: readonly number[]) {
+/**
+ * Finds the column with the bank's number, and the columns of text. A column headed as a reference can be either.
+ * @param amountColumns the columns whose cells are amounts
+ * @param freeColumns the columns that have no other meaning
+ */
+export function findTextColumns(sample: Sample, amountColumns: readonly number[], freeColumns: readonly number[]) {
   const { table, lines } = sample;
   const referenceCandidates = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
-  const filled = sample.columnsWith(
+  const filledReferences = sample.columnsWith(
     () => true,
-    referenceCandidates.filter((column) => free.includes(column)),
+    referenceCandidates.filter((column) => freeColumns.includes(column)),
   );
   // Below "Transaction ID", "TRF 12345" is the bank's number.
   const isNumbered = (column: number) =>
     !namesReference(table.headingOf(column)) && lines.every((line) => /\d|^$/.test(line.text(column)));
-  const withWords = filled.filter((column) => !isNumbered(column) && lines.some((line) => hasWords(line.text(column))));
-  const chosen = sample.headed('reference').filter((column) => table.chosen.has(column));
-  const reference = [...chosen, ...difference(filled, withWords)].slice(0, 1);
-  const payersReferences = filled.filter(
-    (column) => withWords.includes(column) || namesReference(table.headingOf(column)),
+  const referencesWithWords = filledReferences.filter(
+    (column) => !isNumbered(column) && lines.some((line) => hasWords(line.text(column))),
+  );
+  const chosenReferences = sample.headed('reference').filter((column) => table.chosen.has(column));
+  const reference = [...chosenReferences, ...difference(filledReferences, referencesWithWords)].slice(0, 1);
+  const payersReferences = filledReferences.filter(
+    (column) => referencesWithWords.includes(column) || namesReference(table.headingOf(column)),
   );
   // Words below an unknown heading may name the payer.
-  const headed = sample.headed('text');
-  const possibleTextColumns = headed.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
-  const unknown = sample.columnsWith(
+  const headedTextColumns = sample.headed('text');
+  const possibleTextColumns =
+    headedTextColumns.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
+  const otherColumnsWithWords = sample.columnsWith(
     (cell) => /\p{L}/u.test(`${cell}`),
-    difference(possibleTextColumns, [...amounts, ...referenceCandidates]),
+    difference(possibleTextColumns, [...amountColumns, ...referenceCandidates]),
   );
-  const text = uniq([...headed, ...payersReferences, ...unknown]).filter((column) => free.includes(column));
+  const text = uniq([...headedTextColumns, ...payersReferences, ...otherColumnsWithWords]).filter((column) =>
+    freeColumns.includes(column),
+  );
   return { reference, text: difference(text, reference) };
 }
