@@ -1,10 +1,14 @@
-/** A supplier's link, with the halves that its browser has. Two people each sent one half, and both are needed. */
+/**
+ * The link by which a supplier sends a sealed bid. Two people each send the supplier one half of the link, and both
+ * halves are needed. `halves` are those that the supplier's browser has so far.
+ */
 export interface BidLink {
   readonly association: string;
   readonly purchaseId: string;
   readonly halves: readonly string[];
 }
 
+/** What a supplier gets back after it sent or withdrew a bid. */
 export interface Receipt {
   readonly at: string;
   /** Absent if the bid was withdrawn. */

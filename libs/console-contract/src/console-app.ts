@@ -35,13 +35,16 @@ export interface MessageInput {
   readonly stop: string;
   /** The one link of a text message. */
   readonly shortLink: string;
-  /** False if somebody else has the same telephone number or e-mail address. Then it names no amounts or quantities. */
+  /**
+   * Whether the message may name amounts and quantities. It may not if somebody else has the same telephone number or
+   * e-mail address.
+   */
   readonly withAmounts: boolean;
   readonly isAboutLostPhone: boolean;
-  /** The sign-in links from the server's command line of which it tells. */
+  /** The message tells the person that these sign-in links were printed on the server's command line. */
   readonly printedLinkIds: readonly string[];
   readonly news: readonly News[];
-  /** Which of the person's tasks it names. */
+  /** The tasks that the message names. */
   readonly tasks: readonly {
     readonly subjectId: string;
     readonly command: string | null;
@@ -115,7 +118,9 @@ export interface ConsoleApp {
   respond(request: Request, server: Server): Promise<Response>;
   /** The page for a request that the server refused for now, before `respond` could answer it. */
   busyPage(request: Request, fault: Error): Response;
-  /** The page for a form that came from another address than the server's. `publicUrl` is that setting, if it is set. */
+  /**
+   * The page for a form that came from another address than the server's. `publicUrl` is that setting, if it is set.
+   */
   wrongAddressPage(request: Request, publicUrl: string | undefined): Promise<Response>;
   /** The public page about a licence for a quality mark, or about why there is none. */
   markPage(request: Request, licence: Licence | NoLicence): Response;

@@ -13,7 +13,7 @@ export interface Address {
 
 /**
  * The page about everything that waits in all associations in which a browser is signed in. No association's id has a
- * hyphen.
+ * hyphen, so this path can't be mistaken for an association's.
  */
 export const myDayPath = '/my-day';
 
@@ -25,7 +25,8 @@ export const logExportPath = ['audit', 'export', 'log'] as const;
 
 /** The first route that fits a path answers it. */
 export const routes = {
-  // Two people each send a supplier one half of the link. A count or a duration could tell that it has bid.
+  // The page for a sealed bid. Two people each send a supplier one half of its link. The route is kept out of the
+  // metrics, since the number or the duration of its requests could reveal that a supplier has bid.
   bid: [{ url: '/enter/bid/:invitedBy/:purchase/:half', isSecret: true }],
   // The form for the first association.
   setup: [{ url: `${setupPath}/:secret`, maxBytes: 16_384 }],
@@ -62,9 +63,9 @@ const beginnings = Object.entries(routes).map(([name, [{ url }]]) => {
 export function matchRoute(path: string): { readonly name: RouteName; readonly rest: readonly string[] } {
   const segments = splitPath(path);
   if (segments.length === 0) return { name: 'signIn', rest: [] };
-  for (const { name, fixed } of beginnings) {
-    const fits = fixed.every((segment, index) => segment === segments[index]);
-    if (fits) return { name, rest: segments.slice(fixed.length) };
+  for (const { name, fixed: fixedSegments } of beginnings) {
+    const fits = fixedSegments.every((segment, index) => segment === segments[index]);
+    if (fits) return { name, rest: segments.slice(fixedSegments.length) };
   }
   // The last route has no fixed beginning, so one always fits.
   throw new Error('No route fits the path.');

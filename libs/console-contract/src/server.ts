@@ -18,10 +18,10 @@ export interface PastMoment {
   readonly asOf: string;
 }
 
-/** A text that can't be read, or that can be read in two ways, so that the person has to be asked. */
+/** What the person is told about a typed text that can't be read, or that can be read in two ways. */
 export type Unclear = Required<Sentence>;
 
-/** The kind of figure that a field expects, by the fields beside it. */
+/** The kind of figure that a field of a form expects. It follows from the neighbouring fields, such as the unit. */
 export interface Expected {
   readonly unit?: string;
   readonly currency?: string;
@@ -55,7 +55,7 @@ export interface Answer {
 
 /** What became of a form. */
 export interface Sent {
-  /** Empty if everything was done. */
+  /** The refusals. The list is empty if everything was done. */
   readonly refused: readonly Refusal[];
   /** The id of what it created. */
   readonly createdId?: string | null | undefined;
@@ -108,7 +108,10 @@ export interface MessageServer {
   sendCodes(to: string, then: string): void;
   /** How messages reach a person, after the change if there is one. Undefined if the server issued no such address. */
   choiceAt(address: string, change?: MessageChoice): Promise<MessageChoice | undefined>;
-  /** The page that a text message is about, and the `address` for `choiceAt`. Undefined for an unknown or old link. */
+  /**
+   * Resolves the link in a text message. `path` is the page that the message is about, and `choicePage` is the
+   * `address` to pass to `choiceAt`. The result is undefined for an unknown or old link.
+   */
   behindShortLink(
     association: string,
     token: string,
@@ -116,7 +119,7 @@ export interface MessageServer {
 }
 
 export interface MessageChoice {
-  /** What the person wants no messages on: `PHONE`, `EMAIL` or both. */
+  /** The channels on which the person wants no messages: `PHONE`, `EMAIL` or both. */
   readonly stopped: readonly string[];
   /** The hour of the day at which messages come. */
   readonly hour?: number;

@@ -42,7 +42,9 @@ export type SetupState =
 export interface SetupServer {
   /** Whether the server is known to have no association. */
   isNeeded(): Promise<boolean>;
-  /** It changes nothing, so the preview of a link does not use it up. */
+  /**
+   * Returns what the visitor is to see. It changes nothing, so an app's preview of the link does not use the link up.
+   */
   stateOf(visitor: SetupVisitor): Promise<SetupState>;
   submit(visitor: SetupVisitor, founding: Founding): Promise<SetupState>;
 }

@@ -32,8 +32,8 @@ const formerMexicanMobile = /(\+ ?52)[ -]?1(?=(?:[ ()-]{0,2}\d){10}(?!\d))/g;
  */
 export function readPhoneNumbers(text: string, country?: CountryCode): PhonesRead {
   if (text.trim() === '') return { phones: [] };
-  // The package reads what follows a comma or a semicolon as an extension, so these are replaced. Hyphens separate
-  // numbers only if nothing else does.
+  // The package libphonenumber-js reads what follows a comma or a semicolon as an extension, so these are replaced.
+  // Hyphens are tried as separators only if the text can't be read otherwise.
   const separatedText = text.replace(/[,;|\r\n]+/g, ' / ').replace(formerMexicanMobile, '$1');
   // A spreadsheet drops a leading zero. In some countries, it is part of the number.
   const mayLackZero = /^[1-9]\d{6,10}$/.test(text.trim());
@@ -46,7 +46,10 @@ export function readPhoneNumbers(text: string, country?: CountryCode): PhonesRea
   return { phones, fault: diagnoseFault(rest, country) };
 }
 
-/** The package also finds a valid number within an invalid one, such as 2345601 in "0151 2345601". It is somebody else's. */
+/**
+ * Whether a number that was found is only a part of a longer one. The package also finds a valid number within an
+ * invalid one, such as 2345601 in "0151 2345601". That shorter number belongs to somebody else.
+ */
 function isPartOfLonger(before: string, number: string, behind: string): boolean {
   const followsDigits = /\d\d[\s./()-]*$/.test(before);
   const beginsWithPlusOrZero = /^\(?[+0]/.test(number);
