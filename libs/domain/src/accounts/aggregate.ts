@@ -21,7 +21,10 @@ export const account: Aggregate<AccountState, AccountEvent> = {
   compact: packOldItems,
 };
 
-/** The grace period of an item lapses if the member has not paid all of it. Only its first dispute postpones that. */
+/**
+ * Lists when the grace period of each open debt ends. The debt lapses if the member has not paid all of it by then. A
+ * debt has no deadline during its first dispute. Later disputes don't postpone the deadline.
+ */
 function deadlines(state: AccountState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   return openItems(state).flatMap((item) => {
@@ -30,17 +33,18 @@ function deadlines(state: AccountState): readonly Deadline[] {
     // Only debts that count for a member's reliability have `observed`.
     if (!item.observed || isInFirstDispute) return [];
     const dueAt = currentDueDate(state.items, item);
+    // `lapsed` is the due date whose grace period has ended already.
     const hasLapsed = item.lapsed === dueAt;
     return dueAt && !hasLapsed ? [{ name: item.itemId, due: daysAfter(dueAt, item.observed.graceDays) }] : [];
   });
 }
 
-/** The name of a deadline is the id of the item whose grace period ended. */
+/** Records that the grace period of a debt has ended. The name of the deadline is the id of the debt's item. */
 function passDeadline(state: AccountState, { name: itemId }: Deadline): readonly AccountEvent[] {
   const { whose, items, currency } = requireExisting(state);
   const item = getOrThrow(items, itemId);
   // Only debts from joint actions have deadlines.
   const action = orThrow(item.action, 'the joint action of a lapsed debt');
-  const lapsed = { ...whose, itemId, action, outstanding: money(item.open, currency) };
-  return [{ type: 'ObligationLapsed', data: lapsed }];
+  const lapsedDebt = { ...whose, itemId, action, outstanding: money(item.open, currency) };
+  return [{ type: 'ObligationLapsed', data: lapsedDebt }];
 }

@@ -65,7 +65,8 @@ export const categoryOfAccount = (account = '') =>
 
 /**
  * The pattern of accounts that a book has only once. `equity` is capital that members paid into the book itself, and
- * `loan` what it borrowed. Each line of an opening list is posted against `opening`, whose rest goes to the reserve.
+ * `loan` what it borrowed. Each line of an opening list is posted against `opening`. The balance that remains on
+ * `opening` then goes to the reserve.
  */
 export const accountsOfBook =
   'bank|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|(revenue|expense):[a-z_]{1,40}';
@@ -103,7 +104,9 @@ export function classOfAccount(account: string, balance = 0): AccountClass {
   return accountClass;
 }
 
-/** Items of dues and of an opening list name these in `action.kind`, although they come from no joint action. */
+/**
+ * Items of dues and of an opening list have these two values in `action.kind`, although they come from no joint action.
+ */
 export const duesKind = 'dues';
 export const openingKind = 'openingList';
 

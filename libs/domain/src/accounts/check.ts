@@ -1,4 +1,6 @@
 // Checks accounts for auditors: computes from the events what the account should hold, and compares.
+// A match says how much of a debit, such as a bill, a credit has settled. An item's `left` is the part of its amount
+// that was not reversed, and `open` is the part of `left` that is not matched. Amounts are in minor units.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { sumMinor, type RecordedEvent } from '@jointly/kernel';
@@ -61,7 +63,7 @@ export function checkEvent(
 function findFault(item: Item | undefined, { itemId, open: recorded }: Standing, matched: number): string | undefined {
   if (!item || item.open < 0 || item.left < 0 || item.left > Math.abs(item.minor))
     return `${itemId} is matched or taken back more than once`;
-  // Reversals and transfers are never matched. `left` is the amount of the item without what was reversed.
+  // Reversals and transfers are never matched.
   const canBeMatched = item.undoes === undefined && item.kind !== 'TRANSFER';
   if (canBeMatched && item.left !== item.open + matched)
     return `${itemId} has ${item.left}, which is not what is matched of it and what is open`;

@@ -26,6 +26,10 @@ import { itemsOfAction, requireItemDate } from './state/items';
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
  * change states the whole obligation again, so that nothing remains of a payment that bounced or a bill that was wrong.
+ *
+ * Amounts are in minor units. An item's `minor` is its amount, `left` the part that was not reversed, and `open` the
+ * unsettled part of `left`. Only debts that count for reliability have `observed`, which holds their days of grace. An
+ * outcome goes from "0" (not paid) to "1" (paid in time). `neutral` counts neither for nor against the member.
  */
 export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemEntered: noFacts,
@@ -62,12 +66,15 @@ const factsAboutItems = (account: OpenAccount, ids: readonly string[], associati
     ({ itemId }) => itemId,
   ).flatMap((item) => [...factsAboutItem(account, item, association), ...inheritedExcuseFacts(account, item)]);
 
-/** A dispute states its excuse only for the bill that it names. This repeats it for a bill that continues that one. */
+/**
+ * States whether a bill is excused, if it was issued again in place of a disputed bill. The facts of the dispute itself
+ * name only the original bill.
+ */
 function inheritedExcuseFacts({ items, whose }: OpenAccount, item: Item): ObligationFact[] {
-  const disputed = findDisputedBill(items, item);
-  if (!disputed || disputed === item || !item.action) return [];
-  const about = { obligation: item.itemId, enterprise: whose.party.id as EnterpriseId, action: item.action };
-  return [{ fact: 'obligationSetAside', ...about, aside: disputed.excused === true }];
+  const disputedBill = findDisputedBill(items, item);
+  if (!disputedBill || disputedBill === item || !item.action) return [];
+  const subjectFields = { obligation: item.itemId, enterprise: whose.party.id as EnterpriseId, action: item.action };
+  return [{ fact: 'obligationSetAside', ...subjectFields, aside: disputedBill.excused === true }];
 }
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
@@ -88,34 +95,33 @@ export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean =>
  * States what a member owed by an item, and how it paid each part. "Unsigned" is the amount for goods that the member
  * did not sign for, which never counts against it.
  */
-export function factsAboutItem(account: OpenAccount, posted: Item, association: string): ObligationFact[] {
-  const item = asOneCommitment(account.items, posted);
+export function factsAboutItem(account: OpenAccount, postedItem: Item, association: string): ObligationFact[] {
+  const item = asOneCommitment(account.items, postedItem);
   const { party } = account.whose;
   const dueAt = currentDueDate(account.items, item);
   if (party.kind !== 'MEMBER' || item.minor < 0 || dueAt === undefined) return [];
   const { itemId: obligation, observed, left, minor } = item;
   const action = item.action ?? { kind: 'enterprise', id: party.id };
-  const about = { obligation, enterprise: party.id as EnterpriseId, action };
+  const subjectFields = { obligation, enterprise: party.id as EnterpriseId, action };
   const value = money(left === 0 ? minor : left, account.currency);
-  const lost = writtenOffAmount(account, item);
-  const unpaid = Math.max(0, item.open + lost - (observed?.unsigned ?? 0));
-  const writtenOff = lost > 0 && unpaid > 0 && { writtenOff: Math.min(lost, unpaid) };
-  // Only debts that count for a member's reliability have `observed`.
-  if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid, ...writtenOff }];
+  const lostAmount = writtenOffAmount(account, item);
+  const unpaid = Math.max(0, item.open + lostAmount - (observed?.unsigned ?? 0));
+  const writtenOffField = lostAmount > 0 && unpaid > 0 && { writtenOff: Math.min(lostAmount, unpaid) };
+  if (!observed) return [{ fact: 'otherDebt', ...subjectFields, dueAt, value, unpaid, ...writtenOffField }];
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   const dueFact: ObligationFact = {
     fact: 'obligationDue',
-    ...about,
+    ...subjectFields,
     ...due,
     ...(unpaid > 0 && { unpaid }),
-    ...writtenOff,
+    ...writtenOffField,
     ...((isUnbilled(account, item) || isOwnUse(account, item)) && { unbilled: true }),
   };
   const parts = withoutUnsigned(observedParts(account, item, due), item, dueAt);
   const dischargeFacts = parts.map(({ minor: partAmount, ...observation }): ObligationFact => {
     const share = shareOfValue(money(partAmount, account.currency), value);
-    return { fact: 'obligationDischarged', ...about, share, ...observation };
+    return { fact: 'obligationDischarged', ...subjectFields, share, ...observation };
   });
   return [dueFact, ...dischargeFacts];
 }
@@ -131,34 +137,34 @@ type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'unpaid
 type ObservedPart = Observation & { readonly minor: number };
 
 /**
- * The parts of a debt whose outcome is known, each in minor units. It is known when the grace period ends, at the
- * latest.
+ * Lists the parts of a debt whose outcome is known: each settled part, and the open part once the grace period has
+ * ended. The item's `lapsed` is the due date whose grace period has ended.
  */
 function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart[] {
-  const { minor, left, open, lapsed } = item;
+  const { minor, left, open, lapsed: lapsedDueDate } = item;
   const { dueAt, graceDays } = due;
   if (left === 0) return [{ minor, outcome: neutral, observedAt: dueAt }];
-  const settled = settlingCredits(account, item).map(({ credit, minor }) => ({
+  const settledParts = settlingCredits(account, item).map(({ credit, minor }) => ({
     minor,
     ...observeCredit(credit, due),
   }));
   // If the due date was changed after the grace period of the old one had ended, the member has time again.
-  if (lapsed !== dueAt || open === 0) return settled;
-  return [...settled, { minor: open, outcome: '0', observedAt: daysAfter(dueAt, graceDays), unpaid: true }];
+  if (lapsedDueDate !== dueAt || open === 0) return settledParts;
+  return [...settledParts, { minor: open, outcome: '0', observedAt: daysAfter(dueAt, graceDays), unpaid: true }];
 }
 
 /**
- * Makes as much of a debt neutral as the member did not sign for. That is taken from what is not observed yet, and then
- * from the worst parts, since a member pays first for what it agreed to.
+ * Makes the amount that the member did not sign for neutral. That amount is first taken from the part of the debt that
+ * has no outcome yet. The rest is taken from the worst parts, since a member pays first for what it agreed to.
  */
 function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt: Instant): ObservedPart[] {
   if (!observed?.unsigned) return parts;
-  let unsigned = Math.max(0, observed.unsigned - left + sumMinor(parts));
+  let remainingUnsignedAmount = Math.max(0, observed.unsigned - left + sumMinor(parts));
   const worstFirst = sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]);
   return worstFirst.flatMap((part) => {
     const countsAgainstMember = part.outcome !== '1' && part.outcome !== neutral;
-    const minor = countsAgainstMember ? Math.min(unsigned, part.minor) : 0;
-    unsigned -= minor;
+    const minor = countsAgainstMember ? Math.min(remainingUnsignedAmount, part.minor) : 0;
+    remainingUnsignedAmount -= minor;
     const split: ObservedPart[] = [
       { ...part, minor: part.minor - minor },
       { minor, outcome: neutral, observedAt: dueAt },
@@ -167,14 +173,14 @@ function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt:
   });
 }
 
-/** An outcome goes from 0 (not paid) to 1 (paid in time); `neutral` counts neither for nor against the member. */
+/** Judges the part of a debt that one credit settled. A write-off or a payment by somebody else counts as "0". */
 function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
   const { kind, payer, guaranteed, paidAt, countsFrom } = credit;
   if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
   if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
   const at = countsFrom ?? paidAt ?? requireItemDate(credit);
-  // Money that the association owed the member says nothing about the member. After the grace period it is a late
-  // payment.
+  // A debt can be set off against money that the association owed the member. Within the grace period, that says
+  // nothing about the member. After the grace period, it counts as a late payment.
   if (kind === 'OBLIGATION' && at <= daysAfter(dueAt, graceDays)) return { outcome: neutral, observedAt: dueAt };
   return { outcome: paymentOutcome(dueAt, at, graceDays), observedAt: observedAt(dueAt, at, graceDays), paidAt: at };
 }

@@ -6,6 +6,9 @@ import { categoryCodeField } from './years/categories';
 import { ifSet, money, subtractMoney, type DataOfType } from '@jointly/kernel';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
+// Describes the entries on an account to the second person who confirms them. An entry's amount is above zero if the
+// party owes or received it. A transfer moves its amount from the ledger account `against` to the account `to`.
+
 type Entry = DataOfType<AccountEvent, 'ItemEntered'>;
 type Figures = Pick<Entry, 'party' | 'kind' | 'undoes' | 'amount' | 'against' | 'to' | 'action' | 'categoryName'>;
 
@@ -20,8 +23,8 @@ function transferAccounts({ amount, against, to, action }: Figures): { readonly 
 }
 
 /**
- * An income or an expense of the book itself is a transfer between its money and the account of a category. If it is
- * not paid yet, it is a bill or a claim.
+ * Describes an income or an expense of the book itself, and returns undefined for any other entry. If it is paid, it is
+ * a transfer between the book's money and the account of a category. Otherwise it is a bill or a claim.
  */
 function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Figures) {
   if (!categoryOfAccount(to)) return undefined;
@@ -75,10 +78,10 @@ function describeEntry(entry: Figures) {
 /** The values of the wrong entry that a correction replaces. */
 function describeReplacedEntry({ party, replaces, movedFrom, amount, categoryName }: Entry, state: AccountState) {
   if (movedFrom) return { ...describeEntry({ ...movedFrom, kind: 'PAYMENT' }), paidAt: movedFrom.paidAt };
-  const wrong = findItem(state, replaces);
-  if (!wrong) return {};
-  const { paidAt, datedAt, payer, foreignAmount } = wrong;
-  const figures = { ...wrong, party, amount: money(wrong.minor, amount.currency), ...ifSet({ categoryName }) };
+  const wrongItem = findItem(state, replaces);
+  if (!wrongItem) return {};
+  const { paidAt, datedAt, payer, foreignAmount } = wrongItem;
+  const figures = { ...wrongItem, party, amount: money(wrongItem.minor, amount.currency), ...ifSet({ categoryName }) };
   return { ...describeEntry(figures), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
 }
 
@@ -128,6 +131,7 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },
   },
+  // This is what the approver sees of a command that waits for a second person as a whole.
   changesOfPapers: {
     DismissPaymentNotice: {
       effects: ({ itemId }, account) => {

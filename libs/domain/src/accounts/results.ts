@@ -1,5 +1,7 @@
 // States the facts from which the results of joint actions are computed. An `item` fact is a member's bill or credit,
 // under a heading such as "billed" or "earned". A `borne` fact is a cost that the association bears itself.
+// An item's `left` is the part that was not reversed, `open` the unsettled part, and `lost` the part that was written
+// off. `against` is the ledger account on the other side of the item.
 import { sumMinor, type AccountHeading, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -19,7 +21,10 @@ export const accountResults: ResultTable<AccountState, AccountEvent> = {
   ItemDisputed: changedItemFacts,
 };
 
-/** A reversal changes its original item, so a correction counts on the day of what it corrects. */
+/**
+ * States the facts of each item that an event changed (`standing`). A reversal has no facts of its own. It changes the
+ * facts of its original item, so it counts on the day of that item.
+ */
 function changedItemFacts(
   before: AccountState,
   { data, occurredAt }: ChangeOfItems,
@@ -48,7 +53,10 @@ const isOfFunding = ({ part = '' }: Action): boolean => part.startsWith('funding
 
 const duesAccounts = [incomeAccount('DUES'), incomeAccount('JOINING_FEES')];
 
-/** The association holds the founders' capital until a consortium is registered. Passing it on is no investment. */
+/**
+ * Whether an item passes on the founders' capital, which the association held until their consortium was registered.
+ * Such an item is no investment.
+ */
 const isHeldCapital = (itemId: string): boolean => itemId.startsWith('held_') || itemId.endsWith('_held');
 
 /**
@@ -71,7 +79,10 @@ function findHeading({ itemId, action, against = '' }: Item): AccountHeading | u
 const canBurden = (action: Action | undefined): action is Action =>
   action !== undefined && isJointAction(action) && action.kind !== 'consortium';
 
-/** What the item costs the association. A campaign's contributions and grants are spent, and a machine's are kept. */
+/**
+ * Calculates what an item costs the association: what was written off, plus its own costs, less its own income.
+ * Contributions and grants count as income only for a campaign, which spends them. For a machine, they are kept.
+ */
 function calculateAssociationCost(item: Item): number {
   const accountsOfAssociation = [
     'cost',
@@ -79,19 +90,22 @@ function calculateAssociationCost(item: Item): number {
     'income',
     ...(item.action?.kind === 'campaign' ? ['capital', 'grant'] : []),
   ];
-  const isOwn = item.kind === 'OBLIGATION' && accountsOfAssociation.includes(item.against ?? '');
-  return Math.sign(item.minor) * item.lost - (isOwn ? signedAmountLeft(item) : 0);
+  const concernsAssociation = item.kind === 'OBLIGATION' && accountsOfAssociation.includes(item.against ?? '');
+  return Math.sign(item.minor) * item.lost - (concernsAssociation ? signedAmountLeft(item) : 0);
 }
 
-function burdenFacts(earlier: Item | undefined, item: Item, at: Instant): ResultFact[] {
+function burdenFacts(itemBefore: Item | undefined, item: Item, at: Instant): ResultFact[] {
   const { itemId: id, action, against } = item;
   const minor = calculateAssociationCost(item);
-  if (!canBurden(action) || minor === (earlier ? calculateAssociationCost(earlier) : 0)) return [];
-  const borne: ResultFact = { fact: 'borne', action, id, minor, at };
-  return against === 'grant' ? [borne, { fact: 'granted', action, id, minor: -minor }] : [borne];
+  if (!canBurden(action) || minor === (itemBefore ? calculateAssociationCost(itemBefore) : 0)) return [];
+  const borneFact: ResultFact = { fact: 'borne', action, id, minor, at };
+  return against === 'grant' ? [borneFact, { fact: 'granted', action, id, minor: -minor }] : [borneFact];
 }
 
-/** Fees and excess costs are transfers to or from the reserve. A surplus that is put aside is neither. */
+/**
+ * States the facts of the posting itself: a change of a member's bill by a dispute, or a transfer to or from the
+ * reserve. Such a transfer is a fee or a cost that the association bears, unless it puts a surplus aside.
+ */
 function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
   const { itemId: id, kind, party, action, amount, against, to, lines } = event.data;
   if (!canBurden(action)) return [];

@@ -1,5 +1,6 @@
 // What all commands that people give on an account have in common: the party whose account it is, the streams that are
 // looked up, and who may give them. A book belongs to the association or to a consortium, which is then its `owner`.
+// Each rule, such as `isBookkeeper` or `keepsAccount`, returns a refusal, or undefined if the command may go ahead.
 import {
   named,
   described,
@@ -98,17 +99,19 @@ const withParty = ({ association, data }: Command<WithRelatedStreams>) => ({
 });
 
 const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, { party }) => {
-  const requested = data.party;
+  const requestedParty = data.party;
   // The association itself can be a party of a consortium's book, since it holds what founders paid before the
   // registration.
   const isOtherBook =
-    requested.kind === 'BOOK' && requested.id !== bookOfCommand(data) && requested.id !== associationBook;
+    requestedParty.kind === 'BOOK' &&
+    requestedParty.id !== bookOfCommand(data) &&
+    requestedParty.id !== associationBook;
   if (party.state.status === 'ERASED') return refusal('PARTY_ERASED');
   const isKnown = !isOtherBook && party.state.status !== 'ABSENT';
   return isKnown ? undefined : noSuch('member or supplier', 'party');
 };
 
-/** Whether the person acts or ever acted for the party, unless that is the owner of the book. */
+/** Whether the person acts or ever acted for the party. Acting for the owner of the book does not count. */
 export const hasInterest = ({ party, ...known }: PartyLookups, person: PersonId): boolean =>
   'mandates' in party.state && !ownsBook(known, party.state.enterpriseId) && everMandated(party.state, person);
 
@@ -123,9 +126,9 @@ function isProvedByImpartialOfficer(entry: Entered, known: PartyLookups): boolea
 }
 
 /**
- * Nobody handles the payments of their own enterprise, whatever roles they have. There is one exception, for a book
- * without two other people to do it: they may enter money that came in with evidence, or confirm it after an officer
- * without an interest entered it.
+ * Refuses a person who handles the account of their own enterprise, whatever roles they have. There is one exception,
+ * for a book with fewer than two impartial officers. There the person may enter an incoming payment that has evidence,
+ * or confirm such a payment after an impartial officer entered it.
  */
 const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, account, known) => {
   const { actor, now, data } = command;
@@ -133,20 +136,24 @@ const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, a
   // The command either decides on a waiting entry, or makes a new one.
   const entry = account.status === 'OPEN' && data.itemId !== undefined ? account.entered.get(data.itemId) : undefined;
   const isProvedReceipt = entry ? isProvedByImpartialOfficer(entry, known) : data.direction === 'IN' && data.evidence;
-  const mayKeepAccount = (officer: PersonId) => !keepsAccount({ ...command, actor: officer }, account, known);
+  const mayKeepAccount = (officer: PersonId) => {
+    const roleRefusal = keepsAccount({ ...command, actor: officer }, account, known);
+    return !roleRefusal;
+  };
   const impartialOfficers = listOfficers(known, now).filter(
     (officer) => !hasInterest(known, officer) && mayKeepAccount(officer),
   );
   // A correction also reverses what it replaces, so that has to be money that came in too.
-  const replaced = findItem(account, (entry ?? data).replaces);
-  const replacesOnlyReceipt = !replaced || isIncomingPayment(replaced, replaced.minor);
+  const replacedItem = findItem(account, (entry ?? data).replaces);
+  const replacesOnlyReceipt = !replacedItem || isIncomingPayment(replacedItem, replacedItem.minor);
   return isProvedReceipt && replacesOnlyReceipt && impartialOfficers.length < 2 ? undefined : refusal('OWN_PAYMENT');
 };
 
 /**
- * Whether the book is a consortium's, and has no two officers who may handle this account: before its first election,
- * or for the firm of one of two officers. The book's own account, on which it spends money, stays closed to helpers
- * until the consortium has an officer.
+ * Whether the association's bookkeepers may help with an account in a consortium's book. They may if the consortium has
+ * fewer than two officers who may handle the account. That happens before its first election, or if the account belongs
+ * to the firm of one of its two officers. The consortium spends money through the book's own account, so nobody may
+ * help with that account until the consortium has an officer.
  */
 function needsHelpOfAssociation({ party, book }: OfParty, known: PartyLookups): boolean {
   const consortium = known.owner?.state;
@@ -157,7 +164,7 @@ function needsHelpOfAssociation({ party, book }: OfParty, known: PartyLookups): 
   return officers.count(({ office }, person) => office !== 'BOARD' && !hasInterest(known, person)) < 2;
 }
 
-/** The sender must keep this book. An entry takes two people, so the association's bookkeepers may have to help. */
+/** Refuses a sender who is no bookkeeper of this book, unless they are the association's and may help here. */
 const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, known) => {
   if (needsHelpOfAssociation(command.data, known)) {
     // Without the owner, the rule asks for a bookkeeper of the association.
@@ -175,7 +182,7 @@ const mayChangeFormerAccount: Policy<WithRelatedStreams, unknown, PartyLookups> 
   const commandOnFormerAccount = { ...command, data: { ...command.data, party } };
   const knownOnFormerAccount = { ...known, party: known.formerParty };
   if (hasInterest(knownOnFormerAccount, command.actor)) return refusal('OWN_PAYMENT');
-  // The role comes last, since a stand-in needs none.
+  // The sender's role is checked last. A stand-in for an officer needs no role, but has to pass the other checks.
   return (
     partyExists(commandOnFormerAccount, state, knownOnFormerAccount) ??
     keepsAccount(commandOnFormerAccount, state, knownOnFormerAccount)

@@ -10,7 +10,9 @@ export interface CausingAccountLookups {
 export const withCausingAccount = ({ cause }: Pick<Command, 'cause'>): Readonly<Record<string, StreamId>> =>
   cause ? { account: cause.stream } : {};
 
-/** `open` includes what was written off. */
+/**
+ * The status that an event gave an item. Here `open` also includes what was written off, which an item calls `lost`.
+ */
 type ItemStatus = { readonly settled: boolean } | { readonly open: number };
 
 /**
@@ -20,7 +22,7 @@ type ItemStatus = { readonly settled: boolean } | { readonly open: number };
 export function isStillTrue({ account }: CausingAccountLookups, itemId: string, status: ItemStatus): boolean {
   const item = account && findItem(account.state, itemId);
   if (!item || account.state.status === 'ABSENT') return false;
-  const { items, open } = account.state;
-  const isSettled = !partsOfBill(items, itemId).some((id) => open.has(id));
+  const { items, open: openItemIds } = account.state;
+  const isSettled = !partsOfBill(items, itemId).some((id) => openItemIds.has(id));
   return 'settled' in status ? status.settled === isSettled : status.open === item.open + item.lost;
 }

@@ -1,4 +1,6 @@
-// Officers enter write-offs and reversals. Each has an effect once a second person confirms it.
+// Officers enter write-offs and reversals. Each has an effect once a second person confirms it. The rules here
+// return a refusal, or undefined if they are met. A write-off can replace a wrong one. `onceReplaced` makes a rule
+// judge the account as it will be after the wrong write-off is reversed.
 import { Type } from '@sinclair/typebox';
 import { accept, described, ifSet, money, moneySchema, optional, type Instant, type Money } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
@@ -16,7 +18,10 @@ import { canReplace, onceReplaced, refusalToReverse, replacesField, withoutRepla
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
   dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
 
-/** Dues can be dated in the next year. A correction without a date then gets theirs, so it does not count earlier. */
+/**
+ * Builds the field `datedAt` of a correction. An item such as next year's dues can be dated in the future. If the
+ * person gave no date, the correction gets the date of such an item, so that it does not count before the item.
+ */
 function correctionDateField(state: AccountState, itemId: string, now: Instant, requestedDate: Instant | undefined) {
   const { datedAt: itemDate = now } = getOrThrow(requireExisting(state).items, itemId);
   const datedAt = requestedDate ?? (itemDate > now ? itemDate : undefined);
@@ -29,18 +34,18 @@ const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ dat
   if (item.open === 0) return refusal('NOTHING_OPEN');
   const { items } = requireExisting(state);
   if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
-  const due = currentDueDate(items, item);
-  if (due === undefined || due <= now || data.beforeDue) return undefined;
-  const dueDay = due.slice(0, 'YYYY-MM-DD'.length);
+  const dueAt = currentDueDate(items, item);
+  if (dueAt === undefined || dueAt <= now || data.beforeDue) return undefined;
+  const dueDay = dueAt.slice(0, 'YYYY-MM-DD'.length);
   return refusal('NOT_OVERDUE', { due: dueDay });
 };
 
-const isPartOfOpen: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
+const isWithinOpenAmount: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
   const { amount, itemId } = data;
   if (!amount) return undefined;
   const open = money(findItem(state, itemId)?.open ?? 0, amount.currency);
-  const invalid = entryAmountRefusal(association.state, amount);
-  if (invalid) return invalid;
+  const amountRefusal = entryAmountRefusal(association.state, amount);
+  if (amountRefusal) return amountRefusal;
   return amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined;
 };
 
@@ -56,27 +61,27 @@ export const WriteOff = accountCommand({
     ...dateField,
     ...replacesField,
   },
-  rules: [canReplace, onceReplaced(isOverdue), onceReplaced(isPartOfOpen), isDatedAfterItem],
+  rules: [canReplace, onceReplaced(isOverdue), onceReplaced(isWithinOpenAmount), isDatedAfterItem],
   decide: ({ id, now, data }, state) => {
-    const { itemId: meantFor, reason, datedAt, replaces } = data;
+    const { itemId: writtenOffId, reason, datedAt, replaces } = data;
     const { whose, items, currency } = requireExisting(withoutReplaced(state, data, now));
-    const { minor, open, action, bound, kind } = getOrThrow(items, meantFor);
+    const { minor, open, action, bound, kind } = getOrThrow(items, writtenOffId);
     const amount = money(-Math.sign(minor) * (data.amount?.minor ?? open), currency);
     const item = {
       itemId: newItemId(id),
       kind: 'WRITE_OFF' as const,
       amount,
-      meantFor,
+      meantFor: writtenOffId,
       reason,
       ...ifSet({ replaces }),
     };
-    const dated = correctionDateField(state, meantFor, now, datedAt);
+    const datedAtField = correctionDateField(state, writtenOffId, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
     const inheritedFields = { ...ifSet({ action }), ...(isAdvance && { against: 'cost' }), ...ifSet({ bound }) };
     return accept({
       type: 'ItemEntered',
-      data: { ...whose, partyId: whose.party.id, ...item, ...inheritedFields, ...dated },
+      data: { ...whose, partyId: whose.party.id, ...item, ...inheritedFields, ...datedAtField },
     });
   },
 });
@@ -96,8 +101,8 @@ export const ReverseItem = accountCommand({
   },
   rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem],
   decide: ({ id, now, data: { itemId: undoes, ...rest } }, state) => {
-    const dated = correctionDateField(state, undoes, now, rest.datedAt);
+    const datedAtField = correctionDateField(state, undoes, now, rest.datedAt);
     const item = buildReversal(requireExisting(state), newItemId(id), undoes);
-    return accept({ type: 'ItemEntered', data: { ...rest, partyId: rest.party.id, ...item, ...dated } });
+    return accept({ type: 'ItemEntered', data: { ...rest, partyId: rest.party.id, ...item, ...datedAtField } });
   },
 });

@@ -27,7 +27,10 @@ const suffix = '_other';
 
 const isCounterpartId = (id: string): boolean => id.endsWith(suffix);
 
-/** Each of the two ids follows from the other, so the counterpart of a counterpart exists already. */
+/**
+ * Returns the id that an item has in the other book. For a counterpart, this is the id of the original payment. That
+ * payment exists already, so the two books never go on answering each other.
+ */
 const counterpartId = (id: string): string => (isCounterpartId(id) ? id.slice(0, -suffix.length) : id + suffix);
 
 /** A payment can take some days from one bank to another. */
@@ -37,12 +40,19 @@ const timeInTransit = days(7);
 function listSamePaymentIds({ items, entered }: OpenAccount, minor: number, at: Instant): string[] {
   const isAboutSameDay = (paidAt: Instant | undefined): boolean =>
     paidAt !== undefined && Math.abs(millisecondsBetween(at, paidAt)) <= timeInTransit;
-  const posted = allItems(items).filter((item) => item.left > 0 && item.minor === minor && isAboutSameDay(item.paidAt));
-  const waiting = [...entered.values()].filter((entry) => entry.amount.minor === minor && isAboutSameDay(entry.paidAt));
-  return [...posted, ...waiting].map(({ itemId }) => itemId);
+  const postedItems = allItems(items).filter(
+    (item) => item.left > 0 && item.minor === minor && isAboutSameDay(item.paidAt),
+  );
+  const waitingEntries = [...entered.values()].filter(
+    (entry) => entry.amount.minor === minor && isAboutSameDay(entry.paidAt),
+  );
+  return [...postedItems, ...waitingEntries].map(({ itemId }) => itemId);
 }
 
-/** Finds the id of the waiting counterpart that a person's own entry of this payment takes the place of. */
+/**
+ * Finds the id of a counterpart that waits for confirmation and has this amount and nearly this day. If a person enters
+ * the same payment by hand, their entry takes the place of that counterpart.
+ */
 export function findWaitingCounterpart(state: AccountState, minor: number, paidAt: Instant): string | undefined {
   if (state.status !== 'OPEN') return undefined;
   return listSamePaymentIds(state, minor, paidAt).find((id) => isCounterpartId(id) && state.entered.has(id));
@@ -74,14 +84,15 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
     if (undoes === undefined) {
       // The officers of this book may have entered the payment themselves.
       const sameIds = listSamePaymentIds(account, amount.minor, orThrow(paidAt, 'the date of a payment between books'));
-      const isKnown = sameIds.some((id) => !isCounterpartId(id));
-      return isKnown ? accept() : accept({ type: 'ItemEntered', data: { ...data, ...ids, kind: 'PAYMENT' } });
+      const isEnteredByHand = sameIds.some((id) => !isCounterpartId(id));
+      return isEnteredByHand ? accept() : accept({ type: 'ItemEntered', data: { ...data, ...ids, kind: 'PAYMENT' } });
     }
     // This is a reversal. If the payment still waits in this book, it is rejected instead.
     if (account.entered.has(undoes)) {
-      const rejected = { ...ids, itemId: undoes, reason: 'It was reversed in the other book.' };
-      return accept({ type: 'ItemRejected', data: { ...rejected, ...effectsOfRejection(account, undoes, now) } });
+      const rejection = { ...ids, itemId: undoes, reason: 'It was reversed in the other book.' };
+      return accept({ type: 'ItemRejected', data: { ...rejection, ...effectsOfRejection(account, undoes, now) } });
     }
+    // `left` is the part of the payment that was not reversed yet.
     if (!findItem(account, undoes)?.left) return accept();
     return accept({ type: 'ItemEntered', data: { ...data, ...ids, ...buildReversal(account, itemId, undoes) } });
   },

@@ -1,4 +1,6 @@
-// A book pays a party only what it owes it, an advance, or a cost of the book itself.
+// Checks that an outgoing payment is "covered". It is covered if the book owes the party the money, if it is an
+// advance, or if it is a cost of the book itself. A consortium's officers have a limit for advances and costs.
+// An item's `left` is the part that was not reversed, and `open` is the part of `left` that is not matched.
 import { money, subtractMoney, type Money } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
@@ -10,7 +12,7 @@ import type { PaymentInput } from './entries';
 import { settledForeignAmount } from './foreign-payment';
 import { withoutReplaced } from './replacing';
 
-/** Money that came in is always accepted. */
+/** Refuses an outgoing payment that is not covered. Money that came in is always accepted. */
 export const isCovered: AccountRule<PaymentInput> = ({ data, now }, state, known) => {
   if (data.direction === 'IN') return undefined;
   const amount = settledForeignAmount(withoutReplaced(state, data, now), data) ?? data.amount;
@@ -36,16 +38,16 @@ export function coverRefusal(
   { amount, party, payer, action, replaces }: PaidOut,
   known: PartyLookups,
 ) {
-  const wrong = findItem(state, replaces);
-  const wrongPayout = wrong && wrong.minor > 0 ? wrong : undefined;
+  const replacedItem = findItem(state, replaces);
+  const replacedPayout = replacedItem && replacedItem.minor > 0 ? replacedItem : undefined;
   if (action) {
-    const replacedAdvance = wrongPayout && isOfAction(wrongPayout, action) ? wrongPayout.left : 0;
+    const replacedAdvance = replacedPayout && isOfAction(replacedPayout, action) ? replacedPayout.left : 0;
     const total = totalAdvanced(state, action) - replacedAdvance + advancedToOthers(known, party) + amount.minor;
-    // Only consortia have a limit for this.
+    // Only consortia have a limit for advances.
     return spendingRefusal(known, { on: action.id, total: money(total, amount.currency) });
   }
   // What a wrong payment had settled is owed again.
-  const owedAgain = wrongPayout ? wrongPayout.left - wrongPayout.open : 0;
+  const owedAgain = replacedPayout ? replacedPayout.left - replacedPayout.open : 0;
   const owedToParty = state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer) + owedAgain) : 0;
   const credit = money(owedToParty, amount.currency);
   if (amount.minor <= credit.minor) return undefined;
@@ -56,8 +58,8 @@ export function coverRefusal(
 }
 
 /**
- * Advances to other parties for the same joint action. `pool` has the totals that each party paid for it (`takings`).
- * `minor` is below zero if the association paid the party.
+ * Adds up the advances that other parties got for the same joint action. `takings` are the totals that each party paid
+ * for that joint action. A total is below zero if the book paid the party.
  */
 function advancedToOthers({ pool }: PartyLookups, { id }: Party): number {
   if (pool?.state.status !== 'OPEN') return 0;

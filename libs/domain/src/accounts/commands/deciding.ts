@@ -43,7 +43,7 @@ interface Confirming extends OnItem {
 const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty } }, state) =>
   isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
 
-/** Something that was possible when it was entered may no longer be possible. */
+/** Checks an entry again when it is confirmed, since the account may have changed while the entry waited. */
 const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, advanceFor } }, state, known) => {
   const entry = getEntry(state, itemId);
   const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
@@ -62,7 +62,7 @@ const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, 
   // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
   // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
   if (known.owner && action?.id !== advanceFor?.id) return noSuch('advance', 'advanceFor');
-  // The entry itself reserves a part of the party's credit. Without it, this part can cover the payment.
+  // A waiting payment reserves a part of the party's credit. The entry is left out, so that this part can cover it.
   const account = requireExisting(state);
   const withoutEntry = { ...account, entered: account.entered.delete(itemId) };
   return coverRefusal(withoutEntry, { ...entry, party }, known);
@@ -90,13 +90,14 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       postEntry(postings, entry, getRules(association).smallDifferenceLimit);
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
-      const repayments = buildLoanItems(entry, postings.account.whose, association.state, now);
-      const [settlement, ...instalments] = repayments.map((part) => ({
+      const loanItems = buildLoanItems(entry, postings.account.whose, association.state, now);
+      const [settlement, ...instalments] = loanItems.map((part) => ({
         ...part,
         datedAt: orThrow(entry.paidAt, 'the day on which a loan was paid out'),
       }));
       if (settlement) postings.post(settlement, [entry.itemId]);
       for (const part of instalments) postings.post(part);
+      // The decision is marked if one of the two people acts for the party, which a book with few officers allows.
       const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.enteredBy);
       return { ...accept(...postings.events), ...(isOwnMatter && byInterestedOfficer) };
     },

@@ -9,7 +9,10 @@ import { systemCommand } from './system-command';
 
 type DisputeLookups = { readonly dispute: StreamState<{ readonly status: string; readonly excused?: true }> };
 
-/** An old event changes nothing if the dispute has another status by now. */
+/**
+ * A process sends this command for the events of a dispute, and may repeat it for an old event. So the command changes
+ * nothing if it contradicts the present status of the dispute.
+ */
 export const DisputeItem = systemCommand({
   type: 'DisputeItem',
   description: 'The system records that an item is disputed or, without `disputeId`, no longer disputed.',
@@ -21,10 +24,10 @@ export const DisputeItem = systemCommand({
     const { itemId, disputeId, dueAt } = data;
     const item = findItem(state, itemId);
     const isDisputed = disputeId !== undefined;
-    const isStillTrue = isDisputed === (dispute.state.status === 'OPEN');
+    const agreesWithDispute = isDisputed === (dispute.state.status === 'OPEN');
     const { excused } = dispute.state;
     const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
-    if (!item || !isStillTrue || changesNothing) return accept();
+    if (!item || !agreesWithDispute || changesNothing) return accept();
     const account = requireExisting(state);
     const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
     return accept({ type: 'ItemDisputed', data: { ...disputedItem, ...effectsOfDispute(account, data, now) } });

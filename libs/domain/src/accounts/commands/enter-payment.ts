@@ -56,15 +56,15 @@ export const jointActionSchema = named(
 );
 
 const namesPayableItems: AccountRule<PaymentInput> = ({ data }, state) => {
-  const { obligationId, furtherObligationIds: further = [], direction, payer } = data;
+  const { obligationId, furtherObligationIds: furtherIds = [], direction, payer } = data;
   const notFound = noSuch('obligation', 'obligationId');
   if (obligationId === undefined) {
     // Somebody else can pay only for a certain obligation, and further obligations need a first one.
-    const needsObligation = (payer !== undefined && direction === 'IN') || further.length > 0;
+    const needsObligation = (payer !== undefined && direction === 'IN') || furtherIds.length > 0;
     return needsObligation ? notFound : undefined;
   }
   if (!canBePaid(direction, findItem(state, obligationId))) return notFound;
-  const areOwed = further.every((id) => canBePaid(direction, findItem(state, id)));
+  const areOwed = furtherIds.every((id) => canBePaid(direction, findItem(state, id)));
   return areOwed ? undefined : noSuch('obligation', 'furtherObligationIds');
 };
 
@@ -79,8 +79,8 @@ function canBePaid(direction: PaymentInput['direction'], item: Item | undefined)
 }
 
 /**
- * An advance becomes free when its joint action ends, in the book of that joint action. In another book, or without a
- * joint action, it would never become free.
+ * Refuses an advance whose joint action does not exist or belongs to another book. An advance is reserved until its
+ * joint action ends, and is then released only in the book of that joint action. Elsewhere it would stay reserved.
  */
 const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { advanced }) => {
   if (!data.advanceFor || !advanced) return undefined;
@@ -134,13 +134,13 @@ export const EnterPayment = accountCommand({
     isCovered,
   ],
   decide: ({ id, now, data }, state, known) => {
-    const { obligationId: meantFor, furtherObligationIds: alsoFor = [], advanceFor: action, ...paid } = data;
-    const { direction, amount, through = 'BANK', ...payment } = omit(paid, ['formerParty']);
-    const wrong = findItem(accountOfReplaced(state, known), data.replaces);
+    const { obligationId: meantFor, furtherObligationIds: alsoFor = [], advanceFor: action, ...paymentInput } = data;
+    const { direction, amount, through = 'BANK', ...payment } = omit(paymentInput, ['formerParty']);
+    const replacedItem = findItem(accountOfReplaced(state, known), data.replaces);
     const settledAmount = settledForeignAmount(withoutReplaced(state, data, now), data);
     // An item is below zero if it is in the party's favour.
     const minor = direction === 'IN' ? -amount.minor : amount.minor;
-    const entered = {
+    const entry = {
       ...payment,
       ...partyAndBook(data),
       partyId: payment.party.id,
@@ -151,11 +151,11 @@ export const EnterPayment = accountCommand({
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...ifSet({ settledAmount }),
-      ...fieldsFromNotices(data, state, now, wrong),
-      ...movedFromField(known, wrong),
+      ...fieldsFromNotices(data, state, now, replacedItem),
+      ...movedFromField(known, replacedItem),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };
-    return accept({ type: 'ItemEntered', data: entered });
+    return accept({ type: 'ItemEntered', data: entry });
   },
 });

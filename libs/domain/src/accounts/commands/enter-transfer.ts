@@ -1,4 +1,5 @@
-// Officers move money within a book, such as from the bank to the cash box.
+// Officers move money within a book, such as from the bank to the cash box. The event of a transfer names the account
+// that the money comes from in `against`. Each rule returns a refusal, or undefined if it is met.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -58,7 +59,7 @@ const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);
 
 const isToAnotherAccount: Rule = ({ data: { from, to } }) => (from === to ? refusal('SAME_ACCOUNT') : undefined);
 
-/** These accounts hold no money. */
+/** Whether it is an account of the book's own funds. These accounts hold no money. */
 const isEquity = (account: Transfer['to']): boolean => ['LOSS', 'RESERVE', 'EQUITY'].includes(account);
 
 /**
@@ -86,8 +87,10 @@ function calculateLoanBalance({ items, entered }: OpenAccount): number {
 /** A loan can be paid back only up to what is still owed of it. */
 const repaysWhatIsOwed: Rule = ({ data: { to, amount } }, state) => {
   if (to !== 'LOAN') return undefined;
-  const owed = state.status === 'OPEN' ? calculateLoanBalance(state) : 0;
-  return amount.minor > owed ? refusal('ABOVE_OWED', { owed: money(Math.max(0, owed), amount.currency) }) : undefined;
+  const owedAmount = state.status === 'OPEN' ? calculateLoanBalance(state) : 0;
+  return amount.minor > owedAmount
+    ? refusal('ABOVE_OWED', { owed: money(Math.max(0, owedAmount), amount.currency) })
+    : undefined;
 };
 
 export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLookups, AccountEvent>({

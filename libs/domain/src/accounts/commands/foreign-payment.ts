@@ -1,4 +1,6 @@
-// The rules for a payment whose bank paper names an amount in another currency.
+// The rules for paying a supplier's bill in another currency. `foreignAmount` is what the supplier got, and `amount` is
+// what that cost in the book's currency. The payment settles the bill at the rate at which the bill was recorded. The
+// difference between the cost and the settled amount is a loss or a gain of the book.
 import { inputRefusal, money, moneySchema, optional, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
@@ -30,13 +32,17 @@ export function aboveBillRefusal(state: AccountState, billId: string, minor: num
   return minor > 0 && minor <= requireBill(state, billId).open ? undefined : refusal('ABOVE_FOREIGN_BILL');
 }
 
-function currencyRefusal(paid: Money, costInBookCurrency: Money, { foreignAmount: billed }: Item): Refusal | undefined {
+function currencyRefusal(
+  paidAmount: Money,
+  costInBookCurrency: Money,
+  { foreignAmount: billedAmount }: Item,
+): Refusal | undefined {
   const field = 'foreignAmount';
-  if (billed && billed.currency !== paid.currency)
-    return refusal('WRONG_CURRENCY', { currency: billed.currency, field });
-  if (paid.currency === costInBookCurrency.currency)
+  if (billedAmount && billedAmount.currency !== paidAmount.currency)
+    return refusal('WRONG_CURRENCY', { currency: billedAmount.currency, field });
+  if (paidAmount.currency === costInBookCurrency.currency)
     return inputRefusal(field, 'must be in another currency than the amount');
-  return paid.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE', { field });
+  return paidAmount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE', { field });
 }
 
 export const fitsForeignBill: AccountRule<PaymentInput> = ({ data }, state, known) => {
@@ -47,12 +53,13 @@ export const fitsForeignBill: AccountRule<PaymentInput> = ({ data }, state, know
   const isForOneBillOnly = !advanceFor && !furtherObligationIds?.length;
   if (!bill || !isPaymentToSupplier || !isForOneBillOnly)
     return inputRefusal('foreignAmount', 'can only be given for a payment of one bill of a supplier');
-  const minor = amountSettledBy(foreignAmount, bill);
-  const refused = currencyRefusal(foreignAmount, amount, bill) ?? aboveBillRefusal(state, bill.itemId, minor);
-  if (refused) return refused;
-  if (amount.minor > minor * widestRateChange || minor > amount.minor * widestRateChange)
-    return refusal('UNLIKELY_RATE', { worth: money(minor, amount.currency) });
+  const settledMinor = amountSettledBy(foreignAmount, bill);
+  const billRefusal =
+    currencyRefusal(foreignAmount, amount, bill) ?? aboveBillRefusal(state, bill.itemId, settledMinor);
+  if (billRefusal) return billRefusal;
+  if (amount.minor > settledMinor * widestRateChange || settledMinor > amount.minor * widestRateChange)
+    return refusal('UNLIKELY_RATE', { worth: money(settledMinor, amount.currency) });
   // A loss is a cost of the book itself, for which a consortium has a limit.
-  const loss = money(amount.minor - minor, amount.currency);
+  const loss = money(amount.minor - settledMinor, amount.currency);
   return loss.minor > 0 ? spendingRefusal(known, { total: loss }) : undefined;
 };

@@ -1,4 +1,6 @@
-// The system releases a party's advances and deposits, so that they can be matched with any item.
+// The system releases a party's advances and deposits, so that they can be matched with any item. Until then they are
+// "bound": they pay only for their own joint action. Once that joint action is over, the system also ends the party's
+// waiver, which is the amount that the party did not have to pay ahead.
 import { accept, optional, type Cause } from '@jointly/kernel';
 import { instantSchema } from '../../framework/schemas';
 import { sharingOutStream } from '../../framework/streams';
@@ -11,9 +13,9 @@ import { systemCommand } from './system-command';
 import { isOver, waiverEvents, type PoolLookups } from './waiver';
 
 /**
- * An advance is `bound`: it pays only for its own joint action. One that was posted after the event that caused this
- * command stays bound until the joint action is over. It is then released only if something is left of the party's
- * advances, as in `ReleaseAdvances`.
+ * Whether the account has advances to release for this joint action. It has if an advance was bound before the event
+ * that caused this command. A later advance stays bound until the joint action is over. It is then released only if
+ * something is left of the party's advances, as in `ReleaseAdvances`.
  */
 function hasAdvancesToFree(account: OpenAccount, action: Action, known: PoolLookups, cause?: Cause): boolean {
   const wasBound = ({ boundAt }: Item): boolean => boundAt !== undefined && (!cause || boundAt <= cause.recordedAt);
@@ -29,9 +31,9 @@ export const FreeAdvances = systemCommand({
   lookups: ({ association, data }) => ({ pool: sharingOutStream(association, data.action.id) }),
   decide: ({ now, cause, data: { action, dueAt = now } }, state, known: PoolLookups) => {
     if (state.status !== 'OPEN') return accept();
-    const endedWaiver = isOver(known) ? waiverEvents(state, action, 0) : [];
-    if (!hasAdvancesToFree(state, action, known, cause)) return accept(...endedWaiver);
+    const waiverEndEvents = isOver(known) ? waiverEvents(state, action, 0) : [];
+    if (!hasAdvancesToFree(state, action, known, cause)) return accept(...waiverEndEvents);
     const data = { ...state.whose, action, ...effectsOfFreedAdvances(state, action, now, dueAt) };
-    return accept<AccountEvent>({ type: 'AdvancesFreed', data }, ...endedWaiver);
+    return accept<AccountEvent>({ type: 'AdvancesFreed', data }, ...waiverEndEvents);
   },
 });

@@ -50,11 +50,12 @@ export const hasTermsOfLoan: AccountRule<PaymentInput & LoanTerms> = ({ now, dat
 };
 
 /**
- * Builds the items for a loan that is paid out. The first settles the payment, so the member owes only the parts. If
- * the payment is reversed, this item settles the parts instead.
+ * Builds the items for a loan that is paid out, and none for other payments. The first item is a credit that settles
+ * the payment, so the member owes only the instalments that follow. If the payment is reversed, that credit settles the
+ * instalments instead.
  */
 export function buildLoanItems(
-  { itemId: loan, amount, action, bound: isAdvance, dueAt: lastDueAt, ...terms }: Entered,
+  { itemId: loanId, amount, action, bound: isAdvance, dueAt: lastDueAt, ...terms }: Entered,
   { party }: Whose,
   association: AssociationState,
   now: Instant,
@@ -62,17 +63,20 @@ export function buildLoanItems(
   // A loan is the only advance that has a due date.
   if (!action || !isAdvance || !lastDueAt) return [];
   const { rules, timeZone } = requireExisting(association);
-  const instalment = (itemId: string, minor: number, dueAt = now): NewItem =>
+  const buildItem = (itemId: string, minor: number, dueAt = now): NewItem =>
     newDebt({ party, itemId, action, dueAt }, money(minor, amount.currency), now, rules);
-  const dues = instalmentDates(lastDueAt, terms, timeZone).map((dueAt, index) => ({
-    id: numberedId(loan, index + 1),
+  const schedule = instalmentDates(lastDueAt, terms, timeZone).map((dueAt, index) => ({
+    id: numberedId(loanId, index + 1),
     weight: new Decimal(1),
     dueAt,
   }));
   // The parts add up exactly to the loan. The last argument determines which parts get the odd cents.
-  const parts = allocate(amount, dues, { action: action.id, line: loan });
-  const owing = dues.map(({ id, dueAt }) =>
-    instalment(id, orThrow(parts.get(id), 'the amount of an instalment').minor, dueAt),
+  const instalmentAmounts = allocate(amount, schedule, { action: action.id, line: loanId });
+  const instalmentItems = schedule.map(({ id, dueAt }) =>
+    buildItem(id, orThrow(instalmentAmounts.get(id), 'the amount of an instalment').minor, dueAt),
   );
-  return [instalment(loanSettlementId(loan), -amount.minor), ...owing.filter(({ amount: part }) => part.minor > 0)];
+  return [
+    buildItem(loanSettlementId(loanId), -amount.minor),
+    ...instalmentItems.filter(({ amount: part }) => part.minor > 0),
+  ];
 }

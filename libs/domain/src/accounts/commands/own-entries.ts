@@ -110,15 +110,16 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
 });
 
 /**
- * Compares an expense with what a consortium's officers may spend. Above that limit it is refused (`overspent`). But
+ * Compares an expense with what a consortium's officers may spend. Above that limit, `overspent` is the refusal. But
  * the books must agree with the bank, so an expense that the bank has taken is only marked (`aboveLimit`).
  */
 function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspent?: Refusal; aboveLimit?: Money } {
-  const { through = 'BANK', amount, isUnpaid, evidence, replaces: on = newItemId(id) } = data;
-  const overspent = owner && spendingRefusal({ owner }, { on, total: amount });
+  // The limit applies to one expense. A correction counts as the expense that it replaces.
+  const { through = 'BANK', amount, isUnpaid, evidence, replaces: expenseId = newItemId(id) } = data;
+  const overspent = owner && spendingRefusal({ owner }, { on: expenseId, total: amount });
   if (!overspent) return {};
   const isTakenByBank = through === 'BANK' && !isUnpaid && evidence !== undefined;
-  const aboveLimit = subtractMoney(amount, mostToSpend(requireExisting(owner.state), on));
+  const aboveLimit = subtractMoney(amount, mostToSpend(requireExisting(owner.state), expenseId));
   return isTakenByBank ? { aboveLimit } : { overspent };
 }
 

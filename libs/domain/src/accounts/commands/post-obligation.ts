@@ -1,5 +1,7 @@
 // The system posts what a joint action costs or earns to the accounts of its parties. An obligation is a new debt, a
 // correction of earlier ones, or a cancellation, which has no amount. `rules/obligation.ts` explains its fields.
+// An obligation names the item that it cancels in `undoes`. A "reduction" is an item by which the decision on a dispute
+// lowered a bill.
 import { omit } from 'es-toolkit';
 import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
@@ -46,6 +48,7 @@ export const PostObligation = systemCommand({
       ...postingDateField(command),
       ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
     };
+    // Free credit is matched with open debts only after the last of these postings.
     const matchesOnce = true;
     const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details, matchesOnce);
     postChanges(postings, obligation, amount, now, getRules(association));
@@ -61,10 +64,10 @@ function postChanges(
   now: Instant,
   rules: AssociationRules,
 ): void {
-  const rest = reduceEarlierItems(postings, obligation, amount.minor, now);
-  if (rest !== 0) {
+  const remainingAmount = reduceEarlierItems(postings, obligation, amount.minor, now);
+  if (remainingAmount !== 0) {
     const itemId = nextItemId(postings, obligation);
-    const debt = newDebt({ ...obligation, itemId }, money(rest, amount.currency), now, rules);
+    const debt = newDebt({ ...obligation, itemId }, money(remainingAmount, amount.currency), now, rules);
     // What an owner earns by using its own asset pays for that use, and for no older bill.
     for (const item of buildItemsOfDebt(postings.account, obligation, debt, now))
       postings.post(item, ownCharges(postings.account.items, itemId));
@@ -77,19 +80,22 @@ const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
   isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;
 
 /**
- * A new decision on a dispute finds nothing to cancel if the earlier reduction was taken back with its bill. The
- * account records the replacement, so that a corrected bill does not repeat that reduction.
+ * Records that a new decision on a dispute replaces an earlier reduction, although there is nothing to cancel. That
+ * happens if the reduction was taken back with its bill. Without this event, a corrected bill would repeat it.
  */
 function replacedReductionEvents(state: AccountState, { undoes: itemId }: Obligation): AccountEvent[] {
   if (state.status !== 'OPEN' || itemId === undefined || !isStandingDecision(state.items, itemId)) return [];
   return [{ type: 'ReductionReplaced', data: { ...state.whose, itemId } }];
 }
 
-/** A decision on a dispute is in `decidedBy` once its outcome was posted. Then it is not posted again. */
+/** Whether the decision that caused this command was posted already. `decidedBy` lists the events of such decisions. */
 const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: Cause): boolean =>
   cause !== undefined && findItem(account, undoes)?.decidedBy?.includes(cause.eventId) === true;
 
-/** With `keepsPayout`, a credit that was paid out is not reversed. The obligation then becomes a new debt. */
+/**
+ * Removes `undoes` from an obligation with `keepsPayout` if the credit that it names was paid out. The credit then
+ * stays, and the obligation becomes a new debt.
+ */
 function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
   const credit = data.keepsPayout && findItem(state, data.undoes);
   if (!credit || state.status !== 'OPEN') return data;
@@ -99,7 +105,7 @@ function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
   return isPaid ? omit(data, ['undoes']) : data;
 }
 
-/** A decision on a dispute also changes a bill that replaced the disputed one. */
+/** Points a cancellation at the bill that has replaced the named one, so that a decision on a dispute reaches it. */
 function withCurrentBill(data: Obligation, state: AccountState): Obligation {
   if (state.status !== 'OPEN' || data.undoes === undefined || data.amount !== undefined) return data;
   return { ...data, undoes: findBillToDecide(state.items, data.undoes) ?? data.undoes };

@@ -8,7 +8,7 @@ import { dateField, postingDateField } from '../state/dates';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
-/** Transfers an amount on the book's own account. A negative amount goes in the other direction. */
+/** Moves an amount from the ledger account `against` to the account `to`. A negative amount goes the other way. */
 export const PostTransfer = systemCommand({
   type: 'PostTransfer',
   description:

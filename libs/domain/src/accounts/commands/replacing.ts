@@ -1,4 +1,6 @@
 // An entry can replace a wrong one. One approval reverses the wrong entry with its own date, and posts the right one.
+// The rules here, such as `canReplace`, return a refusal, or undefined if they are met. An item's `left` is the part of
+// its amount that was not reversed.
 import { accept, defineCommand, ifSet, money, optional, type Command, type Instant } from '@jointly/kernel';
 import type { Static } from '@sinclair/typebox';
 import { requireExisting } from '../../framework/existing';
@@ -17,7 +19,10 @@ import type { AccountRule, PartyLookups } from './account-command';
 export const reversalRefusal = (state: AccountState, id: string) =>
   reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
 
-/** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
+/**
+ * Returns why a person may not reverse an item, or undefined if they may. An item that a joint action posted can be
+ * corrected only through the joint action, so that the account and the joint action always agree.
+ */
 export function refusalToReverse(state: AccountState, id: string) {
   const item = findItem(state, id);
   if (!item) return noSuch('item', 'itemId');
@@ -46,26 +51,27 @@ export const canReplace = ({ data: { replaces } }: { readonly data: Replacing },
 export const accountOfReplaced = (state: AccountState, { formerAccount }: PartyLookups): AccountState =>
   formerAccount?.state ?? state;
 
-/** Only a payment can move to another party. */
+/** Checks the entry that a payment replaces. If that entry is on another party's account, it has to be a payment. */
 export const canReplacePayment: AccountRule<Replacing> = (command, state, known) => {
   const { replaces, formerParty, party } = command.data;
-  const wrong = findItem(known.formerAccount?.state ?? noAccount, replaces);
-  const canMove = wrong?.kind === 'PAYMENT' && wrong.undoes === undefined && formerParty?.id !== party.id;
+  const wrongItem = findItem(known.formerAccount?.state ?? noAccount, replaces);
+  const canMove = wrongItem?.kind === 'PAYMENT' && wrongItem.undoes === undefined && formerParty?.id !== party.id;
   return formerParty && !canMove ? noSuch('payment', 'replaces') : canReplace(command, accountOfReplaced(state, known));
 };
 
 /** A payment that moves to another party records the wrong payment in `movedFrom`, so that it can be reversed there. */
-export function movedFromField({ formerAccount }: PartyLookups, wrong: Item | undefined) {
-  if (!formerAccount || !wrong) return {};
+export function movedFromField({ formerAccount }: PartyLookups, wrongItem: Item | undefined) {
+  if (!formerAccount || !wrongItem) return {};
   const { whose, currency } = requireExisting(formerAccount.state);
-  const { itemId, minor, paidAt, against } = wrong;
+  const { itemId, minor, paidAt, against } = wrongItem;
   return { movedFrom: { party: whose.party, itemId, amount: money(minor, currency), ...ifSet({ paidAt, against }) } };
 }
 
 /** The account as it will be once the wrong entry on it is reversed. The right entry is judged by this. */
 export function withoutReplaced(state: AccountState, { replaces }: Replacing, now: Instant): AccountState {
   if (state.status === 'ABSENT' || replaces === undefined || !findItem(state, replaces)?.left) return state;
-  // This reversal is never stored, so its id does not matter.
+  // This reversal is never stored, so its id does not matter. `isFollowed` keeps other credit from settling the bills
+  // that the reversal opens again.
   const postings = new Postings(state, now);
   reverseReplaced(postings, 'trial', replaces, { isFollowed: true });
   return postings.account;

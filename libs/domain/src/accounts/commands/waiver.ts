@@ -14,11 +14,15 @@ export type PoolLookups = { readonly pool: StreamState<PoolTotalsState> };
 
 export const isOver = ({ pool }: PoolLookups): boolean => pool.state.status === 'OPEN' && pool.state.isOver === true;
 
-/** The pool counts the waiver among its `takings`, and so knows whose waivers to end when the joint action is over. */
+/**
+ * Returns the event that sets the account's waiver for a joint action, or no event if the amount is unchanged. The
+ * event reports the waiver to the pool in `takings`. So the pool knows whose waivers to end when the joint action is
+ * over.
+ */
 export function waiverEvents(account: OpenAccount, { kind, id }: Action, minor: number): AccountEvent[] {
   if ((account.waivers?.get(id) ?? 0) === minor) return [];
-  const changed = { action: { kind, id }, amount: money(minor, account.currency) };
-  return [{ type: 'WaiverChanged', data: { ...account.whose, ...changed, takings: [{ ...changed, of: 'waiver' }] } }];
+  const waiver = { action: { kind, id }, amount: money(minor, account.currency) };
+  return [{ type: 'WaiverChanged', data: { ...account.whose, ...waiver, takings: [{ ...waiver, of: 'waiver' }] } }];
 }
 
 type ActionLookups = PoolLookups & { readonly action: StreamState<{ readonly waivers?: Waivers }> };
@@ -32,8 +36,8 @@ export const NoteWaiver = systemCommand({
   }),
   decide: ({ data: { party, action } }, state, known: ActionLookups) => {
     if (state.status !== 'OPEN') return accept();
-    const waived = isOver(known) ? 0 : (known.action.state.waivers?.get(party.id as EnterpriseId) ?? 0);
-    return accept(...waiverEvents(state, action, waived));
+    const waivedAmount = isOver(known) ? 0 : (known.action.state.waivers?.get(party.id as EnterpriseId) ?? 0);
+    return accept(...waiverEvents(state, action, waivedAmount));
   },
 });
 

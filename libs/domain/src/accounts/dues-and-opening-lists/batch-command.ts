@@ -24,7 +24,8 @@ import { refusal } from './refusals';
 import { batchStream, type Batch, type Batches } from './state';
 
 /**
- * A command that is about one member only names it as `partyId`. The approval of a credit for some names `favouredIds`.
+ * The fields by which a command names its book and the members that it singles out. A command about a single member
+ * names that member in `partyId`. The approval of a credit that only some members get names them in `favouredIds`.
  */
 type InBook = { readonly book?: string; readonly partyId?: string; readonly favouredIds?: readonly string[] };
 
@@ -38,7 +39,10 @@ export function withMembers({ association }: Pick<Command, 'association'>, ids: 
   return Object.fromEntries(memberIds.map((id) => [id, enterpriseStream(association, id)]));
 }
 
-/** Nobody decides on a batch that singles out their own enterprise. The members are those of `withMembers`. */
+/**
+ * Refuses a sender who ever acted for a member that the batch singles out. `withMembers` has put these members among
+ * the lookups, each under its enterprise id.
+ */
 export const isNotOwnAccount: BatchRule = ({ actor }, _state, known) => {
   const lookups = Object.entries(known as object) as [string, StreamState<EnterpriseState>][];
   for (const [id, { state: member }] of lookups) {
@@ -70,8 +74,8 @@ export const newBatchId = (command: CommandId, book = associationBook): string =
 /** A new batch, whose lines get the ids of the items that they will become. */
 export function newBatch(command: CommandId, book: string | undefined, lines: readonly Omit<BatchLine, 'itemId'>[]) {
   const batchId = newBatchId(command, book);
-  const numbered = lines.map((line, index) => ({ ...line, itemId: partId('entry', batchId, `${index}`) }));
-  return { batchId, ...ifSet({ book }), lines: numbered };
+  const numberedLines = lines.map((line, index) => ({ ...line, itemId: partId('entry', batchId, `${index}`) }));
+  return { batchId, ...ifSet({ book }), lines: numberedLines };
 }
 
 export const batchId = described(idSchema, 'The run of dues, or the opening list.');

@@ -1,4 +1,5 @@
-// Charges or credits chosen members one amount, beside their dues.
+// Proposes to charge chosen members an amount beside their dues, such as a levy, or to credit them an amount. Each of
+// the members gets the same amount. A second person approves the whole run.
 import { Type } from '@sinclair/typebox';
 import { accept, described, money, moneySchema, optional, refuse } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
@@ -29,7 +30,8 @@ export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
     'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
   fields,
   lookups: ({ association, data }) => {
-    // A charge for several members singles out none of them. A credit favours each, unless all members get it.
+    // The members that the run singles out are looked up, so that `isNotOwnAccount` can refuse their representatives.
+    // A run singles out its only member, or the members of a credit that not all members get.
     const singlesOutMembers = (data.isCredit && !data.isForAll) || data.memberIds.length === 1;
     return {
       ...withCategories({ association, data }),
@@ -41,11 +43,11 @@ export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
     const kind = isCredit ? ('PAYABLE' as const) : ('RECEIVABLE' as const);
     const lines = memberIds.map((member) => ({ party: memberParty(member), kind, amount }));
     const run = { ...terms, ...newBatch(id, terms.book, lines), datedAt: dateInPeriod(terms, now) };
-    const overspent =
+    const limitRefusal =
       isCredit && spendingRefusal(known, { total: money(amount.minor * lines.length, amount.currency) });
-    if (overspent) return refuse(overspent);
-    const title = findSimilarRuns(state, run).at(-1);
-    if (title && !terms.isRepeated) return refuse(refusal('CHARGED_ALREADY', { title }));
+    if (limitRefusal) return refuse(limitRefusal);
+    const similarRunTitle = findSimilarRuns(state, run).at(-1);
+    if (similarRunTitle && !terms.isRepeated) return refuse(refusal('CHARGED_ALREADY', { title: similarRunTitle }));
     return accept({ type: 'ChargesProposed', data: { ...run, ...categoryNameField(terms.account, known) } });
   },
 });

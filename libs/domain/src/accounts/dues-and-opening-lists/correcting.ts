@@ -1,4 +1,5 @@
-// Edits the title of a run of dues, or corrects its due date and its amounts for all members at once.
+// Edits the title of a run of dues, or corrects its due date and its amounts for all members at once. A run is a
+// batch with one line for each charge. Each rule here returns a refusal, or undefined if it is met.
 import { uniq, uniqBy } from 'es-toolkit';
 import { accept, described, ifSet, inputRefusal, named, newId, optional, partId } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
@@ -75,7 +76,10 @@ const appliesToLine = (line: BatchLine, { kind, wrong }: CorrectedAmount) =>
 
 const countMembers = (lines: readonly BatchLine[]): number => uniqBy(lines, ({ party }) => party?.id).length;
 
-/** Credits favour chosen members, so each is corrected by people who do not act for its member. */
+/**
+ * Refuses to correct an opening list or a run of credits as a whole. A credit favours its member, so each one has to be
+ * corrected by people who do not act for that member. For a run with one member, the command must name that member.
+ */
 const isRunOfBills: BatchRule<Correction> = ({ data }, state) => {
   const { title, lines } = getBatch(state, data).postings;
   if (!title || lines.some(({ kind }) => kind === 'PAYABLE')) return refusal('CORRECTED_BY_LINE');
@@ -88,11 +92,11 @@ const isRunOfBills: BatchRule<Correction> = ({ data }, state) => {
 const hasValidAmounts: BatchRule<Correction> = ({ data }, state, { association }) => {
   const { lines } = getBatch(state, data).postings;
   const refusals = changedAmounts(data).map((amount) => {
-    const members = countMembers(lines.filter((line) => appliesToLine(line, amount)));
-    if (members === 0) return inputRefusal('amounts', 'must name amounts that the run charges now');
-    if (members === 1 && data.partyId === undefined) return refusal('CORRECTED_BY_LINE');
-    const invalid = entryAmountRefusal(association.state, amount.right);
-    return invalid && { ...invalid, field: 'amounts' };
+    const memberCount = countMembers(lines.filter((line) => appliesToLine(line, amount)));
+    if (memberCount === 0) return inputRefusal('amounts', 'must name amounts that the run charges now');
+    if (memberCount === 1 && data.partyId === undefined) return refusal('CORRECTED_BY_LINE');
+    const amountRefusal = entryAmountRefusal(association.state, amount.right);
+    return amountRefusal && { ...amountRefusal, field: 'amounts' };
   });
   return refusals.find(Boolean);
 };

@@ -18,6 +18,7 @@ import {
 import { refusal } from './refusals';
 import type { Batches } from './state';
 
+/** Finds who proposed the batch or its reversal, or returns why it can't be decided. A rejected batch has no lines. */
 function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal {
   if (!state.batches.has(data.batchId)) return noSuch('proposal');
   const { isApproved, postings, reversal, proposedBy } = getBatch(state, data);
@@ -50,8 +51,8 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
       const { postings, reversal } = getBatch(state, data);
       if (!reversal) return accept({ type: 'BatchApproved', data: postings });
       const { reversalId, lines, replacement, corrected } = reversal;
-      const reversed = { ...postings, reversalId, lines, ...ifSet({ replacement }), ...corrected };
-      return accept({ type: 'BatchReversed', data: reversed });
+      const reversalData = { ...postings, reversalId, lines, ...ifSet({ replacement }), ...corrected };
+      return accept({ type: 'BatchReversed', data: reversalData });
     },
   },
   reject: {

@@ -34,17 +34,17 @@ const rateApplies = (
 /** What a run charges each member. `withoutDues` says why a member pays no dues in it. */
 export function computeDues(terms: DuesTerms, members: readonly DuesPayer[], state: Batches) {
   const { rates, periodEndsAt, joiningFee, joinedSinceAt = terms.periodStartsAt } = terms;
-  const charged = findChargedMembers(state, terms);
+  const chargedMembers = findChargedMembers(state, terms);
   const whyWithoutDues = ({ id, joinedAt }: DuesPayer, rate: Money | undefined) => {
     if (joinedAt >= periodEndsAt) return 'JOINED_LATER' as const;
-    if (charged.DUES.has(id)) return 'CHARGED_ALREADY' as const;
+    if (chargedMembers.DUES.has(id)) return 'CHARGED_ALREADY' as const;
     return rate?.minor ? undefined : ('EXEMPT' as const);
   };
   return members.map((member) => {
     const { id: memberId, joinedAt } = member;
     const rate = rates.find((candidate) => rateApplies(member, candidate))?.amount;
     const withoutDues = whyWithoutDues(member, rate);
-    const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !charged.JOINING_FEE.has(memberId);
+    const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !chargedMembers.JOINING_FEE.has(memberId);
     const party = memberParty(memberId);
     const charges: { party: Party; kind: 'DUES' | 'JOINING_FEE'; amount: Money }[] = [];
     if (rate && !withoutDues) charges.push({ party, kind: 'DUES', amount: rate });
@@ -78,7 +78,8 @@ const hasCharges: BatchRule<Run> = ({ data }, state) => {
 };
 
 /**
- * Dues count on the day of the run, or else on the nearest day of their period. So they are income of the right year.
+ * Returns the accounting date of a run: the present time if that is within the run's period, and otherwise the nearest
+ * moment of the period. So the dues are income of the right year.
  */
 export const dateInPeriod = ({ periodStartsAt, periodEndsAt }: Period, now: Instant): Instant =>
   now < periodEndsAt ? latest(periodStartsAt, now) : later(periodEndsAt, -1);

@@ -28,7 +28,7 @@ import { categoryAccountSchema } from '../chart';
 import { partySchema, ofAccount } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../party-states/enterprise/events';
 
-/** It limits the work of one approval, and the size of its event. */
+/** The most lines in a batch. This limits the work of one approval, and the size of its event. */
 export const mostBatchLines = 3_000;
 
 export const openingLineKindSchema = enumSchema('OpeningLineKind', 'What a line of an opening list is.', {

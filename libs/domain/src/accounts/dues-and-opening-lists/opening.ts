@@ -63,10 +63,10 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
   findFirstRefusal(lines, (line, index) => lineRefusal(line, `lines.${index}`, association.state));
 
-/** Runs of dues, charges and credits have a period. An opening list has none. */
+/** Whether a batch is an opening list. All other batches are runs of dues, charges or credits, which have a period. */
 export const isOpeningList = ({ period }: Batch): boolean => !period;
 
-/** Lines with the same key are the same thing. A book has one opening balance for each place of money. */
+/** Builds the key by which repeated lines are recognised. A book has one opening balance for each place of money. */
 const duplicateKey = (line: Omit<BatchLine, 'itemId'>): string => {
   const { kind, party, amount, document } = line;
   return isMoney(line) ? kind : canonicalJson([kind, party?.id ?? null, document ?? amount.minor]);
@@ -83,13 +83,13 @@ const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): bool
   kind === 'PAYABLE' || amount.minor < 0;
 
 /**
- * What a party is owed can be paid out without further limit, and an overdraft lowers the money in the books. So both
- * are spending, for which the officers of a consortium have a limit.
+ * Returns a refusal if the debts to one party, or the overdraft, exceed what the officers of a consortium may spend.
+ * Both count as spending: a debt can be paid out without a further check, and an overdraft lowers the book's money.
  */
 export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], known: AssociationLookups) {
   const byParty = groupBy(lines.filter(isDebtToPay), ({ party }) => party?.id ?? 'bank');
   return [...byParty.values()]
-    .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))
+    .map((debtLines) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(debtLines)) }))
     .find(Boolean);
 }
 

@@ -8,10 +8,17 @@ import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
 import { findSimilarRuns, requireParty, type Batches } from './state';
 import { asDebit, currencyOfLines, totalOfLines } from './totals';
 
+// Describes batches to the second person who approves them. A batch is a run of dues, charges or credits, which has a
+// title, or an opening list, which has none. A reversal withdraws lines of a batch or corrects them. It has a
+// `replacement` if it corrects one line, and `replacements` if it corrects a whole run.
+
 /** What a proposal shows of a batch. */
 type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'title' | 'lines'>;
 
-/** The amount of an opening list is all that the book has and is owed, which is the total of its balance sheet. */
+/**
+ * Calculates the amount that a proposal shows: the sum of the debits or of the credits, whichever is larger. For an
+ * opening list, this is the total of its balance sheet.
+ */
 function balanceSheetTotal(lines: readonly BatchLine[]): Money {
   const [debits, credits] = partition(lines.map(asDebit), (minor) => minor > 0);
   return money(Math.max(sum(debits), Math.abs(sum(credits))), currencyOfLines(lines));
@@ -27,7 +34,10 @@ const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed,
   data: { batchId, ...ifSet({ book }), ...approvalData },
 });
 
-/** The lines come last, since there may be thousands. */
+/**
+ * Describes the total and then the lines, of which there may be thousands. The total of an opening list goes to the
+ * reserve, and is labelled so.
+ */
 const totalAndLines = ({ title, lines }: Listed) => ({
   [title ? 'total' : 'toReserve']: totalOfLines(lines),
   entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
@@ -46,7 +56,7 @@ function describeCorrectedRun(wrong: Listed, lines: BatchLine[]) {
 type Run = Listed & Pick<BatchPostings, 'datedAt'> & Omit<DuesTerms, 'rates'>;
 
 const changesOfRun = {
-  // These are listed in the order in which people read them.
+  // These fields are left out and added again, so that they appear in the order in which people read them.
   leftOut: ['title', 'periodStartsAt', 'periodEndsAt', 'dueAt', 'datedAt', 'lines'] as const,
   adds: (run: Run) => {
     const { title, periodStartsAt, periodEndsAt, dueAt, datedAt } = run;
@@ -55,7 +65,10 @@ const changesOfRun = {
   effects: (run: Run, state: Batches) => ({ similarRuns: findSimilarRuns(state, run) }),
 };
 
-/** The approval names the members that the run singles out, so that nobody who acts for them can give it. */
+/**
+ * Builds the proposal for a run of charges or credits. The command that approves it names the members that the run
+ * singles out, so that nobody who acts for them can approve.
+ */
 function chargesProposal(run: DataOfType<BatchEvent, 'ChargesProposed'>): Proposal {
   const isCredit = run.lines[0]?.kind === 'PAYABLE';
   const kind = isCredit ? 'CREDITS' : 'CHARGES';
@@ -64,13 +77,16 @@ function chargesProposal(run: DataOfType<BatchEvent, 'ChargesProposed'>): Propos
   return batchProposal(kind, run, isCredit && !run.isForAll ? { favouredIds: memberIds } : {});
 }
 
-/** A correction lists its right lines, and a withdrawal the lines that it takes back. */
+/** Builds the proposal for a reversal. Its amount is that of the corrected lines, or else of the withdrawn lines. */
 function reversalProposal(reversal: DataOfType<BatchEvent, 'BatchReversalProposed'>): Proposal {
   const { reversalId, partyId, favouredIds, replacement, replacements, ...batch } = reversal;
   const isAboutWholeBook = partyId === (batch.book ?? associationBook);
-  const singledOut = isAboutWholeBook ? ifSet({ favouredIds }) : { partyId };
+  const singledOutFields = isAboutWholeBook ? ifSet({ favouredIds }) : { partyId };
   const lines = replacement ? [replacement] : (replacements ?? batch.lines);
-  return { ...batchProposal('BATCH_REVERSAL', { ...batch, lines }, { reversalId, ...singledOut }), id: reversalId };
+  return {
+    ...batchProposal('BATCH_REVERSAL', { ...batch, lines }, { reversalId, ...singledOutFields }),
+    id: reversalId,
+  };
 }
 
 /**

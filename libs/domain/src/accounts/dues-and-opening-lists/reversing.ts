@@ -40,7 +40,8 @@ interface Reversing extends OnBatch {
 }
 
 /**
- * Selects one line, the lines of one party, or all lines. One line needs its party too, since rights depend on that.
+ * Selects one line, the lines of one party, or all lines. A single line is found only if the command also names the
+ * line's party, since the sender's rights are checked for that party.
  */
 function linesToReverse(state: Batches, data: Reversing): BatchLine[] {
   const { lines } = getBatch(state, data).postings;
@@ -60,26 +61,33 @@ const hasValidAmount: BatchRule<Reversing> = ({ data }, state, { association }) 
   const [line] = linesToReverse(state, data);
   if (!amount || !line) return undefined;
   if (itemId === undefined) return inputRefusal('itemId', 'must be given with an amount');
-  const invalid = entryAmountRefusal(association.state, line.kind === 'BANK' ? absoluteAmount(amount) : amount);
-  if (invalid) return invalid;
+  const amountRefusal = entryAmountRefusal(association.state, line.kind === 'BANK' ? absoluteAmount(amount) : amount);
+  if (amountRefusal) return amountRefusal;
   return amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined;
 };
 
-/** The right amount has to keep the limits that held for the batch. */
+/** Returns a refusal if the batch, with the corrected line, exceeds what a consortium's officers may spend. */
 function limitRefusal(
   state: Batches,
   batch: Batch,
-  { wrong, right }: { readonly wrong: BatchLine; readonly right: BatchLine },
+  { wrong: wrongLine, right: rightLine }: { readonly wrong: BatchLine; readonly right: BatchLine },
   known: AssociationLookups,
 ): Refusal | undefined {
-  const corrected = (lines: readonly BatchLine[]) => lines.map((line) => (line === wrong ? right : line));
-  if (isOpeningList(batch)) return debtsRefusal(corrected(listLines(state, isOpeningList)), known);
-  const total = absoluteAmount(totalOfLines(corrected(batch.postings.lines)));
-  return right.kind === 'PAYABLE' ? spendingRefusal(known, { total }) : undefined;
+  const withCorrectedLine = (lines: readonly BatchLine[]) =>
+    lines.map((line) => (line === wrongLine ? rightLine : line));
+  if (isOpeningList(batch)) return debtsRefusal(withCorrectedLine(listLines(state, isOpeningList)), known);
+  const total = absoluteAmount(totalOfLines(withCorrectedLine(batch.postings.lines)));
+  return rightLine.kind === 'PAYABLE' ? spendingRefusal(known, { total }) : undefined;
 }
 
-/** The members that a run of charges singles out. Nobody who acts for them may approve that all of it is withdrawn. */
-function findRelieved({ postings, isForSome }: Batch, { partyId: onlyPartyId }: Reversing): string[] | undefined {
+/**
+ * Finds the members that gain if a whole run of charges is withdrawn, provided that the run charged only some members.
+ * Nobody who acts for these members may approve the withdrawal.
+ */
+function findRelievedMembers(
+  { postings, isForSome }: Batch,
+  { partyId: onlyPartyId }: Reversing,
+): string[] | undefined {
   const charges = postings.lines.filter(({ kind }) => kind === 'RECEIVABLE');
   const ids = charges.flatMap(({ party }) => party?.id ?? []);
   const isSinglingOut = isForSome ?? postings.lines.length === 1;
@@ -103,13 +111,14 @@ export const ReverseBatch = batchCommand({
     const batch = getBatch(state, data);
     const lines = linesToReverse(state, data);
     const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: subjectId, reason, lines };
-    const [wrong] = lines;
-    const favoured = ifSet({ favouredIds: findRelieved(batch, data) });
-    if (!amount || !wrong) return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favoured } });
-    const replacement = { ...wrong, itemId: partId('entry', reversal.reversalId, 'line'), amount };
-    const overspent = limitRefusal(state, batch, { wrong, right: replacement }, known);
-    return overspent
-      ? refuse(overspent)
+    const [wrongLine] = lines;
+    const favouredField = ifSet({ favouredIds: findRelievedMembers(batch, data) });
+    if (!amount || !wrongLine)
+      return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favouredField } });
+    const replacement = { ...wrongLine, itemId: partId('entry', reversal.reversalId, 'line'), amount };
+    const overspendingRefusal = limitRefusal(state, batch, { wrong: wrongLine, right: replacement }, known);
+    return overspendingRefusal
+      ? refuse(overspendingRefusal)
       : accept({ type: 'BatchReversalProposed', data: { ...reversal, replacement } });
   },
 });

@@ -1,4 +1,6 @@
-// Posts the lines of an approved batch to the accounts, and reverses those that were taken back.
+// Posts the lines of an approved batch to the accounts, and reverses those that were taken back. A batch is a run of
+// dues, charges or credits, or an opening list. The functions here return the commands that a process sends to the
+// accounts. A transfer moves its amount from the ledger account `against` to the account `to`.
 import { money, partId, ifSet, type DataOfType } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { duesKind, incomeAccount, openingKind } from '../chart';
@@ -11,8 +13,8 @@ import { requireParty } from './state';
 import { asDebit, totalOfLines } from './totals';
 
 /**
- * The ledger account for each kind of line. A line on a party's account is posted against it. Any other line gives it
- * its opening balance.
+ * The ledger account for each kind of line. For a debt of a party or to a party, it is the opposite account. For any
+ * other line, it is the account that gets the line's amount as its opening balance.
  */
 const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   DUES: incomeAccount('DUES'),
@@ -33,7 +35,7 @@ const isOnPartyAccount = ({ kind }: BatchLine): boolean => kindsOnPartyAccounts.
 /** Items name their batch as if it were a joint action. Only an opening list has no title. */
 const asAction = ({ batchId: id, title }: BatchPostings): Action => ({ kind: title ? duesKind : openingKind, id });
 
-/** `replaces` is the item of the wrong line that this one corrects. */
+/** `replaces` is the item of the wrong line. The right line keeps that item's due date, unless `isDueAnew` is set. */
 type Replacing = { readonly replaces?: string; readonly isDueAnew?: true };
 
 function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }: Replacing = {}): Reaction[] {
@@ -71,7 +73,10 @@ function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
 
 const intoReserve = { against: 'reserve', to: 'opening' };
 
-/** What an opening list leaves goes to the free reserve, so that the account `opening` ends at zero. */
+/**
+ * Moves the balance of an opening list's lines to the free reserve, so that the account `opening` ends at zero.
+ * @param sign 1 if the lines are posted, and -1 if they are reversed
+ */
 function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1): Reaction[] {
   const action = asAction(batch);
   const { minor, currency } = totalOfLines(batch.lines);
@@ -80,13 +85,13 @@ function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1):
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
 }
 
-/** Each right line follows its wrong one at once, so that it gets the payments of that one. */
+/** Reverses each wrong line and posts its right line directly after it, so that the right line gets its payments. */
 function replaceLines(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[] {
-  const right = replacementsByItem(batch);
-  return batch.lines.flatMap((wrong) => {
-    const line = right.get(wrong.itemId);
-    const posted = line ? postLine(batch, line, { replaces: wrong.itemId, isDueAnew: true }) : [];
-    return [...reverseLine(batch, wrong), ...posted];
+  const rightLines = replacementsByItem(batch);
+  return batch.lines.flatMap((wrongLine) => {
+    const line = rightLines.get(wrongLine.itemId);
+    const rightLinePostings = line ? postLine(batch, line, { replaces: wrongLine.itemId, isDueAnew: true }) : [];
+    return [...reverseLine(batch, wrongLine), ...rightLinePostings];
   });
 }
 
@@ -105,7 +110,7 @@ export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountE
     ...moveRestToReserve(data, data.reversalId, -1),
     ...(data.replacement ? postReplacement(data, data.replacement) : []),
   ],
-  // A dispute that changes an opening item changes what the list left.
+  // If the decision on a dispute changes an item of an opening list, the reserve changes by the same amount.
   ItemPosted: ({ data }) => {
     const { itemId, kind, action, amount, datedAt } = data;
     if (kind !== 'OBLIGATION' || !isChangeByDispute(data) || action?.kind !== openingKind) return [];

@@ -1,4 +1,5 @@
-// The batches of one book. They share a stream, so that two runs of dues can't charge a member for the same period.
+// The batches of one book. A batch is a list of lines that a second person approves as a whole: a run of dues, charges
+// or credits, or an opening list. All batches share a stream, so that two runs can't charge the same dues twice.
 import { Map } from 'immutable';
 import {
   ifSet,
@@ -29,7 +30,7 @@ export interface Batch {
   readonly proposedBy: PersonId;
   /** Its lines are those that count or wait: none after a rejection, and none that were taken back. */
   readonly postings: BatchPostings;
-  /** An opening list has none. */
+  /** The period that a run is for. An opening list has none. */
   readonly period?: Period;
   /** Set for a run of charges or credits that leaves out some members. */
   readonly isForSome?: true;
@@ -97,11 +98,11 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
   BatchTitleEdited: (state, { data: { batchId, title } }) =>
     withChangedBatch(state, batchId, ({ postings }) => ({ postings: { ...postings, title } })),
   BatchReversed: (state, { data }) => {
-    const reversed = new Set(data.lines.map(({ itemId }) => itemId));
+    const reversedIds = new Set(data.lines.map(({ itemId }) => itemId));
     const rightLines = replacementsByItem(data);
     // A reversed line gives way to its right line, or is dropped if it has none.
     const afterReversal = (line: BatchLine) => {
-      if (!reversed.has(line.itemId)) return line;
+      if (!reversedIds.has(line.itemId)) return line;
       return rightLines.get(line.itemId) ?? [];
     };
     return withChangedBatch(state, data.batchId, ({ postings }) => ({

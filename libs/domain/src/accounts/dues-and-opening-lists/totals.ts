@@ -8,7 +8,7 @@ type Line = Pick<BatchLine, 'kind' | 'amount'>;
 export const asDebit = ({ kind, amount: { minor } }: Line): number =>
   kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;
 
-/** All lines of a batch have the same currency. There has to be a line. */
+/** Returns the currency that all lines of a batch share. There has to be a line. */
 export const currencyOfLines = ([first]: readonly Line[]) =>
   orThrow(first, 'the first line of a batch').amount.currency;
 

@@ -1,4 +1,5 @@
-// The events of an account. Amounts have the view of the book: above zero, the party owes it.
+// The events of an account. An amount is above zero if the party owes it to the book, and below zero if it is in
+// the party's favour.
 import {
   defineEvent,
   moneySchema,

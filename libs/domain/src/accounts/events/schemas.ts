@@ -79,9 +79,10 @@ export const standingSchema = objectSchema({
 export type Standing = Static<typeof standingSchema>;
 
 /**
- * What a total counts. A `cost` counts as soon as the book owes it, and as `spent` only once it is paid or written off,
- * for which two people are needed. An `advance` or a deposit is kept for the joint action. A `waiver` is no money: it
- * is what a member need not pay ahead, and is counted so that it ends with the joint action.
+ * A "taking" is the total that one party has paid for a joint action. These are the kinds of takings. A cost counts
+ * under `cost` as soon as the book owes it. It counts under `spent` only once two people have paid it or written it
+ * off. An `advance` or a deposit is kept for the joint action. A `waiver` is no money: it is what a member need not pay
+ * ahead, and is counted so that it ends with the joint action.
  */
 const takingKindSchema = oneOfSchema(['use', 'income', 'cost', 'spent', 'capital', 'advance', 'waiver']);
 export type TakingKind = Static<typeof takingKindSchema>;

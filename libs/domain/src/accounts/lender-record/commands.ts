@@ -54,7 +54,10 @@ export const recordRefusals = {
 
 const refusal = refusalsWith(recordRefusals);
 
-/** The leader of a network speaks for its members in joint actions, but not to their lenders. */
+/**
+ * Refuses a sender who is not the enterprise's own delegate. The leader of a network has an elected mandate. It counts
+ * in joint actions, but not towards lenders.
+ */
 const isOwnDelegate: PolicyOn<MemberLookups> = ({ actor, now }, _state, { enterprise: { state } }) => {
   const withoutElectedMandates =
     state.status === 'ABSENT' ? state : { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) };
@@ -63,7 +66,7 @@ const isOwnDelegate: PolicyOn<MemberLookups> = ({ actor, now }, _state, { enterp
     : refusal('NO_MANDATE', { scope: 'show its payment record' });
 };
 
-const issuing = objectSchema({
+const issueInput = objectSchema({
   enterpriseId: enterpriseIdSchema,
   identity: identityTextSchema,
   identityHash: identityHashSchema,
@@ -77,7 +80,7 @@ type IssuingLookups = MemberLookups & {
 };
 
 /** If the record states a registration number, the association must have the same number for this enterprise. */
-const statesOwnRegistrationNumber: Policy<Static<typeof issuing>, LenderRecordState, IssuingLookups> = (
+const statesOwnRegistrationNumber: Policy<Static<typeof issueInput>, LenderRecordState, IssuingLookups> = (
   { data },
   _state,
   { legalIdentity, enterprise },
@@ -89,7 +92,7 @@ const statesOwnRegistrationNumber: Policy<Static<typeof issuing>, LenderRecordSt
 };
 
 export const IssuePaymentRecord = defineCommand<
-  Static<typeof issuing>,
+  Static<typeof issueInput>,
   LenderRecordState,
   IssuingLookups,
   LenderRecordEvent
@@ -98,7 +101,7 @@ export const IssuePaymentRecord = defineCommand<
   foundByServer: ['identity', 'identityHash'],
   description:
     'A delegate issues a signed record of the enterprise’s payments, for a lender. It has all bills of 24 months and all that is unpaid; nothing can be left out. One person is enough: it is the member’s own affair.',
-  input: issuing,
+  input: issueInput,
   stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,
   lookups: ({ association, data }) => ({
@@ -129,15 +132,16 @@ const anHour = days(1) / 24;
  */
 function isCurrent(record: LenderRecordState, { stream, revision }: StreamState, now: Instant): boolean {
   if (record.status === 'ABSENT' || later(record.issued.recordedAt, anHour) <= now) return false;
+  // `authority` lists the streams that the record was decided on, each with its revision at that time.
   return record.issued.metadata.authority.some((source) => source.stream === stream && source.revision === revision);
 }
 
-const showing = objectSchema({ enterpriseId: enterpriseIdSchema, ...shownToField });
+const showInput = objectSchema({ enterpriseId: enterpriseIdSchema, ...shownToField });
 
 type ShowingLookups = MemberLookups & { readonly consortium?: StreamState<{ readonly status: string }> };
 
 export const ShowPaymentRecord = defineCommand<
-  Static<typeof showing>,
+  Static<typeof showInput>,
   LenderRecordState,
   ShowingLookups,
   LenderRecordEvent
@@ -145,7 +149,7 @@ export const ShowPaymentRecord = defineCommand<
   type: 'ShowPaymentRecord',
   description:
     'A delegate lets a consortium’s members read the enterprise’s latest payment record, such as before they decide on a loan or a guarantee. Without a consortium, it is shown to none. One person is enough: it is the member’s own affair.',
-  input: showing,
+  input: showInput,
   stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,
   lookups: ({ association, data }) => ({

@@ -1,4 +1,6 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
+// An item's `left` is the part that was not reversed, and `open` is the unsettled part of `left`. New records are
+// "strict". `isStrict` is false only to repeat a record of formula 3; `computeAccountFigures` lists the differences.
 import { sortBy, sumBy } from 'es-toolkit';
 import {
   countDaysLate,
@@ -32,7 +34,7 @@ interface Bill {
   readonly billedAt: Instant;
   readonly dueAt: Instant;
   readonly parts: readonly Part[];
-  /** The item whose dispute holds for it. */
+  /** The disputed item: the bill itself, or an earlier bill that it replaces. */
   readonly disputed: Item | undefined;
 }
 
@@ -40,7 +42,10 @@ const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settl
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
-/** A strict record dates a payment without evidence as reliability does, by `countsFrom`. */
+/**
+ * Returns when a credit settled its part of a bill. A payment that was entered late without evidence has `countsFrom`,
+ * which is later than its stated date. A strict record uses that later date, as the member's reliability does.
+ */
 function settlementDate(credit: Item, isStrict: boolean): Instant {
   if (isStrict && credit.countsFrom) return credit.countsFrom;
   return credit.paidAt ?? requireItemDate(credit);
@@ -48,11 +53,11 @@ function settlementDate(credit: Item, isStrict: boolean): Instant {
 
 function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean): Part[] {
   const { open } = item;
-  const settled = settlingCredits(account, item).map(({ credit, minor }): Part => {
+  const settledParts = settlingCredits(account, item).map(({ credit, minor }): Part => {
     if (credit.kind === 'WRITE_OFF') return { minor, by: credit };
     return { minor, by: credit, settledAt: settlementDate(credit, isStrict) };
   });
-  return open > 0 ? [...settled, { minor: open }] : settled;
+  return open > 0 ? [...settledParts, { minor: open }] : settledParts;
 }
 
 /** Returns the item as a bill of the record, or undefined if it does not belong there. */
@@ -72,8 +77,8 @@ function toBill(account: OpenAccount, item: Item, isStrict: boolean): Bill | und
 function listBills(account: AccountState, startsAt: Instant, isStrict: boolean): Bill[] {
   if (account.status === 'ABSENT') return [];
   const bills = allItems(account.items).flatMap((item) => toBill(account, item, isStrict) ?? []);
-  const listed = bills.filter((bill) => latest(bill.billedAt, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
-  return sortBy(listed, [(bill) => Date.parse(bill.dueAt)]);
+  const listedBills = bills.filter((bill) => latest(bill.billedAt, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
+  return sortBy(listedBills, [(bill) => Date.parse(bill.dueAt)]);
 }
 
 function describePayments({ parts }: Bill, format: (minor: number) => string): RecordedBill['payments'] {
@@ -128,7 +133,7 @@ function highestBalance(bills: readonly Bill[]): number {
   return highest;
 }
 
-/** The average is weighted by amount. Parts that are not settled count from their due date until now. */
+/** Calculates the average days late, weighted by amount. Unsettled parts count from their due date until now. */
 function averageDaysLate(bills: readonly Bill[], now: Instant): string {
   let weightedDays = new Decimal(0);
   let totalAmount = 0;
@@ -147,7 +152,8 @@ const twoYears = days(731);
 export type AccountFigures = Omit<PaymentFigures, 'reliability' | 'formulaVersion'>;
 
 /**
- * @param isStrict false repeats a record of formula 3. That listed prepayments that were not billed, believed dates
+ * Computes the bills and the totals of the last 24 months.
+ * @param isStrict false repeats a record of formula 3. It listed prepayments that were not billed, believed dates
  * without evidence, and had no totals of what the member never paid.
  */
 export function computeAccountFigures(
@@ -159,9 +165,11 @@ export function computeAccountFigures(
   const startsAt = later(now, -twoYears);
   const bills = listBills(account, startsAt, isStrict);
   const format = (minor: number): string => formatMoney(money(minor, currency));
-  const openAndLateBy = (least: number, most: number): string => {
-    const within = bills.filter(({ dueAt }) => countDaysLate(dueAt, now) >= least && countDaysLate(dueAt, now) <= most);
-    return format(sumBy(within, ({ item }) => item.open));
+  const openAndLateBy = (leastDays: number, mostDays: number): string => {
+    const billsInRange = bills.filter(
+      ({ dueAt }) => countDaysLate(dueAt, now) >= leastDays && countDaysLate(dueAt, now) <= mostDays,
+    );
+    return format(sumBy(billsInRange, ({ item }) => item.open));
   };
   const formatTotal = (isCounted: (part: Part) => boolean) =>
     format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));

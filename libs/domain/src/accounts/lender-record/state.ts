@@ -1,5 +1,5 @@
-// The events of a member's records for lenders. The state keeps the latest record; earlier files stay valid by their
-// proofs.
+// The events of a member's records for lenders. The state keeps only the latest record. The file of an earlier record
+// stays valid, since it carries its own proof.
 import { Type } from '@sinclair/typebox';
 import {
   defineEvent,

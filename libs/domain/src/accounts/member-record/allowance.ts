@@ -1,6 +1,7 @@
 // Calculates a member's allowance: how much it may order without paying ahead, if it has a good payment record. The
 // allowance is what the member has proved that it can pay in a month, less what it owes and has ordered on trust. The
 // part of the allowance that one joint action uses is a waiver. All of this follows from the member's account alone.
+// An item's `left` is the part that was not reversed. Only debts that count for reliability have `observed`.
 import { sumBy } from 'es-toolkit';
 import { monthNumber, monthsLookedBack, reliability, secondLargest } from '@jointly/indicators';
 import {
@@ -34,18 +35,19 @@ const purchaseDebts = ({ items }: OpenAccount): Item[] =>
   allItems(items).filter(({ observed, action, left }) => observed && left > 0 && purchaseKinds.has(action?.kind));
 
 /**
- * The second-largest monthly sum that the member paid on time, so it is at most half of all that it paid. A prepayment
- * counts once its purchase is billed. Until then the member could take it back.
+ * Calculates what the member has proved that it can pay in a month: the second-largest monthly sum that it paid on
+ * time. This is at most half of all that it paid. A prepayment counts once its purchase is billed. Until then the
+ * member could take it back.
  */
 function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
   const ageInMonths = (debt: Item): number => {
     const dueAt = orThrow(currentDueDate(account.items, debt), 'the due date of a debt');
     return monthNumber(now) - monthNumber(dueAt);
   };
-  const counted = debts.filter(
+  const countedDebts = debts.filter(
     (debt) => !isUnbilled(account, debt) && ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack,
   );
-  const months = groupBy(counted, (debt) => String(ageInMonths(debt))).values();
+  const months = groupBy(countedDebts, (debt) => String(ageInMonths(debt))).values();
   const paidOnTimeByMonth = [...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)));
   return secondLargest(paidOnTimeByMonth) ?? 0;
 }
@@ -56,19 +58,21 @@ function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now
  */
 function amountInUse(account: OpenAccount, debts: readonly Item[], actionId: string): number {
   const isReplaced = ({ itemId, action }: Item): boolean => isPrepayment(itemId) && action?.id === actionId;
-  const unpaid = openItems(account).filter((item) => isDebt(item) && !isReplaced(item));
+  const unpaidDebts = openItems(account).filter((item) => isDebt(item) && !isReplaced(item));
   let unbilledWaivers = 0;
-  for (const [waivedActionId, waived] of account.waivers ?? []) {
+  for (const [waivedActionId, waivedAmount] of account.waivers ?? []) {
     if (waivedActionId === actionId) continue;
     const bills = debts.filter(({ itemId, action }) => action?.id === waivedActionId && !isPrepayment(itemId));
-    unbilledWaivers += Math.max(0, waived - sumBy(bills, ({ left }) => left));
+    unbilledWaivers += Math.max(0, waivedAmount - sumBy(bills, ({ left }) => left));
   }
-  return sumBy(unpaid, ({ open }) => open) + unbilledWaivers;
+  return sumBy(unpaidDebts, ({ open }) => open) + unbilledWaivers;
 }
 
 const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_OFF';
 
-/** The member's reliability by its account, and its allowance for a joint action in minor units. */
+/**
+ * Returns the member's reliability by its account (`expected`), and its allowance for a joint action in minor units.
+ */
 function computeAllowance(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
   if (account.status === 'ABSENT') return { expected: null, allowance: 0 };
   const { expected, goodRecord } = computePaymentReliability(
@@ -85,7 +89,7 @@ function computeAllowance(account: AccountState, actionId: string, now: Instant,
   };
 }
 
-/** How much of a cost the member need not pay ahead for, with all that `verify` needs to compute it again. */
+/** How much of a cost the member need not pay ahead for, with all that an audit needs to compute it again. */
 export function computeWaiver(
   { state, revision: accountRevision }: Pick<StreamState<AccountState>, 'state' | 'revision'>,
   { minor: cost, currency }: Money,
@@ -112,7 +116,10 @@ export const withAccount = (
 ): Record<string, StreamId> =>
   data ? { account: accountStream(association, data['enterpriseId'] as string, bookOf(actionId)) } : {};
 
-/** The field `waiver` of an event. The account was not looked up if the terms changed in the same moment. */
+/**
+ * Builds the field `waiver` of an event. The field is left out if the account was not looked up, which can happen if
+ * the terms of the joint action changed in the same moment.
+ */
 export function waiverFields(
   cost: Money,
   actionId: string,
@@ -122,9 +129,16 @@ export function waiverFields(
   return account ? { waiver: computeWaiver(account, cost, actionId, now, getRules(association)) } : {};
 }
 
-/** What counts as paid ahead for a joint action. Debts have lowered the waiver already, so they do not count twice. */
-export function amountPaidAhead(account: AccountState, action: Pick<Action, 'kind' | 'id'>, waived: number): number {
+/**
+ * Calculates what counts as paid ahead for a joint action: the member's credit plus its waiver. With a waiver, the
+ * member's open debts are added back. They have lowered both the credit and the waiver, and must count only once.
+ */
+export function amountPaidAhead(
+  account: AccountState,
+  action: Pick<Action, 'kind' | 'id'>,
+  waivedAmount: number,
+): number {
   const credit = creditForAction(account, action);
-  if (waived === 0 || account.status === 'ABSENT') return credit;
-  return waived + credit + sumBy(openItems(account).filter(isDebt), ({ open }) => open);
+  if (waivedAmount === 0 || account.status === 'ABSENT') return credit;
+  return waivedAmount + credit + sumBy(openItems(account).filter(isDebt), ({ open }) => open);
 }

@@ -26,7 +26,10 @@ export function listObligations(account: AccountState): Obligations {
   return obligations;
 }
 
-/** The same formula as for the member's reliability, without bookings, promises and the books of other owners. */
+/**
+ * Computes a member's reliability from the debts on this account alone. It uses the usual formula, but leaves out the
+ * member's bookings, its promises, and its debts in other books.
+ */
 export const computePaymentReliability = (
   account: AccountState,
   member: EnterpriseId,

@@ -1,4 +1,5 @@
-// A member reports a payment or takes the notice back, and an officer dismisses it.
+// A notice is a member's report that it has paid a bill. The member gives the notice or takes it back. An officer
+// dismisses it if the money has not arrived. Each rule here returns a refusal, or undefined if it is met.
 import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, described, firstRefusal, moneySchema, optional, type Policy } from '@jointly/kernel';
 import { needsSecondPerson, type MemberLookups } from '../../authority';
@@ -68,8 +69,8 @@ const noNoticeWaits: Rule<{ readonly isCorrection?: boolean }> = ({ data, now },
   // An officer may have entered the payment for an earlier notice, and that entry may wait for confirmation.
   const entryId = notices?.get(data.itemId)?.takenUpBy;
   const isEntered = entryId !== undefined && entered.has(entryId);
-  const open = openNotice(account, data.itemId);
-  return isEntered || (open && !isLapsedNotice(open, now)) ? refusal('PAYMENT_REPORTED') : undefined;
+  const waitingNotice = openNotice(account, data.itemId);
+  return isEntered || (waitingNotice && !isLapsedNotice(waitingNotice, now)) ? refusal('PAYMENT_REPORTED') : undefined;
 };
 
 const hasOpenNotice = ({ data }: { readonly data: OnItem }, account: AccountState) =>
@@ -92,11 +93,17 @@ export const ReportPayment = delegateCommand({
   },
   rules: [isOpenBill, noNoticeWaits, isValidAmount, isPaidAlready],
   decide: ({ data: { isCorrection, ...data }, now }, account) => {
-    const isFirst = !requireExisting(account).notices?.has(data.itemId);
-    const pause = isFirst && { pauseEndsAt: daysAfter(now, daysOfPause) };
+    const isFirstNotice = !requireExisting(account).notices?.has(data.itemId);
+    const pauseField = isFirstNotice && { pauseEndsAt: daysAfter(now, daysOfPause) };
     return accept({
       type: 'PaymentReported',
-      data: { ...data, ...partyAndBook(data), partyId: data.party.id, ...pause, ...(isCorrection && { isCorrection }) },
+      data: {
+        ...data,
+        ...partyAndBook(data),
+        partyId: data.party.id,
+        ...pauseField,
+        ...(isCorrection && { isCorrection }),
+      },
     });
   },
 });
@@ -110,7 +117,10 @@ export const WithdrawPaymentNotice = delegateCommand({
     accept({ type: 'PaymentNoticeWithdrawn', data: { ...partyAndBook(data), itemId: data.itemId } }),
 });
 
-/** An approval is judged at the time of its proposal, so it can't dismiss a notice that the member gave later. */
+/**
+ * Refuses to dismiss a notice that the member gave after the dismissal was proposed. When a second person approves the
+ * dismissal, `now` is the time of the proposal.
+ */
 const wasGivenBefore: AccountRule<OnItem> = ({ data, now }, account) =>
   (openNotice(account, data.itemId)?.reportedAt ?? now) > now ? noSuch('notice', 'itemId') : undefined;
 
@@ -126,6 +136,9 @@ const dismissPaymentNotice = accountCommand({
   decide: ({ data }) => accept({ type: 'PaymentNoticeDismissed', data: { ...data, partyId: data.party.id } }),
 });
 
+/**
+ * The dismissal needs a second person if the notice has evidence. That person must be allowed to handle the account.
+ */
 export const DismissPaymentNotice = needsSecondPerson(
   dismissPaymentNotice,
   (account, { data }) => openNotice(account, data.itemId)?.evidence,

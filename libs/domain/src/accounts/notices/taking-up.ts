@@ -6,14 +6,15 @@ import type { PaymentInput } from '../commands/entries';
 import type { AccountState, Item, Notice } from '../state/account';
 
 /**
- * A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes.
+ * Whether a notice has no receipt and is more than 14 days old. Such a notice is not believed. Without this limit, a
+ * member could report first and pay whenever it likes.
  */
 export const isLapsedNotice = (
   notice: { readonly reportedAt: Instant; readonly evidence?: unknown },
   now: Instant,
 ): boolean => !notice.evidence && daysAfter(notice.reportedAt, 14) < now;
 
-/** The notice of a bill that waits for an officer. An entry takes it up, unless that entry is rejected. */
+/** Finds the notice of an open bill that waits for an officer. It waits again if the entry for it was rejected. */
 export function openNotice(account: AccountState, billId: string): Notice | undefined {
   if (account.status === 'ABSENT' || !account.open.has(billId)) return undefined;
   const notice = account.notices?.get(billId);
@@ -43,21 +44,27 @@ const mostBills = 50;
 /** Without evidence, anybody could enter any date. So the payment counts at most this long before it became known. */
 const daysWithoutEvidence = 7;
 
-/** A correction may count as early as the wrong entry did, however late that was approved. */
+/**
+ * Returns since when a wrongly entered payment counts as known. The time is chosen so that its correction may count as
+ * early as the wrong entry did, however late the wrong entry was approved.
+ */
 function knownSince({ paidAt, countsFrom = paidAt, postedAt }: Item, now: Instant): Instant {
   const times = [postedAt ?? now, daysAfter(countsFrom ?? now, daysWithoutEvidence)];
   return times.sort()[0] ?? now;
 }
 
 /**
- * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or
- * from the wrong entry that it replaces. Either of them dates a payment only if it covered the payment's whole amount.
+ * Builds two fields of a payment's entry. `takesUp` lists the bills whose notices the entry answers. `countsFrom` is
+ * set if a member's payment has no evidence and became known more than 7 days after its stated date.
+ *
+ * A payment becomes known when it is entered. It was known earlier if notices that have not lapsed cover its whole
+ * amount, or if the wrong entry that it replaces does.
  */
-export function fieldsFromNotices(payment: PaymentInput, account: AccountState, now: Instant, wrong?: Item) {
+export function fieldsFromNotices(payment: PaymentInput, account: AccountState, now: Instant, replacedItem?: Item) {
   const notices = noticesAnsweredBy(payment, account);
   const believedNotices = notices.filter((notice) => !isLapsedNotice(notice, now));
   // Money that came in is below zero on the account.
-  const enteredAt = wrong && -wrong.minor >= payment.amount.minor ? knownSince(wrong, now) : now;
+  const enteredAt = replacedItem && -replacedItem.minor >= payment.amount.minor ? knownSince(replacedItem, now) : now;
   const times = believedNotices.map(({ reportedAt }) => reportedAt).sort();
   const isFullyReported = sumMinor(believedNotices) >= payment.amount.minor;
   const knownAt = isFullyReported ? orThrow(times.at(-1), 'the time of the latest notice') : enteredAt;

@@ -4,6 +4,9 @@
 //
 // Example: a bill of 900, due on 1 March, is voided and issued again for 1,000. The account gets an item of 900 that is
 // due on 1 March, and an item of 100 with the new due date.
+//
+// A "debt" is a first bill with all bills that continue it. An item's `left` is the part that was not reversed, and
+// `nth` is its place in the order of posting. Only bills that count for reliability have `observed`.
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
@@ -23,18 +26,21 @@ interface Part {
   readonly minor: number;
   /** The bill that it continues. */
   readonly earlier?: Item;
-  /** How much of it was not on that bill. */
+  /** How much of this part is an increase over the earlier bill. */
   readonly added?: number;
   /** Absent if it is due anew. */
   readonly dueAt?: Instant;
 }
 
-/** Returns what decisions on disputes will take off the part that continues a bill, if `available` is left for it. */
+/**
+ * Returns what decisions on disputes will take off the part that continues a bill.
+ * @param available how much of the new bill that part can get at most
+ */
 type ReductionCalculator = (bill: Item, available: number) => number;
 
 /**
- * Divides a new debt among the earlier bills that it continues. The oldest debt comes first, so prepayments do, as on
- * the first bill. What no earlier bill can take is an increase.
+ * Divides a new debt among the earlier bills that it continues. The oldest debt is served first, so prepayments come
+ * first, as they did on the first bill. What no earlier bill can take is an increase.
  */
 function divideAmongEarlierBills(
   account: OpenAccount,
@@ -44,7 +50,7 @@ function divideAmongEarlierBills(
   now: Instant,
 ): Part[] {
   const { items } = account;
-  let rest = debt.amount.minor;
+  let remainingAmount = debt.amount.minor;
   const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
   const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
   const shares = sortBy(latestOfEachDebt, [debtNumber]).map((earlier) => ({
@@ -55,11 +61,11 @@ function divideAmongEarlierBills(
 
   function fillShares(limitForBill: (bill: Item) => number): void {
     for (const share of shares) {
-      const reduction = calculateReduction(share.earlier, rest + share.minor);
+      const reduction = calculateReduction(share.earlier, remainingAmount + share.minor);
       const room = calculateContinuableAmount(account, share.earlier, reduction, now) - share.minor;
-      const minor = Math.max(0, Math.min(rest, room, limitForBill(share.earlier)));
+      const minor = Math.max(0, Math.min(remainingAmount, room, limitForBill(share.earlier)));
       share.minor += minor;
-      rest -= minor;
+      remainingAmount -= minor;
     }
   }
 
@@ -67,7 +73,7 @@ function divideAmongEarlierBills(
   fillShares(findLastTakenBack(account, latestOfEachDebt));
   fillShares(() => Infinity);
   const parts = shares.filter(({ minor }) => minor > 0);
-  return rest > 0 ? withIncrease(parts, rest, debt.dueAt ?? now, now) : parts;
+  return remainingAmount > 0 ? withIncrease(parts, remainingAmount, debt.dueAt ?? now, now) : parts;
 }
 
 /**
@@ -85,19 +91,21 @@ function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly P
   const isPrepaid = ({ earlier }: Part) => earlier !== undefined && isPrepayment(firstBill(items, earlier).itemId);
   const { unsigned = 0 } = debt.observed ?? {};
   // The member signed for this much of the bill. The first parts use it up, and the rest of the bill is unsigned.
-  let signed = debt.amount.minor - unsigned;
+  let remainingSignedAmount = debt.amount.minor - unsigned;
   const prepaidLast = sortBy(parts, [falseFirst(isPrepaid)]);
   return prepaidLast.map(({ minor, earlier, added = 0, dueAt }, index) => {
-    const rules = earlier?.observed ?? debt.observed;
-    const unsignedPart = minor > signed && { unsigned: minor - signed };
-    signed = Math.max(0, signed - minor);
+    const reliabilityTerms = earlier?.observed ?? debt.observed;
+    const unsignedPart = minor > remainingSignedAmount && { unsigned: minor - remainingSignedAmount };
+    remainingSignedAmount = Math.max(0, remainingSignedAmount - minor);
     return {
       ...debt,
       itemId: index === 0 ? debt.itemId : billPartId(debt.itemId, index + 1),
       amount: money(minor, debt.amount.currency),
       ...ifSet({ dueAt }),
       ...(earlier && { continues: { billId: earlier.itemId, minor: minor - added } }),
-      ...(rules && { observed: { graceDays: rules.graceDays, reference: rules.reference, ...unsignedPart } }),
+      ...(reliabilityTerms && {
+        observed: { graceDays: reliabilityTerms.graceDays, reference: reliabilityTerms.reference, ...unsignedPart },
+      }),
     };
   });
 }
@@ -110,7 +118,7 @@ function calculateComingReduction(
   { items }: OpenAccount,
   obligation: Obligation,
   bill: Item,
-  unposted: number,
+  unpostedAmount: number,
 ): number {
   const decisions = decisionsOnBill(items, obligation, bill.itemId);
   if (decisions.length === 0) return 0;
@@ -121,8 +129,10 @@ function calculateComingReduction(
       !isChangeByDispute(item) &&
       findDebtId(items, item) === findDebtId(items, bill),
   );
-  const missing = sumBy(decisions, (decision) => calculateMissingReduction(items, obligation, decision, unposted));
-  return Math.max(0, missing - sumMinor(restored));
+  const missingReduction = sumBy(decisions, (decision) =>
+    calculateMissingReduction(items, obligation, decision, unpostedAmount),
+  );
+  return Math.max(0, missingReduction - sumMinor(restored));
 }
 
 /**
@@ -137,8 +147,8 @@ function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[
 }
 
 /**
- * A corrected line of dues or of an opening list stays one item. It counts for no member's reliability, so an increase
- * is not due anew.
+ * Builds the item for a corrected line of dues or of an opening list. Such a line counts for no member's reliability.
+ * So it stays one item with the old due date, even if its amount rises.
  */
 function replaceBatchLine({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
   const continues = { billId: line.itemId, minor: Math.min(line.minor, debt.amount.minor) };
@@ -183,7 +193,8 @@ function findReplacement({ account: { items }, events }: Postings, obligation: O
 }
 
 /**
- * If the right bill came before the wrong one was taken back, it is reversed and posted again with the old due date.
+ * Gives a right bill the due date of the wrong bill, if the right bill was posted before the wrong one was taken back.
+ * To do that, it reverses the right bill and posts it again.
  */
 export function redateReplacement(postings: Postings, obligation: Obligation, now: Instant): void {
   const replacement = findReplacement(postings, obligation);

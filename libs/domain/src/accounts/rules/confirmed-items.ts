@@ -12,7 +12,10 @@ import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
 import { findSmallDifference } from './small-difference';
 
-/** @param smallDifferenceLimit the largest difference that the association lets go */
+/**
+ * Posts the entry and matches it with the bills that it names. A wrong entry that it replaces is reversed first.
+ * @param smallDifferenceLimit the largest difference that the association lets go
+ */
 export function postEntry(postings: Postings, entry: Entered, smallDifferenceLimit: Money | undefined): void {
   const item = omit(entry, [
     'enteredBy',
@@ -26,7 +29,8 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
   if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
 
   const { meantFor: firstBill, alsoFor: furtherBills = [], replaces } = entry;
-  // Other credit must not take the bills that the wrong entry had settled before the right one does.
+  // The reversal opens the bills that the wrong entry had settled. `isFollowed` keeps other credit from settling them
+  // before the right entry does. A wrong entry on another party's account (`movedFrom`) is reversed there instead.
   if (replaces && !item.movedFrom)
     reverseReplaced(postings, replacedReversalId(item.itemId), replaces, { isFollowed: true });
   const namedIds = firstBill === undefined ? [] : [firstBill, ...furtherBills];

@@ -2,6 +2,8 @@
 //
 // A "reduction" is an item by which the decision on a dispute lowered a bill. When that bill is corrected, the
 // reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
+//
+// An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
 import { sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -23,7 +25,7 @@ import { buildReversal, type Postings } from './postings';
 import { trueFirst } from './sort-keys';
 import { calculateRestorableAmount } from './taken-back';
 
-/** Correcting several items takes several postings. The first has the obligation's id, and the others are numbered. */
+/** Returns the id for the obligation's next posting. The first has the obligation's id, and the others are numbered. */
 export const nextItemId = ({ events }: Postings, { itemId }: Obligation): string =>
   events.length === 0 ? itemId : numberedId(itemId, events.length + 1);
 
@@ -32,22 +34,23 @@ const nextReversal = (postings: Postings, obligation: Obligation, reversedId: st
 
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
-  let rest = minor;
+  let remainingAmount = minor;
   for (const id of listItemsToReduce(postings.account.items, obligation, minor)) {
-    const lowersDebt = rest < 0 && getOrThrow(postings.account.items, id).minor > 0;
-    if (lowersDebt) rest += useUpReductions(postings, obligation, id, -rest);
-    const limit = rest > 0 && obligation.corrects ? calculateRestorableAmount(postings.account, id, now) : Infinity;
-    const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(rest), limit));
-    const hasDirectionOfRest = reversal.amount.minor * rest > 0;
+    const lowersDebt = remainingAmount < 0 && getOrThrow(postings.account.items, id).minor > 0;
+    if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount);
+    const limit =
+      remainingAmount > 0 && obligation.corrects ? calculateRestorableAmount(postings.account, id, now) : Infinity;
+    const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(remainingAmount), limit));
+    const hasDirectionOfRest = reversal.amount.minor * remainingAmount > 0;
     if (!hasDirectionOfRest) continue;
     postings.post(reversal);
-    rest -= reversal.amount.minor;
+    remainingAmount -= reversal.amount.minor;
   }
-  return rest;
+  return remainingAmount;
 }
 
 /**
- * Before a bill is lowered, the correction replaces what disputes took off it. If a dispute took 200 off a bill and a
+ * Lets a correction that lowers a bill first replace what disputes took off it. If a dispute took 200 off a bill and a
  * credit note takes off 150, the reduction shrinks to 50 and the member owes the same as before.
  * @returns the part of `lowering` that has replaced reductions
  */
@@ -55,21 +58,34 @@ function useUpReductions(postings: Postings, obligation: Obligation, id: string,
   const { items } = postings.account;
   const billId = findOriginalItemId(items, id);
   if (getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0) return 0;
-  // This is read anew each time, since every swap changes the account. `left` is the part that was not reversed.
-  const leftOfItem = (): number => getOrThrow(postings.account.items, id).left;
-  let rest = lowering;
+  // This is read anew each time, since every swap changes the account.
+  const unreversedAmount = (): number => getOrThrow(postings.account.items, id).left;
+  let remainingAmount = lowering;
   for (const decision of decisionsOnBill(items, obligation, billId))
     for (const { itemId, undoes = '' } of reductionsOfDecision(items, decision.itemId)) {
-      const excess = -calculateMissingReduction(postings.account.items, obligation, decision, -rest);
+      const excessReduction = -calculateMissingReduction(
+        postings.account.items,
+        obligation,
+        decision,
+        -remainingAmount,
+      );
       // The item can be the voiding of a credit note, which has raised the reduced bill.
       const isRaise = id !== billId && undoes === billId;
-      const limit = Math.min(rest, excess, isRaise ? leftOfItem() : Infinity);
-      rest -= swapReduction(postings, obligation, { reductionId: itemId, loweredId: isRaise ? id : undoes, limit });
+      const limit = Math.min(remainingAmount, excessReduction, isRaise ? unreversedAmount() : Infinity);
+      remainingAmount -= swapReduction(postings, obligation, {
+        reductionId: itemId,
+        loweredId: isRaise ? id : undoes,
+        limit,
+      });
     }
   // A bill that is cancelled as a whole also loses its remaining reductions. `adjustReductions` moves them to another.
   for (const { itemId } of reductionsToTakeBack(postings.account.items, obligation, id))
-    rest -= swapReduction(postings, obligation, { reductionId: itemId, loweredId: id, limit: rest - leftOfItem() });
-  return lowering - rest;
+    remainingAmount -= swapReduction(postings, obligation, {
+      reductionId: itemId,
+      loweredId: id,
+      limit: remainingAmount - unreversedAmount(),
+    });
+  return lowering - remainingAmount;
 }
 
 interface Swap {
@@ -84,36 +100,40 @@ interface Swap {
  */
 function swapReduction(postings: Postings, obligation: Obligation, { reductionId, loweredId, limit }: Swap): number {
   if (limit <= 0) return 0;
-  const takenBack = nextReversal(postings, obligation, reductionId, limit);
-  postings.post(takenBack, [], { isSwap: true });
-  postings.post(nextReversal(postings, obligation, loweredId, takenBack.amount.minor), [], { isSwap: true });
-  return takenBack.amount.minor;
+  const reductionReversal = nextReversal(postings, obligation, reductionId, limit);
+  postings.post(reductionReversal, [], { isSwap: true });
+  postings.post(nextReversal(postings, obligation, loweredId, reductionReversal.amount.minor), [], { isSwap: true });
+  return reductionReversal.amount.minor;
 }
 
 /** Gives each decision's reduction the size that it has to have, once the obligation is posted. */
 export function adjustReductions(postings: Postings, obligation: Obligation): void {
   for (const decision of listDecisions(postings.account.items, obligation)) {
     const { items } = postings.account;
-    const missing = calculateMissingReduction(items, obligation, decision);
+    const missingReduction = calculateMissingReduction(items, obligation, decision);
     // A reduction grows by reversing a part of a bill, and shrinks by being reversed itself.
-    const mustGrow = missing > 0;
+    const mustGrow = missingReduction > 0;
     const itemsToReverse = mustGrow
       ? billsToReduce(items, obligation, decision)
       : reductionsOfDecision(items, decision.itemId);
-    let rest = Math.abs(missing);
+    let remainingAmount = Math.abs(missingReduction);
     for (const { itemId, left } of itemsToReverse) {
-      const limit = Math.min(rest, left);
+      const limit = Math.min(remainingAmount, left);
       if (limit === 0) continue;
       const postedId = mustGrow
         ? numberedId(decision.itemId, postings.account.items.size)
         : nextItemId(postings, obligation);
       postings.post(buildReversal(postings.account, postedId, itemId, limit));
-      rest -= limit;
+      remainingAmount -= limit;
     }
   }
 }
 
-/** The disputed debt comes before what is due anew. Of its bills, the new one comes first, and then the decided one. */
+/**
+ * Lists the bills on which a reduction can grow, in the order in which they are reduced. Bills of the disputed debt
+ * come before increases that have a new due date. Within each group, the bill that this obligation posted comes first,
+ * and then the bill that the decision named.
+ */
 const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
   sortBy(listDecidedBills(items, obligation, decision), [
     trueFirst((bill: Item) => findDebtId(items, bill) === findDebtId(items, decision)),

@@ -1,6 +1,7 @@
 // Finds the earlier items that an obligation changes, and the order in which it changes them. An obligation is what a
 // joint action asks an account to post; `obligation.ts` explains its fields. An item's `nth` is its place in the order
-// of posting.
+// of posting, and `left` is the part of it that was not reversed. A "reduction" is an item by which the decision on a
+// dispute lowered a bill.
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
@@ -27,18 +28,21 @@ const cancelledTogether = (items: Items, id: string): string[] =>
  */
 export function listItemsToReduce(items: Items, obligation: Obligation, minor: number): string[] {
   const { undoes, corrects } = obligation;
-  const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
-  if (!corrects) return named.flatMap((id) => cancelledTogether(items, id));
-  if (minor > 0) return uniq([...named, ...creditsToTakeBack(items, obligation).map(toId)]);
-  return listBillsToLower(items, obligation, named);
+  const undoneIds = undoes !== undefined && items.has(undoes) ? [undoes] : [];
+  if (!corrects) return undoneIds.flatMap((id) => cancelledTogether(items, id));
+  if (minor > 0) return uniq([...undoneIds, ...creditsToTakeBack(items, obligation).map(toId)]);
+  return listBillsToLower(items, obligation, undoneIds);
 }
 
-/** @param named the id of the item that the obligation names in `undoes`, if the account has it */
-function listBillsToLower(items: Items, obligation: Obligation, named: readonly string[]): string[] {
+/**
+ * Lists the ids of the bills that a decrease lowers, in that order.
+ * @param undoneIds the id of the item that the obligation names in `undoes`, if the account has it
+ */
+function listBillsToLower(items: Items, obligation: Obligation, undoneIds: readonly string[]): string[] {
   const { undoes, document } = obligation;
   const bills = billsForSameThing(items, obligation);
   const newestFirst = sortBy(bills, [(bill) => -firstBill(items, bill).nth, (bill) => -bill.nth]);
-  const namedIds = [...newestFirst.map(toId).filter((id) => wholeBillId(id) === undoes), ...named];
+  const namedIds = [...newestFirst.map(toId).filter((id) => wholeBillId(id) === undoes), ...undoneIds];
   if (document !== undefined) return uniq([...namedIds, ...listDebtsInOrderOfDocument(items, obligation).map(toId)]);
   // A bill that is computed again loses its latest increase first, so that what is still owed keeps its due date.
   const increases = newestFirst.filter((bill) => !bill.document && bill.observed && !isPrepayment(bill.itemId));
@@ -48,8 +52,9 @@ function listBillsToLower(items: Items, obligation: Obligation, named: readonly 
 }
 
 /**
- * A voided credit note takes back its own credits. A disputed bill that is computed again takes back what it was
- * lowered since the decision, so that it stays one item for a later decision.
+ * Lists the credits that an increase reverses. If a credit note is voided, these are the credits of that note. If a
+ * disputed bill is computed again (`revises`), they are the credits that lowered it since the decision. The bill then
+ * stays one item, which a later decision needs.
  */
 function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
   const credits = itemsForSameThing(items, obligation).filter((item) => item.minor < 0 && !isChangeByDispute(item));
@@ -61,8 +66,12 @@ function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
 }
 
 /**
- * A credit note or a voided invoice lowers the bills for its own invoice, the latest first, and then what was paid
- * ahead. Bills for other invoices follow, and last one that replaces this invoice.
+ * Lists the debts in the order in which a credit note or a voided invoice lowers them:
+ * 1. what the voiding of an earlier credit note has restored
+ * 2. the bills for the same invoice, the latest first, and bills without an invoice
+ * 3. prepayments
+ * 4. the bills for other invoices
+ * 5. a bill that replaces this invoice
  */
 function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[] {
   const { replacedBy = [] } = obligation;
@@ -75,8 +84,8 @@ function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[
   );
   const isPrepaid = (item: Item) => isPrepayment(findDebtId(items, item));
   // A voided credit note restores a bill, and can also post a new one. Both come first, the newest before the others.
-  const restoredFrom = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
-  const followsVoidedCreditNote = (item: Item) => isRestored(item) && item.nth >= restoredFrom;
+  const firstRestoredPosition = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
+  const followsVoidedCreditNote = (item: Item) => isRestored(item) && item.nth >= firstRestoredPosition;
   const replacesThisInvoice = (item: Item) => replacedBy.includes(item.document ?? '');
   const isOfAnotherInvoice = (item: Item) => item.document !== undefined && !hasSameDocument(item) && !isPrepaid(item);
   return sortBy(debts, [
@@ -88,7 +97,7 @@ function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[
   ]);
 }
 
-/** The reductions by disputes that go with a bill that is cancelled, so that nobody gets the same one twice. */
+/** Lists the reductions that are cancelled together with a bill, so that nobody gets the same reduction twice. */
 export function reductionsToTakeBack(items: Items, { corrects, amount, leaves }: Obligation, billId: string): Item[] {
   const cancelsWholeBill = amount === undefined && leaves === undefined;
   return corrects || cancelsWholeBill ? reductionsOfBill(items, billId) : [];

@@ -5,7 +5,8 @@
 // reduction shrinks to 100 and the member still pays 800. If it is corrected to 1,100, the member pays 900.
 //
 // A reduction is an item below zero that `undoes` a part of its bill. An item's `left` is the part that was not
-// reversed, and `nth` is its place in the order of posting.
+// reversed, and `nth` is its place in the order of posting. A "debt" is a first bill with all bills that were issued
+// again in its place and kept its due date. A bill that is "due anew" has a new due date, and starts a debt of its own.
 import { sumBy } from 'es-toolkit';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -39,24 +40,25 @@ export function listDecisions(items: Items, obligation: Obligation): Decision[] 
  * An invoice for something else, such as freight, is not among them.
  */
 export function listDecidedBills(items: Items, obligation: Obligation, decision: Decision): Item[] {
-  const sameThing = itemsForSameThing(items, obligation);
-  const reductions = sameThing.filter(({ itemId }) => findDecisionId(itemId) === decision.itemId);
+  const relatedItems = itemsForSameThing(items, obligation);
+  const reductions = relatedItems.filter(({ itemId }) => findDecisionId(itemId) === decision.itemId);
   const debtIds = new Set(reductions.map((reduction) => findDebtId(items, reduction)));
-  const laterItems = sameThing.filter((item) => item.nth > decision.nth && !isChangeByDispute(item));
+  const laterItems = relatedItems.filter((item) => item.nth > decision.nth && !isChangeByDispute(item));
   // The numbers of the documents that have lowered a decided bill since the decision.
-  const loweredBy = new Set<string | undefined>();
+  const loweringDocuments = new Set<string | undefined>();
   for (const item of laterItems) {
     const lowersDecidedBill = item.minor < 0 && debtIds.has(findDebtId(items, item));
-    if (lowersDecidedBill) for (const document of listDocumentNumbers(item)) loweredBy.add(document);
+    if (lowersDecidedBill) for (const document of listDocumentNumbers(item)) loweringDocuments.add(document);
     // A bill that keeps the due date belongs to the same debt anyway. One that is due anew is known by its document.
     const isDueAnew = item.minor > 0 && item.undoes === undefined && !item.continues;
-    if (isDueAnew && listDocumentNumbers(item).some((document) => loweredBy.has(document))) debtIds.add(item.itemId);
+    if (isDueAnew && listDocumentNumbers(item).some((document) => loweringDocuments.has(document)))
+      debtIds.add(item.itemId);
   }
   // The right invoice can be approved before the wrong one is taken back.
-  const isReplaced = loweredBy.has(obligation.document) && isBillTakenBack(items, decision.undoes);
-  const replacing = isReplaced ? (obligation.replacedBy ?? []) : [];
+  const isReplaced = loweringDocuments.has(obligation.document) && isBillTakenBack(items, decision.undoes);
+  const replacingDocuments = isReplaced ? (obligation.replacedBy ?? []) : [];
   const isReplacing = ({ document = '', nth }: Item): boolean =>
-    replacing.includes(document) && nth > getOrThrow(items, decision.undoes).nth;
+    replacingDocuments.includes(document) && nth > getOrThrow(items, decision.undoes).nth;
   return billsForSameThing(items, obligation).filter(
     (bill) => debtIds.has(findDebtId(items, bill)) || isReplacing(bill),
   );
@@ -64,18 +66,18 @@ export function listDecidedBills(items: Items, obligation: Obligation, decision:
 
 /**
  * What a decision still has to take off its bills, in minor units. Below zero if it takes off too much.
- * @param unposted a change of these bills that is not on the account yet
+ * @param unpostedAmount a change of these bills that is not on the account yet
  */
 export function calculateMissingReduction(
   items: Items,
   obligation: Obligation,
   decision: Decision,
-  unposted = 0,
+  unpostedAmount = 0,
 ): number {
   const changes = changesSinceDecision(items, obligation, decision);
   // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
   const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
-  const growth = Math.min(sumMinor(changes) + unposted, mostGrowth);
+  const growth = Math.min(sumMinor(changes) + unpostedAmount, mostGrowth);
   const requiredReduction = Math.max(0, -decision.minor + growth);
   const postedReduction = sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);
   return requiredReduction - postedReduction;
@@ -87,8 +89,8 @@ function changesSinceDecision(items: Items, obligation: Obligation, decision: De
   const isPartOfDisputedDebt = (bill: Item): boolean => {
     if (findDebtId(items, bill) !== findDebtId(items, decision)) return false;
     // A bill that was given the old due date after the decision joined the debt only then.
-    const redatingNumber = items.get(redatingId(bill.itemId))?.nth ?? 0;
-    return redatingNumber < decision.nth;
+    const redatingPosition = items.get(redatingId(bill.itemId))?.nth ?? 0;
+    return redatingPosition < decision.nth;
   };
   return itemsForSameThing(items, obligation).filter((item) => {
     const bill = bills.find(({ itemId }) => itemId === findOriginalItemId(items, item.itemId));
@@ -124,11 +126,12 @@ export function canDecideAmount(account: OpenAccount, { lineId, minor, decisionI
   const amountBeforeReductions = ({ itemId, left }: Item): number =>
     left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
   const { action, against, ...bill } = getOrThrow(items, billId);
-  const size = amountBeforeReductions(bill);
-  if (size >= minor || !action) return size === minor;
+  const currentAmount = amountBeforeReductions(bill);
+  if (currentAmount >= minor || !action) return currentAmount === minor;
   const obligation = { party: whose.party, itemId: billId, action, ...ifSet({ against }), corrects: true as const };
   const decision = listDecisions(items, obligation).find(({ itemId }) => itemId === decisionId);
   return (
-    decision !== undefined && sumBy(listDecidedBills(items, obligation, decision), amountBeforeReductions) === size
+    decision !== undefined &&
+    sumBy(listDecidedBills(items, obligation, decision), amountBeforeReductions) === currentAmount
   );
 }

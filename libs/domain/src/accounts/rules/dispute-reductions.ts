@@ -1,6 +1,9 @@
 // Finds the reductions that decisions on disputes have posted. A reduction is an item that reverses a part of a bill.
 // A decision is known by the id of its first reduction. If the bill is issued again, the reduction is repeated on the
 // new bill. `decided-amounts.ts` says how large reductions have to be.
+//
+// A reduction names its bill in `undoes`. An item's `left` is the part that was not reversed, so a reduction is "in
+// force" while `left` is above zero. An item's `nth` is its place in the order of posting.
 import { listReplacingBills } from '../state/continued-bills';
 import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
@@ -8,7 +11,10 @@ import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state
 const reductionsInForce = (items: Items): Item[] =>
   itemsOfDecisions(items).filter(({ minor, left }) => minor < 0 && left > 0);
 
-/** Whether a later decision replaced this one. If its reduction was in force then, an item cancelled it. */
+/**
+ * Whether a later decision replaced this one. If the reduction was in force at that time, an item cancelled it.
+ * Otherwise the reduction was only marked as `replaced`.
+ */
 const isReplacedDecision = (items: Items, decisionId: string): boolean =>
   items.get(decisionId)?.replaced === true || items.has(cancellationId(decisionId));
 
@@ -26,12 +32,12 @@ export const reductionsOfDecision = (items: Items, decisionId: string): Item[] =
 
 /** Follows a bill's reduction to the bill on which it was last repeated. Returns `billId` if it was never repeated. */
 export function findCurrentBill(items: Items, billId: string): string {
-  const repeated = itemsOfDecisions(items).findLast((item) => {
+  const lastRepetition = itemsOfDecisions(items).findLast((item) => {
     const decisionId = findDecisionId(item.itemId);
     const isRepeated = decisionId !== undefined && decisionId !== item.itemId && item.minor < 0;
     return isRepeated && items.get(decisionId)?.undoes === billId;
   });
-  const nextBillId = repeated?.undoes;
+  const nextBillId = lastRepetition?.undoes;
   if (nextBillId === undefined || nextBillId === billId) return billId;
   return findCurrentBill(items, nextBillId);
 }
@@ -58,7 +64,7 @@ export function findBillToDecide(items: Items, disputedId: string): string | und
  * after it. For such a correction, this returns the id of the decision that gave the reduction.
  */
 export function findSwappedDecision(items: Items, { action, nth }: Item): string | undefined {
-  const previous = action && itemsOfAction(items, action).find((item) => item.nth === nth - 1);
-  if (previous?.undoes === undefined || isPostedByDecision(previous.itemId)) return undefined;
-  return findDecisionId(previous.undoes);
+  const previousItem = action && itemsOfAction(items, action).find((item) => item.nth === nth - 1);
+  if (previousItem?.undoes === undefined || isPostedByDecision(previousItem.itemId)) return undefined;
+  return findDecisionId(previousItem.undoes);
 }

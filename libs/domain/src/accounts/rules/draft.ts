@@ -38,12 +38,12 @@ export class Draft {
 
   /** Reduces a match by up to this amount. */
   reduce(match: Match, limit: number): void {
-    const existing = this.getMatches(match.debit).find((candidate) => isSameMatch(match, candidate));
-    const minor = Math.min(limit, orThrow(existing, 'the match to reduce').minor);
+    const existingMatch = this.getMatches(match.debit).find((candidate) => isSameMatch(match, candidate));
+    const minor = Math.min(limit, orThrow(existingMatch, 'the match to reduce').minor);
     if (minor > 0) this.change({ ...match, minor: -minor });
   }
 
-  /** Restores this amount of a match. Later matches are reduced to make it possible. */
+  /** Restores this amount of a match. Later matches of its two items are reduced to make room for it. */
   restore(match: Match): void {
     const sides = [match.debit, match.credit];
     for (const side of sides) {

@@ -1,4 +1,6 @@
 // Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
+// A match records how much of a debit, such as a bill, a credit has settled. An item's `open` is its unmatched part. A
+// reversal names the item that it reverses in `undoes`. A `Draft` is a working copy of the account.
 import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { Effects, NewItem, Posting } from '../events';
@@ -51,15 +53,15 @@ export function computePosting(
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) matchOpenItems(draft);
 
-  // Nobody reverses an obligation by hand, so no person has named its date.
+  // People reverse payments and write-offs, and may name a new due date. Only the system reverses obligations.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
-  // Other bills keep their dates if a continued one takes its payments back from them.
+  // A bill that continues an earlier one can take payments back from other bills. Those bills keep their due dates.
   const dueAt = continues ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
-  const dated = correctionDateField(before, item, now, undoes ?? writtenOffId);
-  return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+  const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
+  return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 
 /**
@@ -68,17 +70,18 @@ export function computePosting(
  */
 function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
   const entry = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
-  const laterIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
+  const laterPaymentIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
   for (const id of namedIds) {
     if (entry?.hasEvidence) releaseLaterSetOffs(draft, id, item.itemId);
     matchWith(draft, item, id);
   }
   if (entry && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
-  for (const id of laterIds) matchUnnamedPayment(draft, id);
+  for (const id of laterPaymentIds) matchUnnamedPayment(draft, id);
 }
 
 /**
- * A correction is never dated before the item that it corrects. So reducing next year's dues leaves this year alone.
+ * Gives a correction the date of the item that it corrects, if that date is later than its own. So reducing next year's
+ * dues leaves this year alone.
  */
 function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
   const datedAt = findItem(account, correctedId)?.datedAt;
@@ -113,9 +116,9 @@ export function effectsOfDispute(
   now: Instant,
 ): Effects {
   const billIds = dueAt ? withSuccessors(items, getOrThrow(items, itemId)).map((bill) => bill.itemId) : [itemId];
-  let changed = updateOrThrow(items, itemId, { disputed: disputeId });
-  if (dueAt) for (const billId of billIds) changed = withLaterDueDate(changed, billId, dueAt);
-  const before = { ...account, items: changed };
+  let changedItems = updateOrThrow(items, itemId, { disputed: disputeId });
+  if (dueAt) for (const billId of billIds) changedItems = withLaterDueDate(changedItems, billId, dueAt);
+  const before = { ...account, items: changedItems };
   const draft = new Draft(before, itemId);
   matchOpenItems(draft);
   return collectEffects(before, draft, billIds, { now });
@@ -145,8 +148,8 @@ interface Dates {
  * an item that was written off. `takings` are what the party has paid for joint actions, or received from them.
  */
 function collectEffects(before: OpenAccount, draft: Draft, changedIds: readonly string[], dates: Dates): Effects {
-  const touched = new Set([...changedIds, ...draft.changes.flatMap(({ debit, credit }) => [debit, credit])]);
-  const standing = [...touched].flatMap((itemId): Standing[] => {
+  const touchedIds = new Set([...changedIds, ...draft.changes.flatMap(({ debit, credit }) => [debit, credit])]);
+  const standing = [...touchedIds].flatMap((itemId): Standing[] => {
     const item = draft.item(itemId);
     const { kind, action, open, lost } = item;
     // A transfer is never matched, so no part of it is open.
@@ -154,7 +157,7 @@ function collectEffects(before: OpenAccount, draft: Draft, changedIds: readonly 
     const dueAt = dueDateAfterChange(before, draft, item, dates);
     return [{ itemId, ...ifSet({ action }), open, ...(lost > 0 && { lost }), ...ifSet({ dueAt }) }];
   });
-  const takings = changedTakings(before, draft.account, touched);
+  const takings = changedTakings(before, draft.account, touchedIds);
   return { matches: draft.changes, standing, ...(takings.length > 0 && { takings }) };
 }
 
@@ -168,11 +171,11 @@ function dueDateAfterChange(
   item: Item,
   { now, dueAt, isNamedByPerson }: Dates,
 ): Instant | undefined {
-  const due = currentDueDate(account.items, item);
-  if (item.open === 0 || item.minor < 0 || item.bound || item.kind === 'WRITE_OFF') return due;
-  if (due === undefined) return dueAt ?? now;
-  if (!dueAt) return due;
+  const currentDueAt = currentDueDate(account.items, item);
+  if (item.open === 0 || item.minor < 0 || item.bound || item.kind === 'WRITE_OFF') return currentDueAt;
+  if (currentDueAt === undefined) return dueAt ?? now;
+  if (!dueAt) return currentDueAt;
   const wasSettled = before.items.get(item.itemId)?.open === 0;
-  if (!wasSettled) return due;
-  return isNamedByPerson ? dueAt : latest(due, dueAt);
+  if (!wasSettled) return currentDueAt;
+  return isNamedByPerson ? dueAt : latest(currentDueAt, dueAt);
 }

@@ -1,6 +1,6 @@
-// Pays a supplier's bill in another currency. The bill keeps the rate at which it was recorded, so members' bills stay.
-// The difference to what the bank took is an expense or income of the book. If a bill of 100 USD was recorded as 13,000
-// birr and the dollars cost 13,200, the book has a loss of 200.
+// Pays a supplier's bill in another currency. The bill keeps the rate at which it was recorded, so the members' bills
+// don't change. The difference to what the bank took is an expense or income of the book. If a bill of 100 USD was
+// recorded as 13,000 birr and the dollars cost 13,200, the book has a loss of 200.
 import { Decimal, ifSet, money, type Money } from '@jointly/kernel';
 import { expenseAccount, incomeAccount } from '../chart';
 import type { NewItem } from '../events';
@@ -8,13 +8,13 @@ import { differenceId } from '../state/item-ids';
 import type { Entered, Item } from '../state/account';
 
 /**
- * What an amount in the bill's currency settles of it, in minor units of the book's currency. It is all that is open if
- * the bill has no foreign amount, or if only rounding lies between the two.
+ * Calculates how much of a bill a foreign amount settles, in minor units of the book's currency. It settles the whole
+ * open amount if the bill has no foreign amount, or if it differs from the open amount only by rounding.
  */
-export function amountSettledBy(paid: Money, { minor, open, foreignAmount: billed }: Item): number {
-  if (!billed) return open;
-  const rate = new Decimal(minor).div(billed.minor).abs();
-  const worth = rate.times(paid.minor);
+export function amountSettledBy(paidAmount: Money, { minor, open, foreignAmount: billedAmount }: Item): number {
+  if (!billedAmount) return open;
+  const rate = new Decimal(minor).div(billedAmount.minor).abs();
+  const worth = rate.times(paidAmount.minor);
   // Rounding can account for less than one minor unit of either currency.
   const differsOnlyByRounding = worth.minus(open).abs().lt(Decimal.max(rate, 1));
   return differsOnlyByRounding ? open : worth.toDecimalPlaces(0).toNumber();

@@ -17,8 +17,9 @@ function fullName(account: string, action?: Action): string {
 }
 
 /**
- * The double entry of a posting, debits positive: the party, or the target of a transfer, and the other account. An
- * amount that is written off or revived is a loss or gain of the book. A lost advance is a cost of its joint action.
+ * Builds the double entry of a posting, with debits above zero. One line is for the party's account or, in a transfer,
+ * for the account `to`. The other lines are for the opposite accounts. An amount that is written off is a loss of the
+ * book, and a write-off that is undone is a gain. A lost advance is a cost of its joint action.
  */
 export function doubleEntryLines(draft: Draft, { kind, amount, action, against, to }: NewItem): EntryLine[] {
   const oppositeAmounts = new Map<string, number>();

@@ -1,6 +1,6 @@
 // Matches payments and credits with debts, and undoes matches when an item is reversed. An item above zero is a debit,
 // and one below zero a credit. A `bound` item is an advance or a deposit. An item has a `payer` if somebody else, such
-// as a guarantor, paid for the party.
+// as a guarantor, paid for the party. An item's `changed` lists the changes that its posting made to earlier matches.
 import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
@@ -26,7 +26,7 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   for (const match of writeOffsFirst) draft.reduce(match, excess());
 }
 
-/** The direction of the second item says which of the two is the debit. */
+/** Matches two items. The sign of the second item says which of the two is the debit. */
 const matchPair = (draft: Draft, id: string, otherId: string): number =>
   draft.item(otherId).minor > 0 ? draft.match(otherId, id) : draft.match(id, otherId);
 
@@ -38,23 +38,23 @@ export function matchWith(draft: Draft, { itemId, kind }: NewItem, id: string): 
 
 /** Matches what was written off of an item with another item instead, such as a late payment. */
 function replaceWriteOffs(draft: Draft, id: string, otherId: string): void {
-  const writtenOff = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
-  for (const match of writtenOff.toReversed()) {
+  const writeOffMatches = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
+  for (const match of writeOffMatches.toReversed()) {
     draft.reduce(match, draft.item(otherId).open);
     matchPair(draft, id, otherId);
   }
 }
 
 /**
- * If a loan was not paid out after all, its instalments are cancelled, including what was written off. Otherwise, the
- * member would get credit for that.
+ * Cancels the written-off instalments of a loan whose payment is reversed. It matches them with the loan's settlement
+ * item, which the reversal has freed. Otherwise the member would keep that much of the settlement as credit.
  */
-export function cancelInstalments(draft: Draft, loan: string): void {
+export function cancelInstalments(draft: Draft, loanId: string): void {
   const { items } = draft.account;
-  const settlement = loanSettlementId(loan);
-  if (!items.has(settlement)) return;
-  const instalments = allItems(items).filter(({ itemId }) => followsFrom(itemId, loan) && itemId !== settlement);
-  for (const { itemId } of instalments) replaceWriteOffs(draft, itemId, settlement);
+  const settlementId = loanSettlementId(loanId);
+  if (!items.has(settlementId)) return;
+  const instalments = allItems(items).filter(({ itemId }) => followsFrom(itemId, loanId) && itemId !== settlementId);
+  for (const { itemId } of instalments) replaceWriteOffs(draft, itemId, settlementId);
 }
 
 /**
@@ -82,17 +82,17 @@ export function matchOpenItems(draft: Draft): void {
  * party can only be returned to that payer.
  */
 function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit: Item }[] {
-  const open = openItems(account).filter(
+  const matchableItems = openItems(account).filter(
     (item) => item.kind !== 'WRITE_OFF' && !(item.minor > 0 && isOnHold(account.items, item)),
   );
-  const byDate = Seq(open)
+  const itemsByDate = Seq(matchableItems)
     .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt)
     .toArray();
   const [payout, otherDebits] = partition(
-    byDate.filter(({ minor }) => minor > 0),
+    itemsByDate.filter(({ minor }) => minor > 0),
     ({ itemId, kind }) => itemId === postedId && kind === 'PAYMENT',
   );
-  const credits = byDate.filter(({ minor }) => minor < 0);
+  const credits = itemsByDate.filter(({ minor }) => minor < 0);
   return [...payout, ...otherDebits]
     .flatMap((debit) => credits.map((credit) => ({ debit, credit })))
     .filter(({ debit, credit }) => debit.payer?.id === credit.payer?.id && canBeSetOff(account, debit, credit));

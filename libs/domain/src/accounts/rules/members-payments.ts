@@ -1,5 +1,7 @@
 // Decides which debts a member's payment settles if it names no bill (an "unnamed" payment), or if it is entered after
-// payments that were made later.
+// payments that were made later. A match records how much of a debt a payment or another credit has settled. Only debts
+// that count for reliability have `observed`, and its `unsigned` is the amount for goods that the member did not sign
+// for.
 import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
@@ -9,8 +11,8 @@ import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 
 /**
- * The open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a
- * payment.
+ * Lists the open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a
+ * payment, so all debts that were billed on that day count too.
  */
 function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: string }): Item[] {
   const { items } = account;
@@ -18,8 +20,8 @@ function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: s
     .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
     .filter((debt) => !isOnHold(items, debt));
   const endOfPaymentDay = Date.parse(paidAt) + days(1);
-  const billedBefore = debts.filter((debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < endOfPaymentDay);
-  return sortBy(billedBefore, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
+  const knownDebts = debts.filter((debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < endOfPaymentDay);
+  return sortBy(knownDebts, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
 }
 
 /** Whether the first few of these amounts add up to the total. */
@@ -33,9 +35,12 @@ function beginWithTotal(amounts: readonly number[], total: number): boolean {
 }
 
 /**
- * An unnamed payment settles what is due first. It leaves out goods that the member did not sign for, and bills that
- * mediators excused. But its amount can show that the member meant only its bills from joint actions, or everything:
- * the first of these three readings by which the payment settles some debts exactly is used.
+ * Matches an unnamed payment with the debts that are due first. The member can have meant one of three things:
+ * 1. the agreed amounts, without goods that it did not sign for and without bills that mediators excused
+ * 2. only the agreed amounts of its bills from joint actions
+ * 3. the whole amounts of all debts
+ *
+ * The first reading by which the payment settles some debts exactly is used. If none does, reading 1 is used.
  */
 export function matchUnnamedPayment(draft: Draft, paymentId: string): void {
   const payment = draft.item(paymentId);
@@ -57,39 +62,40 @@ export function matchUnnamedPayment(draft: Draft, paymentId: string): void {
  */
 export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly paidAt?: string }): string[] {
   const { items, unnamedPayments = [] } = draft.account;
-  const later = unnamedPayments.filter(
+  const laterPayments = unnamedPayments.filter(
     (payment) => payment.paidAt > paidAt && !items.has(differenceId(payment.itemId)),
   );
-  const ids = sortBy(later, ['paidAt']).map(({ itemId }) => itemId);
+  const ids = sortBy(laterPayments, ['paidAt']).map(({ itemId }) => itemId);
   const matches = ids
     .flatMap((id) => draft.getMatches(id))
     .filter(({ debit, minor }) => {
       const debt = draft.item(debit);
       return minor > 0 && debt.kind === 'OBLIGATION' && !isOnHold(draft.account.items, debt);
     });
-  if (matches.length > mostReleased) return [];
+  if (matches.length > mostReleasedMatches) return [];
   for (const match of matches) draft.reduce(match, match.minor);
   return ids;
 }
 
 /**
- * Makes room on a bill for a payment that was made before a credit, such as rent or proceeds, was set off against it.
+ * Undoes the set-offs on a bill that came after a payment was made, so that the payment can settle the bill. A set-off
+ * settles a bill with money that the book owed the member, such as rent or proceeds.
  */
 export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: string): void {
   const { paidAt = '', open } = draft.item(paymentId);
-  for (const match of draft.getMatches(billId).slice(-mostReleased).toReversed()) {
+  for (const match of draft.getMatches(billId).slice(-mostReleasedMatches).toReversed()) {
     const credit = draft.item(match.credit);
-    // An earlier payment is set off when a later credit frees it, as the return of a prepayment does.
+    // The match also counts as later if a later credit caused it, as when a returned prepayment frees an old payment.
     const cause = draft.account.items.get(match.by);
     const isLater = [credit, cause].some(
       (item) => item?.kind === 'OBLIGATION' && item.minor < 0 && (item.datedAt ?? '') > paidAt,
     );
     const isLaterSetOff = match.debit === billId && isLater && !credit.guaranteed;
-    // What an owner earns by its own use stays with that use.
+    // What an owner earns by using its own asset stays set off against the bill for that use.
     if (isLaterSetOff && ownCharges(draft.account.items, match.credit).length === 0)
       draft.reduce(match, open - draft.item(billId).open);
   }
 }
 
 /** The most matches that are undone for one payment. The limit leaves room in the event to make them all again. */
-const mostReleased = 100;
+const mostReleasedMatches = 100;

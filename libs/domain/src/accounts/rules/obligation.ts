@@ -50,8 +50,8 @@ export const obligationFields = {
   /** The part of the cancelled item that is still owed. */
   leaves: optional(amountSchema),
   /**
-   * Set if the amount is a change. A reduction is taken off what the party owes for the joint action. An increase
-   * first continues what was taken back.
+   * Set if the amount changes earlier bills. A decrease is taken off what the party owes for the joint action. An
+   * increase first bills again what was taken back before, with its old due date.
    */
   corrects: optionalFlag(),
   /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
@@ -70,8 +70,8 @@ export type Obligation = FieldValues<typeof obligationFields> & {
 };
 
 /**
- * A new debt in either direction. What a member owes for a joint action counts for its reliability, by the present
- * rules.
+ * Builds the item for a new debt in either direction. What a member owes for a joint action counts for its reliability.
+ * Such an item gets `observed`, which fixes the days of grace that the association's rules give at this time.
  */
 export function newDebt(
   { party, itemId, action, against, dueAt, guaranteed, foreignAmount, unsigned }: Obligation,
@@ -81,7 +81,7 @@ export function newDebt(
 ): NewItem {
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // The present formula of reliability does not use `reference`, but the event requires it.
-  const observed = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
+  const observedField = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
   const usualDueAt = against === 'cost' && amount.minor < 0 ? daysAfter(now, paymentDueDays) : now;
   return {
     itemId,
@@ -91,6 +91,6 @@ export function newDebt(
     amount,
     ...ifSet({ foreignAmount }),
     dueAt: dueAt ?? usualDueAt,
-    ...observed,
+    ...observedField,
   };
 }

@@ -1,5 +1,6 @@
 // A bill that was lowered and raised again has several items on the account. For the member's reliability it is still
-// one commitment, so its items are merged before they are judged.
+// one commitment, so its items are merged before they are judged. Only bills that count for reliability have
+// `observed`. An item's `left` is the part that was not reversed, and `open` is the unsettled part of `left`.
 import { sumBy } from 'es-toolkit';
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { billsOfSameDebt, findDisputedBill } from '../state/continued-bills';

@@ -56,8 +56,8 @@ const isReference = (digits: string): boolean =>
 /** Finds all payment references in a text, however it spaces them, and writes them as `makePaymentReference` does. */
 export function findPaymentReferences(text: string): string[] {
   // Some people type the letter O for a zero, or full-width digits.
-  const plain = text.normalize('NFKC').replace(lettersForZero, (letters) => '0'.repeat(letters.length));
-  const groups = plain.match(digitsOrWord) ?? [];
+  const normalizedText = text.normalize('NFKC').replace(lettersForZero, (letters) => '0'.repeat(letters.length));
+  const groups = normalizedText.match(digitsOrWord) ?? [];
   const candidates = groups.map((_group, start) => joinLeadingDigits(groups.slice(start, start + referenceLength)));
   return uniq(candidates.filter(isReference).map(formatReference));
 }

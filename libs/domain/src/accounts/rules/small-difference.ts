@@ -8,7 +8,7 @@ import { isOnHold } from '../state/continued-bills';
 import { differenceId } from '../state/item-ids';
 import type { Item, OpenAccount } from '../state/account';
 
-/** A bill must be at least this many times its difference. */
+/** A difference is small only if its bill is at least this many times as large. */
 const minBillToDifference = 100;
 
 /** The items that are matched with this one, in the order of the matches. */

@@ -6,7 +6,8 @@ import { refusal } from '../../framework/refusals';
 import type { PaymentTime } from '../../parts/tiers';
 
 /**
- * A supplier uses each invoice number once, over all purchases. The number of a voided invoice can be used again.
+ * Returns a refusal if the supplier has used this invoice number before, in any purchase. The number of a voided
+ * invoice can be used again.
  * @param recorded the supplier's invoices in this joint action, which its account may not have yet
  */
 export function usedNumberRefusal(

@@ -5,7 +5,8 @@
 // as far as the old payment settles it again at once. If the member got 400 back meanwhile, those 400 are due anew.
 //
 // An item's `left` is the part that was not reversed, `open` the unmatched part of that, and `nth` its place in the
-// order of posting.
+// order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "debt" is a first bill
+// with all bills that charge its amount again ("continue" it).
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -92,12 +93,12 @@ function calculateAmountsNotRebilled(
 ): Map<string, number> {
   const amounts = new Map(corrections.map(({ itemId, left }) => [itemId, left]));
   for (const { itemId, nth, continues } of billsOfSameDebt(items, bill)) {
-    const billNumber = items.get(redatingId(itemId))?.nth ?? nth;
-    let rest = continues?.minor ?? 0;
-    for (const correction of corrections.filter((earlier) => earlier.nth < billNumber).reverse()) {
+    const billPosition = items.get(redatingId(itemId))?.nth ?? nth;
+    let remainingAmount = continues?.minor ?? 0;
+    for (const correction of corrections.filter((earlier) => earlier.nth < billPosition).reverse()) {
       const amount = amounts.get(correction.itemId) ?? 0;
-      amounts.set(correction.itemId, Math.max(0, amount - rest));
-      rest = Math.max(0, rest - amount);
+      amounts.set(correction.itemId, Math.max(0, amount - remainingAmount));
+      remainingAmount = Math.max(0, remainingAmount - amount);
     }
   }
   return amounts;
@@ -111,16 +112,16 @@ function calculateAmountsNotRebilled(
 export function calculateContinuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
   const dueAt = currentDueDate(account.items, bill) ?? now;
   const corrections = listCorrections(account, bill).filter((correction) => !isRedating(correction));
-  const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
-  const takenBack = sumBy(corrections, ({ left }) => left) - continued;
-  if (dueAt >= now) return takenBack;
-  const notRebilled = calculateAmountsNotRebilled(account, bill, corrections);
+  const rebilledAmount = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
+  const takenBackAmount = sumBy(corrections, ({ left }) => left) - rebilledAmount;
+  if (dueAt >= now) return takenBackAmount;
+  const amountsNotRebilled = calculateAmountsNotRebilled(account, bill, corrections);
   const overdueOrSettled = sumBy(corrections, (correction) => {
     if (findSwappedDecision(account.items, correction)) return 0;
     const harmlessAmount = calculateOverdueOrSettled(account, correction, dueAt, now);
-    return Math.min(notRebilled.get(correction.itemId) ?? 0, harmlessAmount);
+    return Math.min(amountsNotRebilled.get(correction.itemId) ?? 0, harmlessAmount);
   });
-  return Math.min(takenBack, overdueOrSettled + reduction);
+  return Math.min(takenBackAmount, overdueOrSettled + reduction);
 }
 
 /**
@@ -128,14 +129,14 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
  * settle it again.
  */
 function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
-  const undone = listUndoneMatches(account, correction);
+  const undoneMatches = listUndoneMatches(account, correction);
   const wasPastDue = (correction.datedAt ?? now) > dueAt;
-  const overdue = wasPastDue ? -correction.minor - sumMinor(undone) : 0;
-  const settled = sumBy(undone, ({ credit, minor }) => {
+  const overdueAmount = wasPastDue ? -correction.minor - sumMinor(undoneMatches) : 0;
+  const settledAmount = sumBy(undoneMatches, ({ credit, minor }) => {
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
     return Math.min(minor, spareAmount(account, credit) + spentElsewhere);
   });
-  return overdue + settled;
+  return overdueAmount + settledAmount;
 }
 
 /**
@@ -158,14 +159,17 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
   return canMakeLate && !isReducedAgain ? sumMinor(listUndoneMatches(account, credit)) : Infinity;
 }
 
-/** Settles a bill with what had settled the earlier ones, even if that has paid other bills since. */
+/**
+ * Settles a bill with the credits that had settled the earlier bills of its debt. If such a credit has paid other bills
+ * since, it is taken back from them.
+ */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
   const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
   for (const correction of [...corrections.reverse(), ...redatings])
     for (const { credit, minor } of listUndoneMatches(draft.account, correction)) {
-      const needed = Math.min(minor, draft.item(billId).open);
-      const elsewhere = listMatchesSince(draft.account, credit, correction, now);
-      for (const match of elsewhere) draft.reduce(match, needed - spareAmount(draft.account, credit));
-      draft.match(billId, credit, Math.min(needed, spareAmount(draft.account, credit)));
+      const neededAmount = Math.min(minor, draft.item(billId).open);
+      const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
+      for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - spareAmount(draft.account, credit));
+      draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
     }
 }

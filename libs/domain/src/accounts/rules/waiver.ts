@@ -25,6 +25,7 @@ export const waiverField = optional(waiverSchema, 'Present if the terms waive pa
 /** The waivers in a joint action, in minor units. */
 export type Waivers = Map<EnterpriseId, number>;
 
+/** Sets a member's waiver in the state of a joint action. An amount of zero removes the waiver. */
 export function withWaiver<Action extends { readonly waivers?: Waivers }>(
   action: Action,
   member: EnterpriseId,
