@@ -33,7 +33,7 @@ export const BillingDetailsSet = defineEvent(
   'The legal name, address and tax number for invoices were set. They replace the earlier ones on invoices that are issued later.',
   {
     partyId: described(idSchema, 'The enterprise, or the book that issues invoices.'),
-    /** One of these two names the party again, as the command did, so that an audit can check the right to set them. */
+    /** `enterpriseId` or `book` repeats the command's input, so that an audit can check the sender's rights. */
     enterpriseId: optional(enterpriseIdSchema),
     ...bookField,
     legalName: optional(personal(nameSchema, 'partyId')),
@@ -43,19 +43,19 @@ export const BillingDetailsSet = defineEvent(
 );
 export type BillingDetailsEvent = EventOf<typeof BillingDetailsSet>;
 
-/** No decision depends on the details. */
+/** The state is empty, since no decision depends on the details. */
 type NoState = Record<never, never>;
 
-const details = {
+const detailFields = {
   legalName: optional(nameSchema, 'The name on invoices. Absent for the name in the register.'),
   address: optional(addressSchema, 'The postal address, on one or several lines. Absent for none.'),
   taxNumber: optional(taxNumberSchema, 'The tax or VAT number. Absent for none.'),
 };
 
-const ofSeller = objectSchema({ ...bookField, ...details });
+const sellerInput = objectSchema({ ...bookField, ...detailFields });
 
 export const SetSellerDetails = defineCommand<
-  Static<typeof ofSeller>,
+  Static<typeof sellerInput>,
   NoState,
   AssociationLookups,
   BillingDetailsEvent
@@ -63,14 +63,14 @@ export const SetSellerDetails = defineCommand<
   type: 'SetSellerDetails',
   description:
     'A treasurer or coordinator sets the legal name, address and tax number of the association, or of a consortium, for the invoices that it issues from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
-  input: ofSeller,
+  input: sellerInput,
   stream: ({ association, data }) => streamId(category, association, bookOfCommand(data)),
   lookups: withAssociation,
   policies: mayKeepBooks,
   decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: bookOfCommand(data), ...data } }),
 });
 
-const ofBuyer = objectSchema({ enterpriseId: enterpriseIdSchema, ...details });
+const buyerInput = objectSchema({ enterpriseId: enterpriseIdSchema, ...detailFields });
 
 const isDelegateOrOfficer: PolicyOn<MemberLookups> = (command, state, known) =>
   actsFor(known.enterprise.state, command.actor, command.now)
@@ -79,11 +79,11 @@ const isDelegateOrOfficer: PolicyOn<MemberLookups> = (command, state, known) =>
 
 const isRegistered: PolicyOn<MemberLookups> = (_command, _state, known) => enterpriseRefusal(known.enterprise.state);
 
-export const SetBuyerDetails = defineCommand<Static<typeof ofBuyer>, NoState, MemberLookups, BillingDetailsEvent>({
+export const SetBuyerDetails = defineCommand<Static<typeof buyerInput>, NoState, MemberLookups, BillingDetailsEvent>({
   type: 'SetBuyerDetails',
   description:
     'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
-  input: ofBuyer,
+  input: buyerInput,
   stream: ({ association, data }) => streamId(category, association, data.enterpriseId),
   lookups: withEnterprise,
   policies: [isDelegateOrOfficer, isRegistered],

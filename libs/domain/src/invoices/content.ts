@@ -1,5 +1,6 @@
 // What a member's invoice states. A kind of joint action bills a member with an event that has `enterpriseId` and this
-// content as `memberInvoice`. The number, the day of issue and both parties' details are added for it.
+// content as `memberInvoice`. The invoice's number, its day of issue and both parties' details are added later.
+// A "billing" is one round of invoices to the members of a joint action.
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, sumBy } from 'es-toolkit';
 import {
@@ -96,9 +97,9 @@ export type TaxedAmount = Pick<BilledLine, 'minor' | 'taxRate'>;
 
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
 export function computeTaxes(lines: readonly TaxedAmount[]): BilledTax[] {
-  const taxed = lines.filter((line): line is Required<TaxedAmount> => line.taxRate !== undefined);
+  const taxedLines = lines.filter((line): line is Required<TaxedAmount> => line.taxRate !== undefined);
   // "0.2" and "0.20" are the same rate.
-  const linesByRate = groupBy(taxed, ({ taxRate }) => new Decimal(taxRate).toFixed());
+  const linesByRate = groupBy(taxedLines, ({ taxRate }) => new Decimal(taxRate).toFixed());
   const taxes = [...linesByRate].map(([rate, linesAtRate]) => {
     const net = sumMinor(linesAtRate);
     // Adding zero turns -0 into 0.

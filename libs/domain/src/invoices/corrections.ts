@@ -1,5 +1,6 @@
-// Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's
-// decision.
+// Two commands that issue documents after a member got an invoice. One replaces the invoice. The other issues a credit
+// note or a further invoice when the decision on a dispute changes the bill. Documents that are numbered together form
+// a "billing". The ids of these billings are derived from the input, so no billing can be issued twice.
 import {
   accept,
   daysAfter,
@@ -51,7 +52,10 @@ export const ReplaceMemberInvoice = numbersCommand({
 
 type DecisionLookups = AssociationLookups & LogLookups & { readonly action: StreamState<TaxedAction> };
 
-/** Does nothing if the item has its document, or if the joint action was billed without invoices. */
+/**
+ * `itemId` is the posting that the decision made on the member's account, and `undoes` is the item that it changed.
+ * The command does nothing if the posting has a document already, or if the joint action was billed without invoices.
+ */
 export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
@@ -64,13 +68,20 @@ export const InvoiceDecision = numbersCommand({
   rules: [systemOnly],
   decide: ({ data: { amount: total, ...data }, now }, numbers, known: DecisionLookups) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
-    // The invoice for a prepayment follows later, and states the amount without the decision.
+    // A prepayment has no invoice yet. Its later invoice will ignore the decision, so the decision needs a document.
     const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
     if (numbers.billings.has(billingId) || !hasInvoices) return accept();
     const rules = getRules(known.association);
-    const billed = numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules);
+    // The total is split among the tax rates of the changed item: an earlier decision's document, or else the bill.
+    const amountsByTaxRate = numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules);
     const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;
-    const memberInvoice = { billingId, deliveredAt: now, dueAt, ...buildDecisionContent(total, billed), total };
+    const memberInvoice = {
+      billingId,
+      deliveredAt: now,
+      dueAt,
+      ...buildDecisionContent(total, amountsByTaxRate),
+      total,
+    };
     return accept<InvoiceBookEvent>(
       { type: 'DecisionInvoiced', data: { ...data, memberInvoice } },
       buildNumberingEvent({ action: data.action, billingId, count: 1 }, numbers, known),

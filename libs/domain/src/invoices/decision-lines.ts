@@ -8,13 +8,13 @@ import type { AssociationRules } from '../party-states/association/rules';
 import { outputTax } from '../parts/tax';
 import type { MemberInvoice, TaxedAmount } from './content';
 
-/** What a document charges or credits at each rate, with tax and without sign. */
+/** The amounts that a document charges or credits, one for each tax rate. They include the tax, and are positive. */
 export type GrossAmounts = readonly TaxedAmount[];
 
 export function calculateGrossAmounts({ taxes, total }: Pick<MemberInvoice, 'taxes' | 'total'>): GrossAmounts {
-  const taxed = taxes.map(({ rate, net, tax }) => ({ taxRate: rate, minor: net + tax }));
-  const untaxed = { minor: total.minor - sumMinor(taxed) };
-  return [...taxed, untaxed]
+  const taxedAmounts = taxes.map(({ rate, net, tax }) => ({ taxRate: rate, minor: net + tax }));
+  const untaxedAmount = { minor: total.minor - sumMinor(taxedAmounts) };
+  return [...taxedAmounts, untaxedAmount]
     .map((amount) => ({ ...amount, minor: amount.minor * Math.sign(total.minor) }))
     .filter(({ minor }) => minor > 0);
 }
@@ -22,15 +22,18 @@ export function calculateGrossAmounts({ taxes, total }: Pick<MemberInvoice, 'tax
 /** What the state of a joint action says about the tax on its bills. */
 export interface TaxedAction {
   /**
-   * In a kind whose bills can have several rates, these are the documents that state tax, by the ids of their items.
+   * For joint actions whose bills can have several tax rates: the amounts of each bill, by the id of its account item.
    */
   readonly taxedItems?: Map<string, GrossAmounts>;
-  /** In a kind with one rate for each billing, these are the billings, by their ids. */
+  /** For joint actions with one tax rate for each billing: the billings, by their ids. */
   readonly allocations?: Map<string, { readonly taxRate?: string }>;
   readonly terms?: { readonly buyerOfRecord?: string };
 }
 
-/** The amounts by which a change of this item is shared among the rates. Empty if its bill states no tax. */
+/**
+ * Returns the amounts at each tax rate of the bill that a decision changes. The change is split in proportion to these
+ * amounts. The list is empty if the bill states no tax. `undoes` is the id of the changed item on the member's account.
+ */
 export function billedAmounts(
   action: TaxedAction,
   { enterpriseId, undoes }: { readonly enterpriseId: string; readonly undoes: string },
@@ -40,7 +43,7 @@ export function billedAmounts(
   if (!allocations) return taxedItems?.find((_amounts, itemId) => undoes.startsWith(itemId)) ?? [];
   const billing =
     allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId))) ?? allocations.last();
-  // The invoice for a prepayment may still be to come.
+  // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.
   const taxRate = !billing && isPrepayment(undoes) ? outputTax({ terms }, rules) : billing?.taxRate;
   // The amounts serve only as weights, so any amount will do for a single rate.
   return taxRate === undefined ? [] : [{ minor: 1, taxRate }];
@@ -55,10 +58,13 @@ function splitOffTax(gross: number, rate: string) {
 }
 
 /** Builds the lines and taxes of a document for this total, which is shared among the rates as the bill was. */
-export function buildDecisionContent(total: Money, billed: GrossAmounts): Pick<MemberInvoice, 'lines' | 'taxes'> {
-  if (sumBy(billed, ({ minor }) => minor) === 0)
+export function buildDecisionContent(
+  total: Money,
+  amountsByRate: GrossAmounts,
+): Pick<MemberInvoice, 'lines' | 'taxes'> {
+  if (sumBy(amountsByRate, ({ minor }) => minor) === 0)
     return { lines: [{ kind: 'DECISION', minor: total.minor }], taxes: [] };
-  const shares = billed.map(({ minor, taxRate = '' }) => ({ id: taxRate, weight: new Decimal(minor) }));
+  const shares = amountsByRate.map(({ minor, taxRate = '' }) => ({ id: taxRate, weight: new Decimal(minor) }));
   const parts = [...allocate(total, shares, { action: 'decision', line: 'tax' })]
     .filter(([, gross]) => gross.minor !== 0)
     .map(([rate, gross]) => splitOffTax(gross.minor, rate));

@@ -34,7 +34,10 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision],
 };
 
-/** Asks for numbers after the last invoice of a billing. Charges of earlier versions have no invoice, and get none. */
+/**
+ * Builds the command that numbers all invoices of a billing, if this event has the billing's last invoice. Only the
+ * last invoice has `lastOf`, which is the count of the billing's invoices.
+ */
 function numberBilling(event: RecordedEvent): Reaction[] {
   const bill = findMemberInvoice(event);
   if (bill?.lastOf === undefined) return [];
@@ -42,7 +45,10 @@ function numberBilling(event: RecordedEvent): Reaction[] {
   return [{ type: NumberInvoices.type, data: { action: { kind, id }, billingId: bill.billingId, count: bill.lastOf } }];
 }
 
-/** Each change by a decision gets a document, so that a member's documents add up to what it owes. */
+/**
+ * Builds the command that issues a credit note or an invoice, if the decision on a dispute made this posting. So a
+ * member's documents always add up to what the member owes.
+ */
 function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
   if (!byDispute || !action || !billingCategories.includes(action.kind) || undoes === undefined) return [];
   // Of an asset's charges, only the monthly ones have an invoice.
@@ -51,7 +57,10 @@ function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: P
   return [{ type: InvoiceDecision.type, data }];
 }
 
-/** The whole reduction was booked as a loss. The association no longer owes the tax in it. */
+/**
+ * Moves the tax in a decision's credit note from the ledger account `loss` to `tax`. The whole reduction was booked as
+ * a loss, but the part that is tax only lowers what the association owes the tax office.
+ */
 function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof DecisionInvoiced.schema>): Reaction[] {
   const taxTotal = sumBy(memberInvoice.taxes, ({ tax }) => tax);
   // Subtracting from zero avoids -0.

@@ -1,4 +1,5 @@
 // The numbers of members' invoices. Each book has one stream, so that no number is left out or used twice.
+// A "billing" is a set of invoices of one joint action, which get consecutive numbers in one event.
 import type { Map, Set } from 'immutable';
 import { accept, ifSet, logStream, streamId, type Command, type StreamState } from '@jointly/kernel';
 import { bookOf } from '../framework/streams';
@@ -22,7 +23,8 @@ export interface InvoiceNumbers {
   readonly billings: Set<string>;
   readonly actions: Set<string>;
   /**
-   * The documents for decisions on disputes, by their items. One that undoes such an item has the same rates of tax.
+   * The amounts at each tax rate of the documents for decisions on disputes, by the id of the decision's account item.
+   * If a later decision reverses that item, its document uses the same rates.
    */
   readonly decisions: Map<string, GrossAmounts>;
 }
@@ -34,8 +36,9 @@ export function printedNumber(series: string | undefined, number: number): strin
 }
 
 /**
- * Each restore from a backup begins a new series, because invoices that the backup lacks may exist on paper. The series
- * is named after the restore's epoch, which no two restores share.
+ * Returns the name of the present series of numbers, or undefined if the log was never restored from a backup. Each
+ * restore begins a new series, because invoices that the backup lacks may exist on paper. The name is made from the
+ * restore's epoch, a number that no two restores share.
  */
 const currentSeries = ({ epoch }: Restores): string | undefined =>
   epoch === 0 ? undefined : epoch.toString(36).toUpperCase();
@@ -47,8 +50,8 @@ export function buildNumberingEvent(
   { log }: LogLookups,
 ): InvoicesNumberedEvent {
   const series = currentSeries(log.state);
-  const first = series === numbers.series ? numbers.next : 1;
-  return { type: 'InvoicesNumbered', data: { ...billing, ...ifSet({ series }), first } };
+  const firstNumber = series === numbers.series ? numbers.next : 1;
+  return { type: 'InvoicesNumbered', data: { ...billing, ...ifSet({ series }), first: firstNumber } };
 }
 
 /** Defines a command on the numbers of the book that a joint action belongs to. */

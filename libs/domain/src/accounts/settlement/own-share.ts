@@ -13,11 +13,15 @@ interface OwnShare {
   readonly fee?: Money | undefined;
 }
 
-/** The transfers to reserve, loss and tax. `id` names the decision that they follow from. */
+/**
+ * Builds the commands that book the association's own share as transfers between ledger accounts. The ledger account
+ * `action` has the costs of the joint action that were not charged to members yet.
+ * @param id the id of the decision that the transfers follow from. The id of each transfer begins with it.
+ */
 export function postOwnShare(action: Action, id: string, { borne, fromReserve, tax, fee }: OwnShare): Reaction[] {
-  // Takes the amount from the account `against` and adds it to the account `to`, debits positive.
-  const transfer = (name: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
-    amount ? postTransfer({ itemId: `${id}_${name}`, action, amount, against, to }) : [];
+  // A transfer credits the ledger account `against` and debits the ledger account `to`.
+  const transfer = (idSuffix: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
+    amount ? postTransfer({ itemId: `${id}_${idSuffix}`, action, amount, against, to }) : [];
   return [
     ...transfer('excess', fromReserve, 'action', 'reserve'),
     ...transfer('loss', fromReserve ? subtractMoney(borne, fromReserve) : borne, 'action', 'loss'),

@@ -21,7 +21,7 @@ interface Owed extends Omit<Obligation, 'party' | 'amount' | 'leaves' | 'dueAt' 
   readonly dueAt?: Instant | undefined;
   /** The accounting date, such as the date of an invoice. Absent for the time of the event that is reacted to. */
   readonly datedAt?: Instant | undefined;
-  /** An earlier item. If the amount corrects it downwards, this is taken off that item first. */
+  /** An earlier item. If the new amount is a reduction, it is taken off that earlier item first. */
   readonly undoes?: string | undefined;
 }
 
@@ -44,7 +44,7 @@ const commandOnAccount = (
 export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] =>
   postDebt(party, { ...item, amount: negateMoney(amount) });
 
-/** Cancels the item with the id `undoes`. If the amount `leaves` is given, so much of it is still owed. */
+/** Cancels the item with the id `undoes`. If `leaves` is given, that amount of the item stays owed. */
 export const postCancellation = (
   party: Party,
   item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose' | 'isVoid'> & {
@@ -52,7 +52,7 @@ export const postCancellation = (
   },
 ): Reaction[] => [commandOnAccount('PostObligation', party, item)];
 
-/** Makes the account agree with the joint action on what the member need not pay ahead. */
+/** Tells the member's account to update its waiver: the amount that the member need not prepay for the joint action. */
 export const noteWaiver = (member: string, action: Action): Reaction[] => [
   commandOnAccount('NoteWaiver', memberParty(member), { action }),
 ];
@@ -70,8 +70,9 @@ export const postTransfer = (item: Transfer): Reaction[] =>
   item.amount.minor === 0 ? [] : [commandOnAccount('PostTransfer', ownAccount(bookOf(item.action.id)), item)];
 
 /**
- * The items of joint actions, or of one kind, that an account's event settled or opened again. The event lists them as
+ * Lists the items of joint actions that an account's event settled or opened again. The event has them in its field
  * `standing`, with their open amounts. A new item that is open is left out, since the joint action itself posted it.
+ * @param kind limits the list to joint actions of this kind
  */
 export function itemsWithNewStatus({ type, data }: RecordedEvent, kind?: string): readonly ChangedItem[] {
   const { party, itemId, standing = [] } = data as unknown as Partial<Posting>;

@@ -1,8 +1,10 @@
 // The state of an account: its items, and which of them settle each other. A member who owes 300 and pays 500 has two
 // items, which are matched for 300. The other 200 stay open as the member's credit.
 //
-// No item is ever deleted. A reversal is a new item that `undoes` a part of an earlier one, which lowers that item's
-// `left`. A reversal can be reversed too, which restores the earlier item. `items.ts` explains all fields of an item.
+// No item is ever deleted. A reversal is a new item whose field `undoes` names an earlier item. A reversal can be
+// reversed too, which restores the earlier item. An item has three amounts in minor units: `minor` is the posted amount
+// (above zero for a debt of the party), `left` is the part that was not reversed, and `open` is the part of `left` that
+// is not matched. An item that is `bound` is an advance or a deposit, and is matched only within its joint action.
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
@@ -22,10 +24,11 @@ export type Match = MatchChange;
 export type Entered = NewItem & {
   /** The item that it settles first. */
   readonly meantFor?: string;
+  /** The items that it settles next. */
   readonly alsoFor?: readonly string[];
   /** The wrong entry that is reversed when this one is confirmed. */
   readonly replaces?: string;
-  /** What a payment in another currency settles of that item. */
+  /** For a payment in another currency: the amount that it settles of the item `meantFor`. */
   readonly settledAmount?: Money;
   readonly instalments?: number;
   readonly enteredBy: PersonId;
@@ -42,7 +45,7 @@ export interface Notice {
   readonly reportedAt: Instant;
   /** Set if it came with a receipt. */
   readonly evidence?: true;
-  /** The latest entry of a payment that answered it. */
+  /** The id of the latest payment that was entered in answer to this notice. */
   readonly takenUpBy?: string;
   /** Set once it is withdrawn or dismissed. */
   readonly hasEnded?: true;
@@ -52,7 +55,7 @@ export interface OpenAccount {
   readonly status: 'OPEN';
   readonly whose: Whose;
   readonly currency: Currency;
-  /** Including settled items. */
+  /** All items by their ids, including the settled ones. */
   readonly items: Items;
   /** The ids of items with an open part. */
   readonly open: Set<string>;
@@ -67,7 +70,7 @@ export interface OpenAccount {
   readonly prepaidBills?: Set<string>;
   /** A member's latest payments that named no bill. */
   readonly unnamedPayments?: readonly { readonly itemId: string; readonly paidAt: Instant }[];
-  /** By the id of the bill, in the order of their first notices. */
+  /** The notices of payment by the ids of their bills, in the order in which each bill got its first notice. */
   readonly notices?: OrderedMap<string, Notice>;
 }
 
@@ -82,7 +85,7 @@ export const findItem = (state: AccountState, id: string | undefined): Item | un
 export const isMembersPayment = ({ whose }: OpenAccount, { kind, amount, undoes, bound, payer }: NewItem): boolean =>
   whose.party.kind === 'MEMBER' && kind === 'PAYMENT' && amount.minor < 0 && !undoes && !bound && !payer;
 
-/** The first entry or posting opens the account. */
+/** Returns the account. If it does not exist yet, this creates an empty one in the currency of the first amount. */
 export function openAccount(
   state: AccountState,
   { party, book, amount }: Whose & { readonly amount: Money },
@@ -103,13 +106,14 @@ export function openAccount(
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
   const item = omit(posting, ['party', 'book', 'lines', 'takings', 'byDispute']);
-  // A continued bill only takes its own payments back, so lowering it must not return them to other bills.
+  // An item remembers the earlier matches that its posting changed. A bill that is issued again (`continues`) does not:
+  // it only takes back its own payments, so lowering it must not return these payments to other bills.
   const changedEarlierMatches = item.continues ? [] : matches.filter(({ by }) => by !== item.itemId);
   return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }
 
 /**
- * Applies changed matches and due dates.
+ * Applies the changed matches, and the new due dates of the items that `standing` lists.
  * @param postedId the item whose posting had these effects. Once it is reversed, its dates no longer count.
  */
 export function withEffects(before: OpenAccount, { matches, standing }: Effects, postedId?: string): OpenAccount {
@@ -117,17 +121,20 @@ export function withEffects(before: OpenAccount, { matches, standing }: Effects,
   let { items } = account;
   for (const { itemId, dueAt } of standing) {
     const item = getOrThrow(items, itemId);
-    const isNew = dueAt !== undefined && currentDueDate(items, item) !== dueAt;
-    if (isNew) items = items.set(itemId, { ...item, dues: [...item.dues, { by: postedId ?? itemId, dueAt }] });
+    const isNewDueDate = dueAt !== undefined && currentDueDate(items, item) !== dueAt;
+    if (isNewDueDate) items = items.set(itemId, { ...item, dues: [...item.dues, { by: postedId ?? itemId, dueAt }] });
   }
   return { ...account, items };
 }
 
-/** Adds an item without its matches. If it is a reversal, the item that it reverses is reduced. */
+/**
+ * Adds an item without its matches. If it is a reversal, the item that it reverses is reduced.
+ * @param changedMatches the changes that the item's posting made to earlier matches
+ */
 export function withPostedItem(
   before: OpenAccount,
   { amount, undoes, dueAt, continues, ...details }: NewItem,
-  changed: Item['changed'] = [],
+  changedMatches: Item['changed'] = [],
 ): OpenAccount {
   const size = Math.abs(amount.minor);
   const isOriginal = undoes === undefined;
@@ -139,7 +146,7 @@ export function withPostedItem(
     left: size,
     open: openAmount,
     lost: 0,
-    changed,
+    changed: changedMatches,
     matchedBy: [],
     ...(isOriginal ? {} : { undoes }),
     dues: isOriginal && dueAt ? [{ by: details.itemId, dueAt }] : [],
@@ -149,7 +156,7 @@ export function withPostedItem(
   return { ...account, items, entered: account.entered.delete(details.itemId) };
 }
 
-/** Links a bill with the one that it continues. A grace period that had ended stays ended. */
+/** Links a bill that is issued again with the bill that was taken back. A grace period that had ended stays ended. */
 function withContinuation(
   items: Items,
   postedId: string,
@@ -158,15 +165,19 @@ function withContinuation(
 ): Items {
   const billId = findOriginalItemId(items, postedId);
   const { continuedBy = [] } = getOrThrow(items, continues.billId);
-  const lapsed = findLapsedDate(items, continues.billId);
-  const linked = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
-  return updateOrThrow(linked, billId, { continues, dues: [{ by: billId, dueAt }], ...ifSet({ lapsed }) });
+  const lapsedDueDate = findLapsedDate(items, continues.billId);
+  const linkedItems = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
+  return updateOrThrow(linkedItems, billId, {
+    continues,
+    dues: [{ by: billId, dueAt }],
+    ...ifSet({ lapsed: lapsedDueDate }),
+  });
 }
 
 /** The due date whose grace period has ended, for this bill or for one that it continues. */
 function findLapsedDate(items: Items, billId: string): Instant | undefined {
-  const { lapsed, continues } = getOrThrow(items, billId);
-  return lapsed ?? (continues && findLapsedDate(items, continues.billId));
+  const { lapsed: lapsedDueDate, continues } = getOrThrow(items, billId);
+  return lapsedDueDate ?? (continues && findLapsedDate(items, continues.billId));
 }
 
 const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
@@ -176,20 +187,20 @@ const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
 });
 
 /**
- * Reduces an item by `size`, or increases it if that is negative. If the item is a reversal, the item that it reversed
- * changes the other way.
+ * Reduces an item by `size`, or increases the item if `size` is negative. If the item is a reversal, the item that it
+ * reversed changes the other way.
  */
 function withReducedItem(account: OpenAccount, id: string, size: number): OpenAccount {
   const item = getOrThrow(account.items, id);
   const { kind, undoes, left } = item;
   const openAmount = undoes !== undefined || kind === 'TRANSFER' ? 0 : item.open - size;
-  const reduced = withItem(account, { ...item, left: left - size, open: openAmount });
-  return undoes === undefined ? reduced : withReducedItem(reduced, undoes, -size);
+  const reducedAccount = withItem(account, { ...item, left: left - size, open: openAmount });
+  return undoes === undefined ? reducedAccount : withReducedItem(reducedAccount, undoes, -size);
 }
 
 /**
- * The part of an item that can be reversed. An item that cancels a reversal has restored an earlier item. Reversing it
- * reduces the earlier item again, so no more can be reversed than of that one.
+ * Returns the part of an item that can still be reversed, in minor units. Suppose that B reversed the bill A, and C
+ * reversed B, which restored A. Reversing C reduces A again, so no more can be reversed of C than of A.
  */
 export function reversibleAmount(items: Items, id: string): number {
   const { undoes, left } = getOrThrow(items, id);
@@ -198,7 +209,7 @@ export function reversibleAmount(items: Items, id: string): number {
 }
 
 /**
- * The ids from an item back to the original: the item, the one that it reverses, the one that this reverses, and so on.
+ * Lists the ids from an item back to its original. If C reverses B, and B reverses A, the chain of C is [C, B, A].
  */
 export function reversalChain(items: Items, id: string): string[] {
   const { undoes } = getOrThrow(items, id);
@@ -210,8 +221,8 @@ export const findOriginalItemId = (items: Items, id: string): string => reversal
 /** Makes advances and deposits for a joint action available for any item. */
 export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {
   let { items } = account;
-  for (const { bound, boundAt: _boundAt, ...free } of itemsOfAction(items, action))
-    if (bound) items = items.set(free.itemId, free);
+  for (const { bound, boundAt: _boundAt, ...unboundItem } of itemsOfAction(items, action))
+    if (bound) items = items.set(unboundItem.itemId, unboundItem);
   return { ...account, items };
 }
 
@@ -220,18 +231,18 @@ export function withMatchChange(account: OpenAccount, change: MatchChange): Open
   const { debit, credit, by } = change;
   const key = `${debit} ${credit} ${by}`;
   const earlierMatch = account.matches.get(key);
-  const withLessOpen = (current: OpenAccount, id: string, otherId: string): OpenAccount => {
+  const withMatchedItem = (current: OpenAccount, id: string, otherId: string): OpenAccount => {
     const item = getOrThrow(current.items, id);
     const otherItem = getOrThrow(current.items, otherId);
     const isLoss = otherItem.kind === 'WRITE_OFF' && !isSmallDifference(otherItem);
-    const lost = isLoss ? item.lost + change.minor : item.lost;
-    // A spread would reserve room for 16 more keys in each item.
+    const writtenOffAmount = isLoss ? item.lost + change.minor : item.lost;
+    // `concat` saves memory: an array made by a spread would reserve room for 16 more keys in each item.
     const matchedBy = earlierMatch ? item.matchedBy : item.matchedBy.concat(key);
-    return withItem(current, { ...item, open: item.open - change.minor, lost, matchedBy });
+    return withItem(current, { ...item, open: item.open - change.minor, lost: writtenOffAmount, matchedBy });
   };
   const matches = account.matches.set(key, { ...change, minor: (earlierMatch?.minor ?? 0) + change.minor });
-  const withDebitChanged = withLessOpen(account, debit, credit);
-  return { ...withLessOpen(withDebitChanged, credit, debit), matches };
+  const withDebitChanged = withMatchedItem(account, debit, credit);
+  return { ...withMatchedItem(withDebitChanged, credit, debit), matches };
 }
 
 /** The due date of an item. Dates that were set by reversed items do not count. */

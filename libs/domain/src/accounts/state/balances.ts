@@ -1,4 +1,6 @@
 // What an account amounts to: its open items, what is owed in either direction, and the free reserve of a book.
+// All amounts are in minor units. An item's `minor` is above zero for a debt of the party, and below zero for a credit.
+// Its `left` is the part that was not reversed. An item that is `bound` is an advance or a deposit for a joint action.
 import { sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Action, Party, WholeAction } from '../events';
@@ -27,14 +29,17 @@ export const netDebt = (account: OpenAccount): number => totalDebt(account) - to
 /** The unmatched amounts in the party's favour: what it is owed, and what it paid above its debts. */
 export const totalCredit = (account: OpenAccount): number => sumOpen(account, ({ minor }) => minor < 0);
 
-/** The credit of the party, or of its payer, that is neither for a joint action nor reserved to be paid out. */
+/**
+ * Calculates the credit that is neither bound to a joint action nor reserved by a payout that waits for approval.
+ * @param payer somebody who paid for the party, such as a guarantor. If given, only this payer's credit counts.
+ */
 export function freeCredit(account: OpenAccount, payer?: Party): number {
   const hasSamePayer = (item: Pick<Item, 'payer'>): boolean => item.payer?.id === payer?.id;
   const isWaitingPayout = ({ kind, amount, bound, undoes, ...item }: Entered): boolean =>
     kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && hasSamePayer(item);
   const waitingPayouts = account.entered.filter(isWaitingPayout);
   const credit = sumOpen(account, ({ minor, bound, ...item }) => minor < 0 && !bound && hasSamePayer(item));
-  return waitingPayouts.reduce((left, { amount, settledAmount = amount }) => left - settledAmount.minor, credit);
+  return waitingPayouts.reduce((rest, { amount, settledAmount = amount }) => rest - settledAmount.minor, credit);
 }
 
 /** The party's credit and its advances for a joint action, less its debts. */
@@ -50,15 +55,18 @@ export function totalAdvanced(state: AccountState, action: WholeAction): number 
   return sumBy(advances, ({ left }) => left);
 }
 
-/** The book's free reserve, which may pay for costs, without what this joint action added to it. */
+/**
+ * Calculates the book's free reserve, which may pay for costs. An item posted `against` the reserve adds to it, and a
+ * transfer `to` the reserve draws on it. What the joint action `exceptAction` added is not counted.
+ */
 export function freeReserve(state: AccountState, exceptAction?: Action): number {
   if (state.status === 'ABSENT') return 0;
   const originals = itemsOfReserve(state.items).filter(({ undoes }) => undoes === undefined);
-  const credited = originals.filter(
+  const additions = originals.filter(
     (item) => item.against === 'reserve' && !(exceptAction && isOfAction(item, exceptAction)),
   );
-  const debited = originals.filter(({ to }) => to === 'reserve');
-  return sumBy(credited, signedAmountLeft) - sumBy(debited, signedAmountLeft);
+  const withdrawals = originals.filter(({ to }) => to === 'reserve');
+  return sumBy(additions, signedAmountLeft) - sumBy(withdrawals, signedAmountLeft);
 }
 
 /** Whether there is a valid invoice with this number. */

@@ -12,6 +12,7 @@ import { allItems, type Item, type Items } from './items';
 
 /**
  * Whether an item's amount counts for savings or kept commitments. The amounts of dues, payments and expenses do not.
+ * An item has `observed` if paying it in time counts for the member's reliability.
  */
 export function entersResults({ kind, observed, action, undoes }: Item): boolean {
   if (kind !== 'OBLIGATION' || undoes !== undefined) return false;
@@ -24,7 +25,7 @@ const outlineFields = [
   ...(['paidAt', 'countsFrom', 'datedAt', 'guaranteed', 'payer'] as const),
 ];
 
-/** An item without its amounts. Only their signs are left. */
+/** Reduces an item to its outline. Each amount is replaced by its sign: 1, -1 or 0. */
 function toOutline(item: Item): Item {
   const { continues, ...links } = pick(item, outlineFields);
   const amounts = { minor: Math.sign(item.minor), left: Math.sign(item.left), open: 0, lost: 0 };
@@ -50,23 +51,23 @@ function collectLinkedItems(
   ids: readonly string[],
   listLinks: (item: Item) => (string | undefined)[],
 ): Item[] {
-  const reached = new Set(ids);
+  const reachedIds = new Set(ids);
   // The loop also visits the ids that it adds to the set.
-  for (const id of reached) {
+  for (const id of reachedIds) {
     if (!items.has(id)) continue;
-    for (const linkedId of listLinks(getOrThrow(items, id))) if (linkedId) reached.add(linkedId);
+    for (const linkedId of listLinks(getOrThrow(items, id))) if (linkedId) reachedIds.add(linkedId);
   }
-  return [...reached].flatMap((id) => items.get(id) ?? []);
+  return [...reachedIds].flatMap((id) => items.get(id) ?? []);
 }
 
-/** The items that change, or are stated again, together with this one. */
+/** Lists the ids of the items that an event can change, or report again, when it changes this item. */
 const listIdsChangedTogether = (items: Items, item: Item) => [
   item.undoes,
   ...ownCharges(items, item.itemId),
   ...billsOfSameDebt(items, item).map(({ itemId }) => itemId),
 ];
 
-/** The items that the figures of a bill look at. */
+/** Lists the ids of the items that are read when the figures of this item are calculated. */
 const listIdsReadTogether = (items: Items, item: Item) => [
   ...listIdsChangedTogether(items, item),
   ...item.dues.map(({ by }) => by),
@@ -76,16 +77,21 @@ const listIdsReadTogether = (items: Items, item: Item) => [
 /**
  * Cuts an account down for an auditor. Bills of joint actions and loans that the later events name keep their amounts
  * and matches. Other items that these events or bills lead to become outlines. The rest is left out.
- * @param named the ids that occur in the later events and their facts
+ * @param namedIds the ids that occur in the later events and their facts
  */
-export function carriedAccount(account: OpenAccount, named: ReadonlySet<string>): OpenAccount {
-  const changed = collectLinkedItems(account.items, [...named], (item) => listIdsChangedTogether(account.items, item));
-  const bills = changed.filter(entersResults);
+export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<string>): OpenAccount {
+  const changedItems = collectLinkedItems(account.items, [...namedIds], (item) =>
+    listIdsChangedTogether(account.items, item),
+  );
+  const bills = changedItems.filter(entersResults);
   const matches = Map(
     bills.flatMap(({ matchedBy }) => matchedBy).map((key) => [key, getOrThrow(account.matches, key)]),
   );
-  const items = [...listOutlines(account, changed, matches), ...listRelatedOutlines(account, changed, named)];
-  const namedNotices = account.notices?.filter((_notice, billId) => named.has(billId));
+  const items = [
+    ...listOutlines(account, changedItems, matches),
+    ...listRelatedOutlines(account, changedItems, namedIds),
+  ];
+  const namedNotices = account.notices?.filter((_notice, billId) => namedIds.has(billId));
   return {
     ...pick(account, ['status', 'whose', 'currency']),
     items: OrderedMap([...items, ...bills.map(toBillWithAmounts)].map((item) => [item.itemId, item])),
@@ -93,17 +99,18 @@ export function carriedAccount(account: OpenAccount, named: ReadonlySet<string>)
     open: ImmutableSet(),
     entered: Map(),
     rejected: Map(),
-    prepaidBills: account.prepaidBills?.filter((id) => isActionInvolved(id, changed, named)) ?? ImmutableSet(),
+    prepaidBills: account.prepaidBills?.filter((id) => isActionInvolved(id, changedItems, namedIds)) ?? ImmutableSet(),
     notices: namedNotices?.map((notice) => ({ ...notice, minor: 1 })) ?? OrderedMap(),
   };
 }
 
-const isActionInvolved = (actionId: string, changed: readonly Item[], named: ReadonlySet<string>): boolean =>
-  named.has(actionId) || changed.some(({ action }) => action?.id === actionId);
+const isActionInvolved = (actionId: string, changedItems: readonly Item[], namedIds: ReadonlySet<string>): boolean =>
+  namedIds.has(actionId) || changedItems.some(({ action }) => action?.id === actionId);
 
-function listOutlines({ items }: OpenAccount, changed: readonly Item[], matches: Map<string, Match>): Item[] {
-  const matched = [...matches.values()].flatMap(({ debit, credit }) => [debit, credit]);
-  const ids = [...changed.map(({ itemId }) => itemId), ...matched];
+/** Lists the outlines of the changed items, of the items in the matches, and of all items that are read with these. */
+function listOutlines({ items }: OpenAccount, changedItems: readonly Item[], matches: Map<string, Match>): Item[] {
+  const matchedIds = [...matches.values()].flatMap(({ debit, credit }) => [debit, credit]);
+  const ids = [...changedItems.map(({ itemId }) => itemId), ...matchedIds];
   return collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item)).map((item) => ({
     ...toOutline(item),
     // What is lost of an advance is a cost of its joint action.
@@ -112,13 +119,21 @@ function listOutlines({ items }: OpenAccount, changed: readonly Item[], matches:
   }));
 }
 
-/** How a prepayment or a charge counts depends on whether its joint action has a bill, or a part for the owner. */
-function listRelatedOutlines({ items }: OpenAccount, changed: readonly Item[], named: ReadonlySet<string>): Item[] {
-  const ownersParts = changed.flatMap(({ itemId }) => items.get(ownersPartId(wholeBillId(itemId))) ?? []);
+/**
+ * Lists the outlines of two more kinds of item, whose mere existence affects the figures:
+ * - the bills of the purchases that are involved, which decide how a prepayment counts
+ * - what an asset's owner earns by a changed charge, which decides how that charge counts
+ */
+function listRelatedOutlines(
+  { items }: OpenAccount,
+  changedItems: readonly Item[],
+  namedIds: ReadonlySet<string>,
+): Item[] {
+  const ownersParts = changedItems.flatMap(({ itemId }) => items.get(ownersPartId(wholeBillId(itemId))) ?? []);
   const billsOfPurchases = allItems(items)
     .filter(
       ({ action, observed }) =>
-        observed && action?.kind === 'bulkPurchase' && isActionInvolved(action.id, changed, named),
+        observed && action?.kind === 'bulkPurchase' && isActionInvolved(action.id, changedItems, namedIds),
     )
     .map((item) => ({ ...toOutline(item), ...pick(item, ['action', 'observed']) }));
   return [...ownersParts.map(toOutline), ...billsOfPurchases];

@@ -1,4 +1,6 @@
-// A bill that is issued again continues the one that was taken back. These functions follow such links.
+// When a bill is taken back and issued again, the new bill "continues" the old one: both stand for the same debt.
+// The new bill names the old one in `continues`, and the old bill lists the new ones in `continuedBy`.
+// These functions follow such links, for example to apply a dispute about the old bill to the new bill.
 import { getOrThrow } from '../../framework/get-or-throw';
 import { findOriginalItemId } from './account';
 import { billPartId, chargeOfOwnersPart } from './item-ids';
@@ -20,9 +22,10 @@ export function ownCharges(items: Items, itemId: string): string[] {
   return chargeId !== undefined && items.has(chargeId) ? partsOfBill(items, chargeId) : [];
 }
 
-const findContinued = (items: Items, { continues }: Item): Item | undefined => continues && items.get(continues.billId);
+const findContinuedBill = (items: Items, { continues }: Item): Item | undefined =>
+  continues && items.get(continues.billId);
 
-/** The bill, and all that continue it, directly or not. */
+/** Lists the bill and all bills that continue it, directly or not. */
 export const withSuccessors = (items: Items, bill: Item): Item[] => [
   bill,
   ...(bill.continuedBy ?? []).flatMap((id) => withSuccessors(items, getOrThrow(items, id))),
@@ -30,8 +33,8 @@ export const withSuccessors = (items: Items, bill: Item): Item[] => [
 
 /** The bill with which a debt began. */
 export function firstBill(items: Items, item: Item): Item {
-  const earlier = findContinued(items, item);
-  return earlier ? firstBill(items, earlier) : item;
+  const earlierBill = findContinuedBill(items, item);
+  return earlierBill ? firstBill(items, earlierBill) : item;
 }
 
 /** Names the debt that an item bills or corrects, by the id of its first bill. */
@@ -41,11 +44,11 @@ export const findDebtId = (items: Items, { itemId }: Item): string =>
 /** All items that ever stood for the same debt, beginning with the first. */
 export const billsOfSameDebt = (items: Items, item: Item): Item[] => withSuccessors(items, firstBill(items, item));
 
-/** The item whose dispute holds for this one: itself, or the nearest one that it continues. */
+/** Finds the bill whose open or ended dispute applies to this item: the item itself, or the nearest earlier bill. */
 export function findDisputedBill(items: Items, item: Item): Item | undefined {
   if (item.disputed !== undefined || item.decidedBy?.length) return item;
-  const earlier = findContinued(items, item);
-  return earlier && findDisputedBill(items, earlier);
+  const earlierBill = findContinuedBill(items, item);
+  return earlierBill && findDisputedBill(items, earlierBill);
 }
 
 /** The bills that continue a disputed one, and that have no dispute of their own. */

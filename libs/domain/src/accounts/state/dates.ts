@@ -17,7 +17,10 @@ export const dateField = {
   datedAt: optional(instantSchema, 'The accounting date: when it counts in the books. Absent for now.'),
 };
 
-/** A posting from a joint action gets the date that its command names, or else the date of the event that caused it. */
+/**
+ * Returns the field `datedAt` for a posting from a joint action: the date that the command names, or else the date of
+ * the event that caused the command. The field is left out if that date is the present moment.
+ */
 export function postingDateField({ data, cause, now }: Pick<Command<Dated>, 'data' | 'cause' | 'now'>): Dated {
   const datedAt = data.datedAt ?? cause?.occurredAt ?? now;
   return datedAt === now ? {} : { datedAt };
@@ -25,7 +28,7 @@ export function postingDateField({ data, cause, now }: Pick<Command<Dated>, 'dat
 
 /**
  * Refuses an accounting date that is in the future, or before `earliest`.
- * @param earliest such as the accounting date of the item that this one reverses or writes off
+ * @param earliest the first allowed date, such as the accounting date of an item that is being reversed or written off
  */
 export function dateRefusal(
   datedAt: Instant | undefined,

@@ -28,10 +28,11 @@ function withWaitingEntry(
   state: AccountState,
 ): OpenAccount {
   const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', ...textsOfEntry]);
+  // `takesUp` lists the bills whose notices of payment this entry answers. A notice is a member's report that it paid.
   const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
   // An entry keeps its date, however late it is confirmed.
-  const dated = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
-  const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
+  const dateFields = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
+  const entry = { ...item, ...dateFields, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
   return { ...account, entered: account.entered.set(data.itemId, entry) };
 }
 
@@ -57,11 +58,11 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
   AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
-  ItemDisputed: (account, { data: { itemId, disputeId: disputed, excused, ...effects }, metadata }) => {
+  ItemDisputed: (account, { data: { itemId, disputeId, excused, ...effects }, metadata }) => {
     // An event without a `disputeId` records that the dispute has ended.
-    const { decidedBy: before = [] } = getOrThrow(account.items, itemId);
-    const decidedBy = disputed === undefined ? [...before, metadata.causationId] : before;
-    return withEffects(withChangedItem(account, itemId, { disputed, excused, decidedBy }), effects);
+    const { decidedBy: earlierEndings = [] } = getOrThrow(account.items, itemId);
+    const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
+    return withEffects(withChangedItem(account, itemId, { disputed: disputeId, excused, decidedBy }), effects);
   },
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
   ObligationLapsed: (account, { data: { itemId } }) =>
@@ -93,10 +94,13 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   PaymentNoticeDismissed: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
 });
 
-/** A payment that is entered late can take its place before so many later ones. */
+/**
+ * The account remembers this many of a member's latest payments that named no bill. A payment that is entered late can
+ * be placed before the remembered payments that were made after it.
+ */
 const mostUnnamedPayments = 24;
 
-/** Notes the entry if it is a member's payment that names no bill. */
+/** Adds the waiting entry to `unnamedPayments` if it is a member's payment that names no bill. */
 function withUnnamedPayment(account: OpenAccount, itemId: string): OpenAccount {
   const entry = account.entered.get(itemId);
   if (!entry?.paidAt || entry.meantFor || !isMembersPayment(account, entry)) return account;

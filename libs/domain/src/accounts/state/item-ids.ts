@@ -8,8 +8,9 @@ export const cancellationId = (itemId: string): string => `${itemId}_back`;
 const differenceSuffix = '_diff';
 
 /**
- * The id of the item that is posted with a payment for a small rest that is written off, or for a difference of
- * exchange rates. A payment's reversal has such an item too, which reverses the difference.
+ * Returns the id of a payment's "difference". That is a second item, which is posted together with the payment. It
+ * writes off a small rest, or books a difference of exchange rates. A payment's reversal has such an item too, which
+ * reverses the difference.
  */
 export const differenceId = (paymentId: string): string => `${paymentId}${differenceSuffix}`;
 
@@ -23,10 +24,13 @@ export const isSmallDifference = ({ itemId, kind }: { readonly itemId: string; r
 
 const ownerSuffix = '_owner';
 
-/** The id of what the owner of an asset earns by a charge. Both are on one account if the owner was the user. */
+/**
+ * Returns the id of the "owner's part": the item for what an asset's owner earns from a charge for using the asset.
+ * The charge and the owner's part are on the same account if the owner was the user.
+ */
 export const ownersPartId = (chargeId: string): string => `${chargeId}${ownerSuffix}`;
 
-/** The id of the charge that this item is the owner's part of, if it is one. */
+/** Given the id of an owner's part, this returns the id of its charge. For any other id, it returns undefined. */
 export const chargeOfOwnersPart = (itemId: string): string | undefined =>
   itemId.endsWith(ownerSuffix) ? itemId.slice(0, -ownerSuffix.length) : undefined;
 
@@ -45,10 +49,10 @@ export const toObligationId = (itemId: string): string => wholeBillId(itemId).re
 /** Whether an item's id is made from another one by one of the functions above. */
 export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);
 
-/** The id of a further part of a bill, from 2. Such a part has a due date of its own. */
+/** The id of a further part of a bill. `number` is 2 for the second part. Each part has a due date of its own. */
 export const billPartId = (billId: string, number: number): string => `${billId}-part${number}`;
 
-/** The id of the bill that an item is a part of, or its own. */
+/** The id of the bill that an item is a further part of. Any other id is returned unchanged. */
 export const wholeBillId = (itemId: string): string => itemId.replace(/-part\d+$/, '');
 
 /** The id of the item that reverses a bill only so that it can be restored with another due date. */

@@ -1,4 +1,4 @@
-// The items of an account, and the ways to find them. Old ones may be packed; see `packing.ts`.
+// The items of an account, and the ways to find them. Old items may be packed (compressed); see `packing.ts`.
 import { sortBy } from 'es-toolkit';
 import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
@@ -14,7 +14,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly nth: number;
   /** In minor units: above zero if the party owes or received it, below zero if it is in the party's favour. */
   readonly minor: number;
-  /** For an advance or a deposit: since when it is `bound`. */
+  /** For an advance or a deposit: since when it is `bound`, which means reserved for its joint action. */
   readonly boundAt?: Instant;
   /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
   readonly countsFrom?: Instant | undefined;
@@ -26,7 +26,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly addedEvidence?: { readonly evidenceId: string; readonly by: PersonId } | undefined;
   /** The part of its amount that was not reversed. */
   readonly left: number;
-  /** The part of that which is not matched. A transfer has no open part. */
+  /** The part of `left` that is not matched with an item of the opposite direction. A transfer has no open part. */
   readonly open: number;
   /** The part that was written off. */
   readonly lost: number;
@@ -34,15 +34,15 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
   /** The due date whose grace period ended while a part of the item was open. */
   readonly lapsed?: Instant | undefined;
-  /** The open dispute about it. */
+  /** The id of the open dispute about the item. */
   readonly disputed?: string | undefined;
   /** Set if a dispute excused it. */
   readonly excused?: true | undefined;
-  /** The events that ended disputes about it. */
+  /** The ids of the events that ended disputes about the item. */
   readonly decidedBy?: readonly string[];
   /** Set for a reduction that a later decision on the dispute replaced while it was not in force. */
   readonly replaced?: true;
-  /** The bills that charge again what was taken back of this one. */
+  /** The ids of the bills that were issued again in place of this bill, after it was taken back. */
   readonly continuedBy?: readonly string[];
   /** The changes that its posting made to earlier matches. */
   readonly changed: readonly MatchChange[];
@@ -62,7 +62,7 @@ export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Actio
 /** The part of its amount that was not reversed, with the sign of the amount. */
 export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(minor) * left;
 
-/** Two of the indexes have one key only. */
+/** The indexes `decisions` and `reserve` only mark items, so each files all its items under one fixed key. */
 const decisionsKey = 'outcome_';
 const reserveKey = 'reserve';
 

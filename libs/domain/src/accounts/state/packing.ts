@@ -1,23 +1,24 @@
-// Keeps a long account small in memory: items that are settled and old are packed, with their matches. Nothing is
-// dropped, since a member's reliability counts all its months, and every item can be taken back.
+// Keeps a long account small in memory: items that are settled and old are packed (compressed), with their matches.
+// Nothing is dropped, since a member's reliability counts all its months, and every item can be taken back.
 import { days, later, type Instant } from '@jointly/kernel';
 import { unpackedOf, withPacked } from '../../framework/packed-map';
 import { itemIndexes, type Item } from './items';
 import type { AccountState, OpenAccount } from './account';
 
-/** Younger items are often looked at or corrected. No answer depends on this age. */
+/** The age from which items are packed. Younger items are often read or corrected. It affects only speed and memory. */
 const packedAfter = days(365);
 
-/** The items in one pack. Fewer would compress badly, and more would take long to unpack for one of them. */
+/** The number of items in one pack. Fewer would compress badly, and more would take long to unpack for one of them. */
 const packSize = 64;
 
 export function packOldItems(state: AccountState, now: Instant): AccountState {
   if (state.status === 'ABSENT') return state;
-  const before = later(now, -packedAfter);
-  const isSettledAndOld = ({ open, datedAt }: Item): boolean => open === 0 && datedAt !== undefined && datedAt < before;
-  const old = [...unpackedOf(state.items).values()].filter(isSettledAndOld);
+  const cutoffDate = later(now, -packedAfter);
+  const isSettledAndOld = ({ open, datedAt }: Item): boolean =>
+    open === 0 && datedAt !== undefined && datedAt < cutoffDate;
+  const oldItems = [...unpackedOf(state.items).values()].filter(isSettledAndOld);
   let account = state;
-  while (old.length >= packSize) account = withPackedItems(account, old.splice(0, packSize));
+  while (oldItems.length >= packSize) account = withPackedItems(account, oldItems.splice(0, packSize));
   return account;
 }
 

@@ -8,7 +8,10 @@ import type { Action, Taking, TakingKind } from '../events';
 import type { Item, AccountState, OpenAccount } from './account';
 import { itemsOfAction, signedAmountLeft } from './items';
 
-/** The totals to which each account of a joint action counts. A cost has two: what was incurred, and what was paid. */
+/**
+ * The totals that each ledger account of a joint action counts towards. The account `cost` counts towards two totals:
+ * the costs that were incurred (`cost`), and the costs that were paid (`spent`).
+ */
 const totalsByAccount: Readonly<Record<string, readonly TakingKind[]>> = {
   use: ['use'],
   income: ['income'],
@@ -16,7 +19,7 @@ const totalsByAccount: Readonly<Record<string, readonly TakingKind[]>> = {
   capital: ['capital'],
 };
 
-/** The account of the joint action that an item changes: the receiving one of a transfer, else the opposite one. */
+/** The ledger account that an item counts for. A transfer names it in `to`, and any other item in `against`. */
 const countedAccount = ({ to, against }: Item): string | undefined => to ?? against;
 
 /** The totals of a joint action that may change when an item is posted, reversed, matched or set free. */
@@ -26,10 +29,13 @@ function totalsChangedBy(item: Item, before: Item | undefined): readonly TakingK
   return item.bound || before?.bound ? [...totals, 'advance'] : totals;
 }
 
-/** The party's totals that differ between two states of its account. Only the `touched` items have changed. */
-export function changedTakings(before: OpenAccount, after: OpenAccount, touched: Iterable<string>): Taking[] {
+/**
+ * Lists the party's totals that differ between two states of its account, with their new amounts.
+ * @param changedItemIds the ids of all items that may differ between the two states
+ */
+export function changedTakings(before: OpenAccount, after: OpenAccount, changedItemIds: Iterable<string>): Taking[] {
   const candidates = new Map<string, Omit<Taking, 'amount'>>();
-  for (const id of touched) {
+  for (const id of changedItemIds) {
     const item = getOrThrow(after.items, id);
     if (!item.action) continue;
     const action = { kind: item.action.kind, id: item.action.id };
@@ -57,10 +63,11 @@ export function calculateNetReceived(account: AccountState, action: Action, tota
 /** What was given or received in advance, minus what was returned. */
 const heldAsAdvance = (item: Item): number => (item.bound && item.undoes === undefined ? -signedAmountLeft(item) : 0);
 
-/** What the book still owes. It counts as a cost, but not as spent. */
+/** Returns the part of an item that the book still has to pay. This part counts as a cost, but not as spent. */
 const stillOwedByBook = ({ kind, minor, open }: Item): number => (kind === 'OBLIGATION' && minor < 0 ? open : 0);
 
 /**
+ * Calculates what one item adds to the money that came in from the party.
  * What is owed to the book counts once it is paid, and not if it was written off. What the book owes counts at once.
  * Of a write-off, only the matched part counts. `left` is what was not reversed of an item, `open` the part of that
  * which is not matched, and `lost` the part that was written off.

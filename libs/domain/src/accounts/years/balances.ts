@@ -6,7 +6,10 @@ import { earlierResultsAccount, feesAccount, groupOfAccount } from './groups';
 /** Balances in minor units by account, debits positive. Accounts without a balance are left out. */
 export type Balances = ReadonlyMap<string, number>;
 
-/** The class of an account in an annual statement, which has two accounts that no posting names. */
+/**
+ * Returns the class, such as income or equity, under which an annual statement shows an account. The accounts for
+ * earlier results and for fees exist only in statements: nothing is posted to them.
+ */
 export function classInStatement(account: string, balance = 0): AccountClass {
   if (account === earlierResultsAccount) return 'EQUITY';
   if (account === feesAccount || groupOfAccount(account) === 'ACTION_INCOME') return 'INCOME';
@@ -16,8 +19,8 @@ export function classInStatement(account: string, balance = 0): AccountClass {
 const isIncomeOrExpense = (account: string): boolean => ['INCOME', 'EXPENSE'].includes(classInStatement(account));
 
 /**
- * The balances at the end of a year. Income and expenses begin each year at zero, and those of earlier years are in one
- * account.
+ * Calculates the balances at the end of a year. Income and expenses begin each year at zero. So the income and
+ * expenses of earlier years are moved to the account for earlier results.
  * @param opening the sums of all postings before the year
  * @param closing the sums of all postings until its end
  */

@@ -8,13 +8,13 @@ export interface FinancialYear {
   readonly endsAt: Instant;
 }
 
-/** What the years of a book follow from. */
+/** The settings that say when a book's years begin: the time zone, and the first month (January by default). */
 export interface YearRule {
   readonly timeZone: string;
   readonly rules: { readonly financialYearStartMonth?: number };
 }
 
-/** The twelve months around a moment, by the rule alone. */
+/** Returns the twelve-month year that contains a moment under the present rule, ignoring any closed years. */
 function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): FinancialYear {
   const { financialYearStartMonth: month = 1 } = rules;
   const local = localTime(at, timeZone);
@@ -25,15 +25,16 @@ function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): Financi
 }
 
 /**
- * The financial year of a moment. Closed years keep their dates, so a change of the rule makes the year beside them
- * shorter.
- * @param closed the closed years, the earliest first
+ * Finds the financial year that contains a moment. Closed years keep their dates when the rule changes, so the open
+ * year next to them can be shorter than twelve months. If 2025 is closed and the first month changes to July, the next
+ * financial year runs from January to June 2026.
+ * @param closedYears the closed years, the earliest first
  */
-export function findFinancialYear(at: Instant, rule: YearRule, closed: readonly FinancialYear[]): FinancialYear {
+export function findFinancialYear(at: Instant, rule: YearRule, closedYears: readonly FinancialYear[]): FinancialYear {
   const { startsAt, endsAt } =
-    closed.find((year) => year.startsAt <= at && at < year.endsAt) ?? twelveMonthsAround(at, rule);
-  const closedFrom = closed[0]?.startsAt;
-  const closedUntil = closed.at(-1)?.endsAt;
+    closedYears.find((year) => year.startsAt <= at && at < year.endsAt) ?? twelveMonthsAround(at, rule);
+  const closedFrom = closedYears[0]?.startsAt;
+  const closedUntil = closedYears.at(-1)?.endsAt;
   if (closedUntil && startsAt < closedUntil && closedUntil <= at) return { startsAt: closedUntil, endsAt };
   if (closedFrom && at < closedFrom && closedFrom < endsAt) return { startsAt, endsAt: closedFrom };
   return { startsAt, endsAt };

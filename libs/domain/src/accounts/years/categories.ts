@@ -1,4 +1,5 @@
-// The categories of a book's own income and expenses. Each is an account, so a new name changes no entry.
+// The categories of a book's own income and expenses. Each category is a ledger account, such as "expense:rent".
+// Entries refer to that account, so renaming a category changes no entry.
 import { ifSet, inputRefusal, recordAs, type Command, type Policy, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -46,7 +47,7 @@ export const withCategories = (command: Pick<Command<unknown>, 'association' | '
   years: yearsOfCommand(command),
 });
 
-/** Events repeat the name that the book gave a category, for the person who approves. */
+/** Returns the field `categoryName` for an event, if the book has named the category. The approver is shown it. */
 export const categoryNameField = (account: string, { years }: CategoryLookups) =>
   ifSet({ categoryName: years.state.categories?.[account]?.name });
 

@@ -1,5 +1,6 @@
-// Two people close or reopen a year of a book. Accounts are streams of their own and never wait for this one, so the
-// order of the log decides which postings a closed year contains.
+// The commands that close and reopen a financial year of a book. One person proposes, and another person approves.
+// Closing a year does not lock the accounts, which are separate streams. Instead, the balances of a closed year are
+// those of the postings that come before its closing in the log.
 import {
   accept,
   described,
@@ -38,12 +39,16 @@ interface OfYear {
 const yearEndsAt = described(instantSchema, 'The year, by the first moment after it, as `financialYears` gives it.');
 const newYearChangeId = defineIdKind('yearChange');
 
-const yearEndingAt = (end: Instant, { closed }: YearsState, { association }: AssociationLookups) =>
-  findFinancialYear(momentBefore(end), requireExisting(association.state), closed);
+const yearEndingAt = (end: Instant, { closed: closedYears }: YearsState, { association }: AssociationLookups) =>
+  findFinancialYear(momentBefore(end), requireExisting(association.state), closedYears);
 
-const nothingWaits: Rule = (_command, { waiting }) => waiting && refusal('YEAR_CHANGE_PENDING');
+const noYearChangeWaits: Rule = (_command, { waiting: waitingChange }) =>
+  waitingChange && refusal('YEAR_CHANGE_PENDING');
 
-/** The first closing of a book may be that of any year. It also closes everything before that year. */
+/**
+ * The year must have ended, and must directly follow the latest closed year. If no year is closed yet, any year may be
+ * the first. Closing it also closes everything before it.
+ */
 const isNextToClose: Rule<OfYear> = ({ data, now }, state, known) => {
   const { startsAt, endsAt } = yearEndingAt(data.yearEndsAt, state, known);
   const closedUntil = state.closed.at(-1)?.endsAt ?? startsAt;
@@ -53,16 +58,19 @@ const isNextToClose: Rule<OfYear> = ({ data, now }, state, known) => {
   return now < endsAt ? refusal('YEAR_NOT_OVER', { from: endsAt }) : undefined;
 };
 
-const isPossibleCount: Rule<OfYear & { readonly cashCounted: Money; readonly countedAt?: Instant }> = (
+const isValidCashCount: Rule<OfYear & { readonly cashCounted: Money; readonly countedAt?: Instant }> = (
   { data: { cashCounted, countedAt, yearEndsAt }, now },
   state,
   known,
 ) => {
-  const wrongDate = dateRefusal(countedAt, now, yearEndingAt(yearEndsAt, state, known).startsAt, 'countedAt');
-  if (wrongDate) return wrongDate;
+  const refusalOfDate = dateRefusal(countedAt, now, yearEndingAt(yearEndsAt, state, known).startsAt, 'countedAt');
+  if (refusalOfDate) return refusalOfDate;
   // A cash box may be empty, so a count of zero is checked as if it were 1.
-  const wrongAmount = entryAmountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
-  return wrongAmount && { ...wrongAmount, field: 'cashCounted' };
+  const refusalOfAmount = entryAmountRefusal(known.association.state, {
+    ...cashCounted,
+    minor: cashCounted.minor || 1,
+  });
+  return refusalOfAmount && { ...refusalOfAmount, field: 'cashCounted' };
 };
 
 export const CloseYear = yearCommand({
@@ -80,7 +88,7 @@ export const CloseYear = yearCommand({
     note: optional(reasonSchema, 'What the second person should know, such as why the count differs from the books.'),
     evidence: optional(evidenceSchema, 'The signed sheet of the count.'),
   },
-  rules: [nothingWaits, isNextToClose, isPossibleCount],
+  rules: [noYearChangeWaits, isNextToClose, isValidCashCount],
   decide: ({ id, data }, state, known) => {
     const { startsAt: yearStartsAt } = yearEndingAt(data.yearEndsAt, state, known);
     const { timeZone } = requireExisting(known.association.state);
@@ -90,38 +98,38 @@ export const CloseYear = yearCommand({
   },
 });
 
-const isLatestClosed: Rule<OfYear> = ({ data }, { closed }) =>
-  closed.at(-1)?.endsAt === data.yearEndsAt ? undefined : refusal('NOT_LATEST_CLOSED_YEAR');
+const isLatestClosed: Rule<OfYear> = ({ data }, { closed: closedYears }) =>
+  closedYears.at(-1)?.endsAt === data.yearEndsAt ? undefined : refusal('NOT_LATEST_CLOSED_YEAR');
 
 export const ReopenYear = yearCommand({
   type: 'ReopenYear',
   description:
     'A treasurer or coordinator proposes to reopen the latest closed year. Once another person approves, late entries count in that year, and closing it again gives a statement with the next number.',
   fields: { yearEndsAt, reason: described(reasonSchema, 'Why the year has to change.') },
-  rules: [nothingWaits, isLatestClosed],
-  decide: ({ id, data }, { closed }) => {
+  rules: [noYearChangeWaits, isLatestClosed],
+  decide: ({ id, data }, { closed: closedYears }) => {
     const ids = { yearChangeId: newYearChangeId(id), ownerId: bookOfCommand(data) };
-    const yearStartsAt = orThrow(closed.at(-1), 'the latest closed year').startsAt;
+    const yearStartsAt = orThrow(closedYears.at(-1), 'the latest closed year').startsAt;
     return accept({ type: 'YearReopeningProposed', data: { ...data, ...ids, yearStartsAt } });
   },
 });
 
 export const [ConfirmYearChange, RejectYearChange] = yearApproval({
   fields: { yearChangeId: described(idSchema, 'The proposal to close or reopen a year.') },
-  findProposal: ({ waiting }, { yearChangeId }) =>
-    waiting?.yearChangeId === yearChangeId ? waiting : noSuch('proposal'),
+  findProposal: ({ waiting: waitingChange }, { yearChangeId }) =>
+    waitingChange?.yearChangeId === yearChangeId ? waitingChange : noSuch('proposal'),
   approve: {
     type: 'ConfirmYearChange',
     description: 'Another person approves that a year is closed or reopened.',
-    decide: ({ data }, { waiting, statements }) => {
+    decide: ({ data }, { waiting: waitingChange, statements: closingCounts }) => {
       const {
         startsAt: yearStartsAt,
         endsAt: yearEndsAt,
         isReopening,
-      } = orThrow(waiting, 'the waiting change of a year');
+      } = orThrow(waitingChange, 'the waiting change of a year');
       const year = { ...data, yearStartsAt, yearEndsAt };
       if (isReopening) return accept({ type: 'YearReopened', data: year });
-      const statementNumber = (statements[yearStartsAt] ?? 0) + 1;
+      const statementNumber = (closingCounts[yearStartsAt] ?? 0) + 1;
       return accept({ type: 'YearClosed', data: { ...year, statementNumber, isGross: true, showsResults: true } });
     },
   },

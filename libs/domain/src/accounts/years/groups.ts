@@ -38,13 +38,13 @@ export type AccountGroup = Static<typeof accountGroupSchema>;
 
 export const accountGroups = Object.keys(accountGroupSchema.words) as AccountGroup[];
 
-/** No posting names this account. A statement adds up the income and expenses of earlier years in it. */
+/** Nothing is posted to this account. A statement adds up the income and expenses of earlier years in it. */
 export const earlierResultsAccount = 'results';
 
-/** No posting names this account either. A statement shows in it what joint actions paid straight into the reserves. */
+/** Nothing is posted to this account. A statement shows in it what joint actions paid straight into the reserves. */
 export const feesAccount = 'fees';
 
-/** The first part of an account's name gives its group. */
+/** The groups by the part of an account's name that comes before the first colon. */
 const groupsByName: Readonly<Record<string, AccountGroup>> = {
   bank: 'BANK',
   cash: 'CASH',
@@ -82,7 +82,7 @@ export function groupOfAccount(account: string): AccountGroup {
   return groupsByName[name] ?? (`${classOfAccount(account)}_${categoryOfAccount(account)}` as AccountGroup);
 }
 
-/** The numbers of a book that has set none. They never change, since accountants' programs rely on them. */
+/** The account numbers that apply until a book sets its own. They never change: accountants' programs rely on them. */
 export const defaultAccountNumbers: Readonly<Record<AccountGroup, string>> = {
   BANK: '1010',
   CASH: '1020',

@@ -34,6 +34,8 @@ const yearProposals: ProposalsOf<YearEvent, YearsState> = {
     YearClosingProposed: (closing) => yearProposal('YEAR_CLOSING', closing),
     YearReopeningProposed: (reopening) => yearProposal('YEAR_REOPENING', reopening),
   },
+  // The approver is shown the fields of the event. `leftOut` hides fields, `adds` appends values from the event, and
+  // `effects` appends values from the state.
   changes: {
     YearClosingProposed: {
       // The fields are added again in the order in which people read them.

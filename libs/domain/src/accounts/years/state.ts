@@ -13,8 +13,9 @@ interface WaitingChange extends FinancialYear {
 export interface YearsState {
   /** The closed years, the earliest first. There are no gaps between them. */
   readonly closed: readonly FinancialYear[];
-  /** How often each year has been closed, by its start. */
+  /** How often each year has been closed, by the year's start. Each closing gives a statement with the next number. */
   readonly statements: Readonly<Record<Instant, number>>;
+  /** The proposal to close or reopen a year that waits for a second person. */
   readonly waiting?: WaitingChange;
   /** The categories of income and expenses that the book added or changed, by their accounts. */
   readonly categories?: Readonly<Record<string, { readonly name?: string; readonly isHidden?: boolean }>>;
