@@ -1,5 +1,7 @@
-// One person alone could enter people, papers and firms that don't exist. So a second person confirms whatever binds a
-// member, and each person who is to check coordinators. Two people must have confirmed this second person too.
+// The rules about who may confirm what another person entered.
+// One person alone could enter people, papers and firms that don't exist. So a second person confirms every entry that
+// binds a member, and every person who is to check the coordinators. Two people must have confirmed this second person.
+// Each rule returns a refusal, or undefined if the actor is allowed.
 import type { Command, PersonId, Policy } from '@jointly/kernel';
 import type { ByEnterprise } from '../framework/lookups';
 import { refusal } from '../framework/refusals';
@@ -34,7 +36,7 @@ export const offices: readonly Role[] = [
 export const holdsOffice = (association: AssociationState, { actor, now }: ActorAndTime, place?: Place): boolean =>
   holdsRole(grantsIn(association), actor, offices, now, place);
 
-/** Whether the actor is a delegate of this member, and the proposer never acted for it. */
+/** Whether the actor is a delegate of this member, and the proposer never acted for this member. */
 export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>
   isMember(member) && actsFor(member, actor, now) && !(proposer && everMandated(member, proposer));
 
@@ -56,8 +58,8 @@ export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { a
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association' });
 
 /**
- * The refusal if the person who confirms somebody names another login than the recorded one. Two people have already
- * checked the login of somebody who has a role.
+ * Refuses the confirmation of a person if the actor states another login than the one recorded for that person. The
+ * check is skipped for a person who has a role, since two people have checked that person's login already.
  */
 export const loginRefusal = (
   association: AssociationState,

@@ -21,18 +21,20 @@ export interface OnBehalf {
 }
 
 /**
- * Checks that the actor may act for the enterprise: as its delegate with a valid mandate of that scope, as a
- * coordinator who records it on the enterprise's behalf with evidence, or as the person who confirms such a record. A
- * cluster development agent, who is impartial, may never act for a member. In a consortium's book, its chair and its
- * manager can record papers too.
+ * Checks that the actor may act for the enterprise. Three kinds of people may:
+ * - a delegate of the enterprise, with a valid mandate of this scope
+ * - a coordinator who records the decision with evidence; in a consortium's book, also its chair or manager
+ * - the second person, who confirms such a record
+ *
+ * A cluster development agent has to be impartial, and may never act for a member.
  */
 export const requiresMandate =
   (scope: MandateScope): Policy<OnBehalf, unknown, MemberLookups> =>
   (command, state, known) => {
     const { association, enterprise } = known;
     if (association.state.status === 'ABSENT') return noSuch('association');
-    const refused = enterpriseRefusal(enterprise.state);
-    if (refused) return refused;
+    const foundRefusal = enterpriseRefusal(enterprise.state);
+    if (foundRefusal) return foundRefusal;
     const { actor, now, data } = command;
     const mandateOrConfirmation = data.confirmed ?? mandateFor(requireExisting(enterprise.state), actor, scope, now);
     const isCoordinator =
@@ -52,14 +54,14 @@ export const witnessedBy =
   (command, state, known) => {
     const { association, enterprise } = known;
     const { actor, data } = command;
-    // The confirming command has checked this person: see `mayConfirmRecorded`.
+    // The actor is the second person, whose rights `mayConfirmRecorded` has checked already.
     if (data.confirmed) return undefined;
     const place = determinePlace(state, data);
-    const lacksRole = hasOfficeFor(known, command, roles)
+    const refusalOfRole = hasOfficeFor(known, command, roles)
       ? undefined
       : roleRefusal(association.state, command, roles, undefined, place);
-    const refused = lacksRole ?? enterpriseRefusal(enterprise.state);
-    if (refused) return refused;
+    const foundRefusal = refusalOfRole ?? enterpriseRefusal(enterprise.state);
+    if (foundRefusal) return foundRefusal;
     if (everMandated(enterprise.state, actor)) return refusal('OWN_MATTER');
     return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
   };
@@ -67,13 +69,15 @@ export const witnessedBy =
 /**
  * Checks that a command stays within the limit of the actor's mandate. A leader who acts for many members may commit
  * each of them only up to an amount.
- * @param worth calculates the amount that the command commits the member to, in minor units
+ * @param calculateAmount calculates the amount that the command commits the member to, in minor units
  */
 export const isWithinMandate =
-  <Data, Action>(scope: MandateScope, worth: (data: Data, action: Action) => Decimal) =>
+  <Data, Action>(scope: MandateScope, calculateAmount: (data: Data, action: Action) => Decimal) =>
   (action: Action, { actor, now, data }: Command<Data>, { enterprise }: MemberLookups) => {
-    const most = mandateFor(requireExisting(enterprise.state), actor, scope, now)?.most;
-    return most && worth(data, action).gt(most.minor) ? refusal('ABOVE_MANDATE', { most }) : undefined;
+    const mandateLimit = mandateFor(requireExisting(enterprise.state), actor, scope, now)?.most;
+    return mandateLimit && calculateAmount(data, action).gt(mandateLimit.minor)
+      ? refusal('ABOVE_MANDATE', { most: mandateLimit })
+      : undefined;
   };
 
 const noMandate = (scope: MandateScope) => refusal('NO_MANDATE', { scope: scope.toLowerCase() });
@@ -86,7 +90,8 @@ export class ConsentWithoutGround extends NamedError {
 }
 
 /**
- * How the consent that `requiresMandate` accepted was given. A delegate needs no paper.
+ * Returns how the member consented to a command: by a confirmed paper, through its delegate, or by a paper that nobody
+ * has confirmed. `requiresMandate` must have accepted the command before.
  * @throws ConsentWithoutGround when the rule was not checked first
  */
 export function determineConsent(

@@ -8,7 +8,7 @@ export type Delegates = Map<EnterpriseId, Set<PersonId>>;
 export const addDelegate = (delegates: Delegates, enterprise: EnterpriseId, person: PersonId): Delegates =>
   delegates.update(enterprise, Set<PersonId>(), (people) => people.add(person));
 
-/** Remembers a person who acted for an enterprise as its delegate. */
+/** Adds the event's actor to the joint action's `delegates`, if the event says that they acted as a delegate. */
 export function withDelegate<Action extends { readonly delegates: Delegates }>(
   action: Action,
   { data, metadata }: RecordedEvent,

@@ -29,7 +29,10 @@ export function enterpriseRefusal({ status }: EnterpriseState): Refusal | undefi
   return status === 'REGISTERED' ? undefined : refusal('ENTERPRISE_ERASED');
 }
 
-/** The owner of the book, if it is a consortium, can act from its registration until its members decide to end it. */
+/**
+ * Refuses a command in the book of a consortium that is not registered yet, or whose members have decided to end it.
+ * `owner` is that consortium. It is absent in the association's own book.
+ */
 export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, { owner }) => {
   if (owner?.state.status === 'DISSOLVING' || owner?.state.status === 'DISSOLVED') return refusal('CONSORTIUM_OVER');
   return !owner || (owner.state.status === 'FOUNDED' && owner.state.enterpriseId !== undefined)
@@ -56,8 +59,8 @@ export const loginHashField = described(
 );
 
 /**
- * A person who confirms somebody must know how they sign in. Otherwise the person who entered them could sign in
- * instead of them. For a person without a login, any login is accepted.
+ * Checks that the login in the command is the one recorded for the person who is being confirmed. Without this check,
+ * an officer could enter a person with a login that the officer controls. If no login is recorded, any is accepted.
  */
 export const hasThisLogin: Policy<{ readonly identity: string }, unknown, PersonLookups> = (
   { data },

@@ -1,4 +1,6 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
+// A rule (also called a policy) returns a refusal, or undefined if the actor is allowed. A "book" is a set of accounts,
+// and `owner` is the consortium that owns the book of a command. `owner` is absent in the association's own book.
 import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
 import {
   checkingRoles,
@@ -21,9 +23,9 @@ export type PlatformLookups = { readonly platform: StreamState<PlatformState> };
 export type ActorAndTime = Pick<Command, 'actor' | 'now'>;
 
 /**
- * The refusal for a person who has none of the roles. Commands on the association's own stream use it directly, and all
- * others use `requiresRole`.
- * @param others people without these roles who may do it too, as the message names them
+ * Refuses an actor who has none of the roles. Commands on the association's own stream call this function directly,
+ * and all other commands use `requiresRole`.
+ * @param others words for the refusal's message, which name further people who may send the command
  */
 export function roleRefusal(
   association: AssociationState,
@@ -33,7 +35,7 @@ export function roleRefusal(
   place?: Place,
 ): Refusal | undefined {
   if (association.status === 'ABSENT') return noSuch('association');
-  // While nobody holds a role that checks the work of others, coordinators and treasurers do its work for each other.
+  // `doesWorkOf` also accepts coordinators and treasurers in place of a vacant checking role, such as inspector.
   if (doesWorkOf(association.grants, actor, roles, now, place)) return undefined;
   const roleNames = roles.map((role) => role.toLowerCase().replaceAll('_', ' ')).join(' or ');
   const roleHolder = `somebody with the role ${roleNames}`;
@@ -61,20 +63,22 @@ export const officeIn = (owner: Governance['owner'], person: PersonId): Office |
   owner && 'officers' in owner.state ? owner.state.officers.get(person)?.office : undefined;
 
 /**
- * Whether the person's office in the consortium that owns the book does the work of one of the roles. While nobody holds
- * a role or an office that checks, those who run the consortium do its work for each other, as in the association.
+ * Whether the actor holds an office in the book's consortium that replaces one of the roles. Some roles check the work
+ * of others: inspector, verifier and award committee. If such a role is asked for and nobody holds it (or the office
+ * that replaces it), the consortium's chair, manager and treasurer are accepted in its place.
  */
 export function hasOfficeFor({ association, owner }: Governance, { actor, now }: ActorAndTime, roles: readonly Role[]) {
   if (!owner || !('officers' in owner.state)) return false;
   const { officers } = owner.state;
-  const replaces = (role: Role, officer?: Officer) => officer && officesByRole[role]?.includes(officer.office);
-  const hasNobody = (role: Role) =>
+  const officerReplacesRole = (role: Role, officer?: Officer) =>
+    officer && officesByRole[role]?.includes(officer.office);
+  const isUnfilled = (role: Role) =>
     officesByRole[role]
-      ? !officers.some((officer) => replaces(role, officer) === true)
+      ? !officers.some((officer) => officerReplacesRole(role, officer) === true)
       : isVacant(grantsIn(association.state), role, now);
-  const isTakenOver = checkingRoles.some((role) => roles.includes(role) && hasNobody(role));
-  const wanted: readonly Role[] = isTakenOver ? [...roles, 'COORDINATOR', 'TREASURER'] : roles;
-  return wanted.some((role) => replaces(role, officers.get(actor)));
+  const needsUnfilledCheckingRole = checkingRoles.some((role) => roles.includes(role) && isUnfilled(role));
+  const acceptedRoles: readonly Role[] = needsUnfilledCheckingRole ? [...roles, 'COORDINATOR', 'TREASURER'] : roles;
+  return acceptedRoles.some((role) => officerReplacesRole(role, officers.get(actor)));
 }
 
 /** Whether the person has one of the roles or, in the book of a consortium, the office that replaces it. */
@@ -104,22 +108,22 @@ interface Located {
  * The ids come from the state. If the state does not exist yet, they come from the input of the command.
  */
 export function determinePlace(state: unknown, data: unknown): Place {
-  // A member has a cluster, but belongs to the whole association.
+  // An enterprise's state has a `clusterId` too, but a role that is limited to that cluster does not cover the member.
   const isEnterprise = typeof state === 'object' && state !== null && 'mandates' in state;
   if (isEnterprise) return [];
-  const located = (state ?? {}) as Located;
-  if (located.status !== 'ABSENT') {
-    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = located;
+  const stateFields = (state ?? {}) as Located;
+  if (stateFields.status !== 'ABSENT') {
+    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = stateFields;
     const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id];
     return ids.flatMap((id) => id ?? []);
   }
-  // For a form that is not filled in yet, the rules get data that throws an error when a missing field is read. The
-  // copy returns undefined instead, so that the rule goes on.
+  // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws when
+  // a missing field is read. A plain copy returns undefined instead, so that the rule goes on.
   const input = { ...(data as Located) };
   return [input.clusterId, input.actionId].flatMap((id) => id ?? []);
 }
 
-/** The actor must have one of the roles now, and the role must reach what the command is about. */
+/** The actor must have one of the roles now, and the role must cover the command's cluster or joint action. */
 export const requiresRole =
   (...roles: readonly Role[]): PolicyOn<AssociationLookups> =>
   (command, state, known) => {
@@ -152,7 +156,7 @@ export const requiresOperator: PolicyOn<PlatformLookups> = (command, _state, { p
 /**
  * A coordinator enters people. Before the association is founded, an operator does this. Operators have no rights in
  * the association later.
- * @param others as for `roleRefusal`
+ * @param others words for the refusal's message, which name further people who may send the command
  */
 export const administersPeople =
   (others?: string): PolicyOn<AssociationLookups & PlatformLookups> =>
@@ -165,6 +169,7 @@ export const administersPeople =
 export const coordinatorsOnly = [requiresRole('COORDINATOR'), isNotClusterAgent];
 export const coordinatorsAndTreasurers = [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent];
 
+/** Refuses everybody except treasurers and coordinators. */
 export const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 
 /** Treasurers and coordinators keep the books, unless they are cluster development agents. */
@@ -175,6 +180,7 @@ export const mayVoidInvoice = <Action extends object>(
   findInvoice: (action: Action, id: string) => { readonly approval?: string } | undefined,
 ): PolicyOn<AssociationLookups>[] => [
   (command, state, known) => {
+    // The input is copied, since the input of a form that is not filled in throws when a missing field is read.
     const { invoiceId = '' } = { ...(command.data as Located) };
     const invoice = 'invoices' in (state as object) ? findInvoice(state as Action, invoiceId) : undefined;
     const awaitsApproval = invoice?.approval === 'AWAITED' || invoice?.approval === 'ASKED';

@@ -1,5 +1,7 @@
 // Makes a command wait for a second person. The command is stored as a `ChangeProposed` event, and gets two further
 // commands, its "steps": `Approve…` decides the stored command, and `Reject…` drops it.
+// Personal fields of the input, such as a reason, are stored sealed: encrypted with the key of the person or firm that
+// they are about (the "subject"). Decisions can't decrypt, so the approving command carries these fields in plain text.
 import { isEqual, omit, pick, pickBy } from 'es-toolkit';
 import {
   accept,
@@ -41,7 +43,7 @@ type Lookups = AssociationLookups & Partial<MemberLookups>;
 
 /**
  * Wraps a command, so that it is only proposed whenever `isNeeded` returns a truthy value.
- * @param mayDecide who can be the second person, unless the change is about them or their enterprise
+ * @param mayDecide the rule that the second person must pass. Nobody decides about themselves or their own enterprise.
  */
 export const needsSecondPerson = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
   definition: CommandDefinition<Data, State, Known, E>,
@@ -64,8 +66,8 @@ const pickMatter = (input: JsonObject) =>
   pickBy(input, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
 
 /**
- * Finds the id of the person, firm or asset that an input is about. A personal text needs a key to be sealed with. So
- * if there is such a text and the input names none of these, its first id serves.
+ * Finds the id of the person, firm or asset that an input is about. If the input names none but has a personal text,
+ * the first id in the input is returned, because the text needs some key to be sealed with.
  */
 function findSubjectInInput(input: JsonObject, personalText: unknown) {
   const partyId = (input['party'] as JsonObject | undefined)?.['id'];
@@ -75,13 +77,13 @@ function findSubjectInInput(input: JsonObject, personalText: unknown) {
   return namedId ?? firstId;
 }
 
-/** A grantor may be a person. So its name and its letter are sealed beside the rest of the input, like a reason. */
+/** Picks a grantor's name and letter from an input. They are sealed like a reason, since a grantor may be a person. */
 const pickGrantorFields = (data: JsonObject = {}): JsonObject =>
   'grantor' in data ? pick(data, ['grantor', 'evidence']) : {};
 
 /** Proposes the command. It replaces the waiting changes about the same matter that its proposer entered before. */
-function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Decision) {
-  const { id, actor, type: command, data } = sent;
+function propose(sentCommand: Command, { changes = {} }: HasChanges, decide: () => Decision) {
+  const { id, actor, type: command, data } = sentCommand;
   const { reason } = data;
   const personalFields = { ...ifSet({ reason }), ...pickGrantorFields(data) };
   const plainInput: JsonObject = omit(data, Object.keys(personalFields));
@@ -91,11 +93,11 @@ function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Deci
   const subjectId =
     plainInput['personId'] ?? subjectOfReason ?? findSubjectInInput(plainInput, reason ?? data['grantor']);
 
-  const replaced = Object.entries(changes).filter(
+  const replacedChanges = Object.entries(changes).filter(
     ([, change]) =>
       change.by === actor && change.command === command && isEqual(pickMatter(change.said), pickMatter(plainInput)),
   );
-  const rejections = replaced.map(([changeId, change]) => ({
+  const rejections = replacedChanges.map(([changeId, change]) => ({
     type: 'ChangeRejected',
     data: { changeId, said: change.said },
   }));
@@ -120,8 +122,9 @@ const isNotOwnMatter: Policy<StepInput, HasChanges, Lookups> = ({ actor, data },
 /** Defines the two commands that approve and reject a proposed command of this definition. */
 function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {
   const { type, input, policies, lookupsOf } = definition;
-  // The reason is sealed into the proposal, and no decision can open it. So the approval brings it along.
+  // The approval carries the decrypted reason, unless it was erased meanwhile. A command that needs one gets this text.
   const fallbackReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
+  /** Returns the step with the input of the proposed command in place of the step's own input. */
   const withProposedInput = ({ data, ...step }: Command<StepInput>) => {
     const { said, reason = fallbackReason, opened } = data;
     return { ...step, data: { ...said, ...ifSet({ reason }), ...pickGrantorFields(opened) } };
@@ -129,9 +132,9 @@ function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefi
   const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, StepInput>({
     stream: (command) => definition.stream(withProposedInput(command)),
     lookups(command) {
-      const sent = withProposedInput(command) as Command<{ enterpriseId: EnterpriseId }>;
-      const parties = sent.data.enterpriseId ? withEnterprise(sent) : withAssociation(sent);
-      return { ...parties, ...definition.lookups?.(sent) };
+      const sentCommand = withProposedInput(command) as Command<{ enterpriseId: EnterpriseId }>;
+      const parties = sentCommand.data.enterpriseId ? withEnterprise(sentCommand) : withAssociation(sentCommand);
+      return { ...parties, ...definition.lookups?.(sentCommand) };
     },
     lookupsOf,
     allowed: [isNotOwnMatter, (command, state, known) => mayDecide(withProposedInput(command), state, known)],
@@ -150,14 +153,15 @@ function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefi
         opened: optional(changeFields.said, 'The other personal fields of the input.'),
       },
       rules: [
-        // The change must still be possible. Time alone does not make it impossible.
+        // The proposed command must pass its rules in the present state. It is checked with its proposer and its
+        // original time, so that a deadline that passed during the wait does not refuse it.
         (command, state, known) => {
           const { by: actor, at: now } = requireWaitingChange(state, command.data.changeId);
           return firstRefusal(policies, { ...withProposedInput(command), actor, now }, state, known);
         },
       ],
       decide(command, state, known) {
-        // What it creates gets the id that its proposer was told.
+        // New ids are derived from the command's id. With the original id, they are the ids that the proposer was told.
         const change = requireWaitingChange(state, command.data.changeId);
         const id = orThrow(change.id, 'the id of the proposed command');
         const { events } = definition.decide({ ...withProposedInput(command), id, actor: change.by }, state, known);

@@ -34,13 +34,17 @@ export const memberIdField = {
 /** The people with a role in the association, or with an office in the consortium that owns the book. */
 export function listOfficers({ association, owner }: Governance, now: Instant): PersonId[] {
   const grants = requireExisting(association.state).grants.filter((grant) => isInForce(grant, now));
-  const elected = owner && 'officers' in owner.state ? owner.state.officers.keys() : [];
-  return uniq([...grants.map(({ personId }) => personId), ...elected]);
+  const consortiumOfficers = owner && 'officers' in owner.state ? owner.state.officers.keys() : [];
+  return uniq([...grants.map(({ personId }) => personId), ...consortiumOfficers]);
 }
 
-/** Marks the events of a decision that an officer with an interest took part in, since there is no third officer. */
+/**
+ * Spread this into a decision that an officer with an interest took part in, because no third officer exists. The
+ * `lookups` of a decision are recorded with its events.
+ */
 export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
 
+/** `standIn` is the member that the actor names in `memberId`, and claims to be a delegate of. */
 type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
 type StepCommand = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
 type State = { readonly custodians?: Set<PersonId> };
@@ -56,21 +60,23 @@ export const refusalsForInterest = [
 
 type StandIn = 'OFFICER' | 'DELEGATE';
 
-/** Finds the capacity in which the actor may stand in. Nobody may while another officer can take this step. */
+/** Finds the capacity in which the actor may stand in. It is undefined while another officer can take this step. */
 function findStandIn(step: AnyCommandDefinition, command: Command, state: State, known: Lookups): StandIn | undefined {
   const { actor, now } = command;
   const member = known.standIn?.state;
   const isDelegate = member && isDelegateOfAnother(member, command);
-  // A policy returns a refusal, so `!isBookkeeper(…)` means that the actor is a coordinator or a treasurer.
-  const keepsBooks = known.association && !known.owner && !isBookkeeper(command, state, known);
+  const isInAssociationBook = known.association && !known.owner;
+  const keepsBooks = isInAssociationBook && isBookkeeper(command, state, known) === undefined;
   if (!isDelegate && !keepsBooks) return undefined;
 
   const officers = [...listOfficers(known, now), ...(state.custodians ?? [])];
   const otherOfficers = officers.filter((officer) => officer !== actor);
+  // The step's rules are tried for each other officer. With `isSecond`, the proposer is refused as `SAME_PERSON`.
   const refusalCodes = otherOfficers.map(
     (officer) => firstRefusal(step.policies, { ...command, actor: officer, isSecond: true }, state, known)?.code,
   );
-  if (!refusalCodes.every((code) => code !== undefined)) return undefined;
+  const areAllRefused = refusalCodes.every((code) => code !== undefined);
+  if (!areAllRefused) return undefined;
 
   const isFirmOfOfficer = (firm?: EnterpriseState) =>
     firm !== undefined && otherOfficers.some((officer) => everMandated(firm, officer));
@@ -96,15 +102,15 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
       return { ...memberLookups, ...(step.lookups?.(command) as object) };
     },
     policies: step.policies.map((policy) => (command: StepCommand, state: State, known: Lookups) => {
-      const refused = policy(command, state, known);
-      return refused?.code === 'NOT_PERMITTED' && findStandIn(step, command, state, known) ? undefined : refused;
+      const refusal = policy(command, state, known);
+      return refusal?.code === 'NOT_PERMITTED' && findStandIn(step, command, state, known) ? undefined : refusal;
     }),
     decide(command: StepCommand, state: State, known: Lookups) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
       const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason', 'opened']) };
-      const isDelegate =
-        firstRefusal(step.policies, command, state, known) && findStandIn(step, command, state, known) === 'DELEGATE';
-      return isDelegate ? { ...decision, lookups } : decision;
+      const usualRefusal = firstRefusal(step.policies, command, state, known);
+      const delegateStandsIn = usualRefusal && findStandIn(step, command, state, known) === 'DELEGATE';
+      return delegateStandsIn ? { ...decision, lookups } : decision;
     },
   };
 }

@@ -63,8 +63,8 @@ export const paperRecordedEvent = (
 });
 
 /**
- * Free text may name a person. It is left out, because what waits for confirmation is stored unencrypted. All schemas
- * of free text have the format `visible`.
+ * Removes the fields with free text from an input. Free text may name a person, and an unconfirmed command is stored
+ * unencrypted. Such fields are recognised by their schemas, which all have the format `visible`.
  */
 export const withoutFreeText = (input: object, fields: TProperties = {}): JsonObject =>
   Object.fromEntries<JsonValue>(Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible'));
@@ -88,10 +88,10 @@ interface HasUnconfirmedCommands {
   readonly words: UnconfirmedCommands;
 }
 
-/** The parts of a joint action that a member has one answer for. */
+/** The input fields that name a part of a joint action. A member gives a separate answer for each such part. */
 const partFields = ['runId', 'bookingId', 'itemId', 'meetingId'];
 
-/** Whether the record is an answer to the same question as this command. */
+/** Whether the recorded command has this type, and names the same run, booking, item or meeting as this input. */
 export const isSameMatter = ({ command, said }: UnconfirmedCommand, type: string, input: JsonObject): boolean =>
   command === type && partFields.every((field) => said[field] === input[field]);
 
@@ -123,31 +123,31 @@ const rejectWith =
   });
 
 /**
- * Puts the rejections of the `replaced` records before the events of a decision. If the decision is about a confirmed
- * record and has no events, that record is rejected too. Otherwise it would go on waiting.
+ * Puts the `rejections` of replaced records before the events of a decision. If the decision carries out
+ * `confirmedPaper` and has no events, that record is rejected too. Otherwise it would go on waiting.
  */
 export function withEndedPapers<E extends DomainEvent>(
   decision: Decision<E>,
-  replaced: readonly PaperEvent[],
-  confirmed: UnconfirmedCommand | undefined,
+  rejections: readonly PaperEvent[],
+  confirmedPaper: UnconfirmedCommand | undefined,
 ): Decision<E | PaperEvent> {
   if (decision.refusal) return decision;
-  const withoutEffect = confirmed && decision.events.length === 0 ? [rejectWith('It changes nothing.')(confirmed)] : [];
-  return { ...decision, events: [...replaced, ...withoutEffect, ...decision.events] };
+  const rejectionsForNoEffect =
+    confirmedPaper && decision.events.length === 0 ? [rejectWith('It changes nothing.')(confirmedPaper)] : [];
+  return { ...decision, events: [...rejections, ...rejectionsForNoEffect, ...decision.events] };
 }
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
-export const rejectLapsedPapers = ({ words: unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
-  [...unconfirmed.values()].map(rejectWith('Nobody confirmed it in time.'));
+export const rejectLapsedPapers = ({ words: papers }: HasUnconfirmedCommands): PaperEvent[] =>
+  [...papers.values()].map(rejectWith('Nobody confirmed it in time.'));
 
 /** Rejects the records that were signed for something that has changed since. */
 export const rejectOutdatedPapers = (
-  { words: unconfirmed }: HasUnconfirmedCommands,
+  { words: papers }: HasUnconfirmedCommands,
   isOutdated: (paper: UnconfirmedCommand) => boolean,
-): PaperEvent[] =>
-  [...unconfirmed.values()].filter(isOutdated).map(rejectWith('What it was signed for has changed since.'));
+): PaperEvent[] => [...papers.values()].filter(isOutdated).map(rejectWith('What it was signed for has changed since.'));
 
-/** Whether the member takes back what binds it, and does not commit itself. */
+/** Whether the recorded command withdraws a commitment. */
 export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
 
 /** How a member agreed to a command that was recorded from its signed paper. */
@@ -160,13 +160,12 @@ export const toConfirmedConsent = ({
   recordedBy,
 });
 
-/** A member that withdrew in time must not stay bound because nobody has confirmed its signed paper yet. */
-export const noWithdrawalWaits = ({ words: unconfirmed }: HasUnconfirmedCommands) =>
-  unconfirmed.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
+/** Refuses a command while a withdrawal waits for confirmation. A member that withdrew in time must not stay bound. */
+export const noWithdrawalWaits = ({ words: papers }: HasUnconfirmedCommands) =>
+  papers.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
 
 /**
- * Whether a command only recorded something that waits for confirmation, so that what it would create does not exist
- * yet.
+ * Whether the command with this id still waits for confirmation. If so, the thing that it creates does not exist yet.
  */
 export function isOnlyUnconfirmed(state: unknown, command: CommandId): boolean {
   const { words } = state as Partial<HasUnconfirmedCommands>;
@@ -184,16 +183,16 @@ export const withUnconfirmedCommands =
   ) =>
   (state: State, event: RecordedEvent<E>): Action => {
     const action = isAboutConfirmation(event) ? (state as unknown as Action) : fold(state, event);
-    const unconfirmed = evolveUnconfirmed(action.words, event);
-    return unconfirmed === action.words ? action : { ...action, words: unconfirmed };
+    const papers = evolveUnconfirmed(action.words, event);
+    return papers === action.words ? action : { ...action, words: papers };
   };
 
-function evolveUnconfirmed(unconfirmed: UnconfirmedCommands, { type, data, metadata }: RecordedEvent) {
+function evolveUnconfirmed(papers: UnconfirmedCommands, { type, data, metadata }: RecordedEvent) {
   const { wordId, enterpriseId, command, said } = data as EventOf<typeof WordRecorded>['data'];
   if (type === 'WordRecorded')
-    return unconfirmed.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
-  if (type === 'WordTurnedDown') return unconfirmed.delete(wordId);
+    return papers.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
+  if (type === 'WordTurnedDown') return papers.delete(wordId);
   // A command that was confirmed has taken effect with this event.
   const consent = data['consent'] as Consent | undefined;
-  return consent?.how === 'CONFIRMED_ON_BEHALF' ? unconfirmed.delete(consent.wordId) : unconfirmed;
+  return consent?.how === 'CONFIRMED_ON_BEHALF' ? papers.delete(consent.wordId) : papers;
 }

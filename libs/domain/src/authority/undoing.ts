@@ -1,11 +1,12 @@
-// Undoing takes as many people as doing.
+// What needed the approval of a second person can be taken back only with the approval of a second person.
 import type { CommandDefinition, DomainEvent, StreamState } from '@jointly/kernel';
 import { isBookkeeper, isNotClusterAgent } from './roles';
 import { needsSecondPerson } from './second-person';
 
 /**
- * Makes a command that takes something back wait for another coordinator or treasurer, where that thing took two people.
- * @param tookTwo says whether it took two people. It is called after the command's rules, so the stream exists.
+ * Wraps a command that takes something back. If the original action took two people, the command waits until another
+ * coordinator or treasurer approves it. A cluster development agent can't approve.
+ * @param tookTwo says whether the original action took two people. It runs after the rules, so the stream exists.
  */
 export const undoneByTwo = <
   Data,

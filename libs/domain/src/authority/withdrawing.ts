@@ -1,5 +1,5 @@
-// Whoever entered a proposal can withdraw it, by the command with which others reject it. That takes neither the role
-// of a second person nor their impartiality, since a proposal has no effect yet.
+// Lets a proposer withdraw their own proposal, by sending the command that rejects it. The rules about who may be the
+// second person are waived for the proposer, since a proposal has no effect yet.
 import { systemActor, type AnyCommandDefinition, type Command, type PersonId, type Refusal } from '@jointly/kernel';
 import { actsFor } from '../party-states/enterprise/state';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
@@ -38,21 +38,26 @@ export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefiniti
   const { findProposer } = reject;
   if (!findProposer) return reject;
   /** Whether this refusal does not apply to the sender. */
-  function isWaived(refused: Refusal, sent: Command, state: State, known: Lookups): boolean {
-    if (sent.isSecond || !isRefusalOfPerson(refused) || state.status === 'ABSENT' || !known.association) return false;
-    // The input of a form that is not filled in throws when a missing field is read. Its copy does not.
-    const command = { ...sent, data: { ...sent.data } };
+  function isWaived(refusal: Refusal, sentCommand: Command, state: State, known: Lookups): boolean {
+    // `isSecond` asks whether the sender could be the second person. Withdrawing does not count as that.
+    if (sentCommand.isSecond || !isRefusalOfPerson(refusal) || state.status === 'ABSENT' || !known.association)
+      return false;
+    // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws
+    // when a missing field is read. A plain copy returns undefined instead.
+    const command = { ...sentCommand, data: { ...sentCommand.data } };
     const proposer = findProposer?.(state, command.data);
     if (proposer === undefined || proposer === systemActor) return false;
     if (isStillInvolved(proposer, command, state, known)) return proposer === command.actor;
-    // A policy returns a refusal, so `!isBookkeeper(…)` means that the sender is a coordinator or a treasurer.
-    return refused.code === 'NOT_PERMITTED' && !isBookkeeper(command, state, known);
+    // The proposer has left. A sender who only lacks the deciding role may reject, if they keep the books.
+    if (refusal.code !== 'NOT_PERMITTED') return false;
+    const bookkeeperRefusal = isBookkeeper(command, state, known);
+    return bookkeeperRefusal === undefined;
   }
   return {
     ...reject,
     policies: reject.policies.map((policy) => (command: Command, state: State, known: Lookups) => {
-      const refused = policy(command, state, known);
-      return refused && isWaived(refused, command, state, known) ? undefined : refused;
+      const refusal = policy(command, state, known);
+      return refusal && isWaived(refusal, command, state, known) ? undefined : refusal;
     }),
   };
 }

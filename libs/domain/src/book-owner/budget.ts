@@ -1,27 +1,31 @@
 // The members of a consortium can approve a budget: one sum that its officers may spend. Own expenses and joint actions
-// use it up, as far as no meeting approved them separately.
+// use it up, as far as no meeting approved them separately. If a purchase costs 800, and a meeting approved 500 for
+// that purchase, it uses up 300 of the budget.
 import { sumBy } from 'es-toolkit';
 import { money, type Money } from '@jointly/kernel';
 import type { BookOwner, Spent } from './state';
 
 /** Calculates in minor units what all budgets so far have covered of one joint action or own expense. */
 export function coveredByBudgets({ spending, approved }: BookOwner, purposeId: string): number {
-  const spent = spending?.byThing.get(purposeId);
-  if (!spent) return 0;
+  const spentAmounts = spending?.byThing.get(purposeId);
+  if (!spentAmounts) return 0;
   const approvedSeparately = approved.get(purposeId)?.minor ?? 0;
-  return Math.max(0, countedAmount(spent) - approvedSeparately);
+  return Math.max(0, countedAmount(spentAmounts) - approvedSeparately);
 }
 
-/** An order, its advance and its bill are the same money, so only the largest of them counts. */
+/**
+ * Returns the amount that counts as spent. An order, its advance and its bill are the same money, so only the largest
+ * counts. `assumed` stands for the price of an asset that was approved before spending was counted.
+ */
 const countedAmount = ({ ordered, advanced, billed, assumed }: Spent): number =>
   Math.max(ordered, advanced, billed + assumed);
 
 /** What was spent since the present budget was approved. It can be more than the budget. */
 export function spentOfBudget(owner: BookOwner): Money {
   const spentByPurpose = [...(owner.spending?.byThing ?? [])];
-  // `before` is what earlier budgets covered.
-  const minor = sumBy(spentByPurpose, ([purposeId, { before }]) =>
-    Math.max(0, coveredByBudgets(owner, purposeId) - before),
+  // The part that earlier budgets covered does not count against the present budget.
+  const minor = sumBy(spentByPurpose, ([purposeId, { before: coveredEarlier }]) =>
+    Math.max(0, coveredByBudgets(owner, purposeId) - coveredEarlier),
   );
   return money(minor, owner.currency);
 }

@@ -1,4 +1,7 @@
 // Limits what the officers of a consortium can spend without a decision of its members.
+// Money is spent on a "purpose": a joint action, a loan, or an expense of the consortium itself.
+// Example: a meeting approved 500 for a purchase, the statutes let officers spend 100 alone, and 300 are left of the
+// budget. The officers may spend 500 + 300 = 800 on that purchase.
 import { money, type Money } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { refusal } from '../framework/refusals';
@@ -10,7 +13,7 @@ import { calculateRuleAmount, ruleOn } from './statutes';
 interface Spending {
   /** The id of the joint action or the own expense that the money is for; absent if there is none. */
   readonly on?: string | undefined;
-  /** Including everything that was spent on the same thing before. */
+  /** The new amount, plus everything that was spent on the same purpose before. */
   readonly total: Money;
 }
 
@@ -18,38 +21,43 @@ interface Spending {
  * The refusal if the owner of the book may not spend this. Everything that makes a consortium owe or pay money uses
  * this rule. Associations have no such limit.
  */
-export function spendingRefusal({ owner }: OwnerLookups, { on, total }: Spending) {
+export function spendingRefusal({ owner }: OwnerLookups, { on: purposeId, total }: Spending) {
   if (!owner) return undefined;
-  const allowed = mostToSpend(requireExisting(owner.state), on);
-  return total.minor <= allowed.minor ? undefined : refusal('NOT_APPROVED_BY_OWNER', { approved: allowed });
+  const spendingLimit = mostToSpend(requireExisting(owner.state), purposeId);
+  return total.minor <= spendingLimit.minor ? undefined : refusal('NOT_APPROVED_BY_OWNER', { approved: spendingLimit });
 }
 
-/** What members approved for this thing, plus what the budget or the statutes leave to officers, whichever is more. */
-export function mostToSpend(consortium: BookOwner, on?: string): Money {
+/**
+ * Calculates the most that officers may spend on a purpose: the amount that members approved for it, plus the larger of
+ * the amounts that the budget and the statutes allow.
+ */
+export function mostToSpend(consortium: BookOwner, purposeId?: string): Money {
   // Amounts that were approved for no joint action are credits on accounts, so they are not added here.
-  const approved = consortium.approved.get(on ?? '')?.minor ?? 0;
-  const byStatutes = limitByStatutes(consortium, on);
-  // The budget covers only what is counted against it.
-  const isCounted = on !== undefined && !isLoan(on);
-  // Correcting an expense must not make its excess disappear.
-  const excess = consortium.spending?.byThing.get(on ?? '')?.excess ?? 0;
-  const byBudget = isCounted ? coveredByBudgets(consortium, on) - excess + leftOfBudget(consortium).minor : 0;
-  return money(approved + Math.max(byStatutes, byBudget), consortium.currency);
+  const approvedAmount = consortium.approved.get(purposeId ?? '')?.minor ?? 0;
+  const allowedByStatutes = limitByStatutes(consortium, purposeId);
+  // The budget covers neither loans nor spending without a purpose.
+  const budgetApplies = purposeId !== undefined && !isLoan(purposeId);
+  // The excess is the part of an expense that was above the officers' limit. A correction must not make it allowed.
+  const excess = consortium.spending?.byThing.get(purposeId ?? '')?.excess ?? 0;
+  const allowedByBudget = budgetApplies
+    ? coveredByBudgets(consortium, purposeId) - excess + leftOfBudget(consortium).minor
+    : 0;
+  return money(approvedAmount + Math.max(allowedByStatutes, allowedByBudget), consortium.currency);
 }
 
-/** A loan to a member has the consortium's own id. */
-const isLoan = (on = ''): boolean => on.startsWith('consortium_');
+/** Whether the purpose is a loan to a member. All such loans have the consortium's own id as their purpose. */
+const isLoan = (purposeId = ''): boolean => purposeId.startsWith('consortium_');
 
 /**
  * Calculates in minor units what the statutes let officers spend alone. A loan must also keep the general limit, so a
  * limit for one subject can only lower what they may lend.
  */
-function limitByStatutes(consortium: BookOwner, on?: string): number {
+function limitByStatutes(consortium: BookOwner, purposeId?: string): number {
   const limitOn = (subject?: Subject): number => {
     const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subject);
     return limit ? calculateRuleAmount(limit, consortium).minor : 0;
   };
-  return Math.min(limitOn(findDecisionSubject(on)), isLoan(on) ? limitOn() : Infinity);
+  return Math.min(limitOn(findDecisionSubject(purposeId)), isLoan(purposeId) ? limitOn() : Infinity);
 }
 
 /** The kind of decision that approves spending, by the prefix of the id of what the money is for. */
@@ -62,7 +70,7 @@ const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {
   consortium: 'INVEST',
 };
 
-function findDecisionSubject(on = ''): Subject {
-  const [prefix = ''] = on.split('_', 1);
+function findDecisionSubject(purposeId = ''): Subject {
+  const [prefix = ''] = purposeId.split('_', 1);
   return subjectsByPrefix[prefix] ?? 'SPEND';
 }

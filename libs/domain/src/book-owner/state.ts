@@ -1,4 +1,5 @@
-// A registered consortium owns a book. Commands in that book, of any kind, know this much of the consortium's state.
+// A registered consortium owns a book: a set of accounts that is separate from the association's. These types describe
+// the part of the consortium's state that every command in that book can read.
 import type { Map, OrderedMap, Set } from 'immutable';
 import type { Currency, EnterpriseId, Instant, Money, PersonId, StreamState } from '@jointly/kernel';
 import type { ForeignCurrency } from '../parts/exchange';
@@ -22,9 +23,9 @@ export interface Spent {
   readonly ordered: number;
   readonly advanced: number;
   readonly billed: number;
-  /** The amount that was approved for an asset before the counting began. It stands for its price. */
+  /** The amount that was approved for an asset before `spending.since`. It stands for the asset's price. */
   readonly assumed: number;
-  /** What earlier budgets covered. */
+  /** The part of this spending that earlier budgets covered. */
   readonly before: number;
   /** The part of an own expense that was above the officers' limit when it was entered. */
   readonly excess?: number;
@@ -46,7 +47,10 @@ export interface BookOwner extends Statutes {
   readonly approved: Map<string, Money>;
   /** What officers may spend in total until a time. */
   readonly budget?: { readonly amount: Money; readonly endsAt: Instant } | undefined;
-  /** What was spent since the counting began. `causes` are the events that were counted. */
+  /**
+   * The record of spending, which begins at `since`. `causes` has the ids of the events that were counted. `byThing`
+   * has the amounts, by the id of the joint action or the own expense.
+   */
   readonly spending?: { readonly since: Instant; readonly causes: Set<string>; readonly byThing: Map<string, Spent> };
   readonly officers: Map<PersonId, Officer>;
 }

@@ -1,4 +1,5 @@
-// Finds a rule in statutes, and reads its value.
+// Finds a rule in a consortium's statutes, and reads its value. A rule has a name, such as QUORUM. It can be limited
+// to a "subject", which is a kind of decision, such as ELECT.
 import { Decimal, orThrow, roundMoney, type Money } from '@jointly/kernel';
 import { toBookCurrency } from '../parts/exchange';
 import type { Rule, RuleName, Subject } from './schemas';
@@ -10,20 +11,21 @@ export function isOn(name: RuleName, subject?: Subject): (candidate: Rule) => bo
 }
 
 /**
- * The rule for a subject: first the statutes' rule for this subject, then their rule for all subjects, then the law.
+ * Finds the rule that applies to a subject. The statutes come before the law. In each of them, a rule for this subject
+ * comes before a rule for all subjects.
  */
 export function ruleOn({ rules, law }: Statutes, name: RuleName, subject?: Subject): Rule | undefined {
   const findRule = (source: readonly Rule[]) => source.find(isOn(name, subject)) ?? source.find(isOn(name));
   return findRule(rules) ?? findRule(law);
 }
 
-/** The value of a rule is a number or a fraction: "20000" or "2/3". */
+/** Parses the value of a rule, which is a number or a fraction: "20000" gives [20000, 1], and "2/3" gives [2, 3]. */
 export const toFraction = ({ value }: Pick<Rule, 'value'>): readonly [numerator: Decimal, denominator: Decimal] => {
   const [numerator, denominator = '1'] = value.split('/');
   return [new Decimal(orThrow(numerator, 'the numerator of a rule’s value')), new Decimal(denominator)];
 };
 
-/** In major units. A larger amount in a rule counts as this one, so that it can be computed exactly. */
+/** Amounts in rules are capped at this many major units, so that calculations with them stay exact. */
 const largestAmount = 1e12;
 
 /** Statutes, and what is needed to convert the amounts in them. */

@@ -86,7 +86,7 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
 /** All aggregates. The category of a stream finds its aggregate here, with the fold, the commands and the deadlines. */
 export const allAggregates: readonly AnyAggregate[] = [
   platformAggregate,
-  // These two steps are decided on the stream of the command that waits, which may be that of any joint action.
+  // The two added commands are only listed here. They are decided on the stream of the joint action that they concern.
   { ...association, commands: [...association.commands, ApproveOwnFirmChange, RejectOwnFirmChange] },
   cluster,
   enterprise,
@@ -103,6 +103,9 @@ export const allAggregates: readonly AnyAggregate[] = [
   ...kinds.flatMap(({ aggregates }) => aggregates),
 ].map(({ commands, ...aggregate }: AnyAggregate) => ({
   ...aggregate,
+  // Every command passes through four wrappers, which leave it unchanged where they don't apply. In their order, they
+  // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal, and
+  // let somebody stand in as the second person. `steps` are the commands that approve and reject a command.
   commands: commands
     .flatMap((command) => [command, ...(command.steps ?? [])])
     .map(withOwnFirmRule)
@@ -128,7 +131,7 @@ export const allProposals = mergeProposals([
   ownFirmProposals,
 ]);
 
-/** The categories of all streams in which an association acts. A restore is left out, so that it changes no figure. */
+/** The categories of all streams, except the one that records restores from backups. A restore changes no figure. */
 export const actingCategories: readonly string[] = allAggregates
   .map(({ category }) => category)
   .filter((category) => category !== restores.category);

@@ -11,7 +11,7 @@ const recordingFields = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evi
 /** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
 const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
 
-/** What holds at present, while a proposal waits. */
+/** The present situation of a proposal that still waits. The old values are read from it. */
 interface Present {
   /** The state of the event's stream. */
   readonly state: unknown;
@@ -29,6 +29,8 @@ export function listProposalChanges(event: RecordedEvent, present?: Present): Fi
   const { data } = event;
   // Some events record a whole command: `command` is its type, and `said` is its input.
   const changesOfCommand = allProposals.changesOfPapers[data['command'] as string];
+  // The kind declares how the list differs from the event's fields: `leftOut` hides fields, `adds` gives more values
+  // from the event, `effects` gives more values from the state, and `before` gives the old values.
   const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...changesOfCommand };
 
   function readFromState(read: typeof before): Values {
@@ -45,7 +47,7 @@ export function listProposalChanges(event: RecordedEvent, present?: Present): Fi
   return listChanges(oldValues, newValues, collectFieldSchemas(event)).filter((change) => !isHidden(change));
 }
 
-/** The ids that only say which proposal it is, and in which joint action. */
+/** Collects the ids that are not listed as changes, because they only identify the proposal and its joint action. */
 function collectHiddenIds(event: RecordedEvent): ReadonlySet<unknown> {
   const proposal = orThrow(lookUp(allProposals.opened, event), 'the proposal that the event opened');
   const values = [proposal.id, parseStreamId(event.stream).id, ...Object.values(proposal.data)];

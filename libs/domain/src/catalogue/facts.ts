@@ -121,8 +121,8 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
 };
 
 /**
- * A "word" is a member's commitment that was recorded from a signed paper. It has facts only once it is confirmed. The
- * event of the commitment has them.
+ * A "word" is a member's commitment that was recorded from a signed paper. These two events have no facts. Once a
+ * second person confirms the paper, the commitment gets its usual event, and the facts follow from that event.
  */
 const paperFacts: FactTable<unknown, PaperEvent> = { WordRecorded: noFacts, WordTurnedDown: noFacts };
 
@@ -153,7 +153,7 @@ export function translateToFacts(stateBefore: unknown, event: RecordedEvent, sta
   return translate(stateBefore as never, event as never, stateAfter as never);
 }
 
-/** The same facts as they are stored, each with its id and its event's time. */
+/** Returns the facts of an event in the form that is stored: each with an id, the association and the event's time. */
 export const translateToStoredFacts = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): Fact[] =>
   translateToFacts(stateBefore, event, stateAfter).map((fact, index) => {
     const { association, occurredAt, eventId } = event;
@@ -162,7 +162,7 @@ export const translateToStoredFacts = (stateBefore: unknown, event: RecordedEven
 
 const resultTable = new Map(kinds.flatMap(({ results = {} }) => Object.entries(results)));
 
-/** What an event says about results, given the states of its stream before and after it. */
+/** Returns the facts of an event for the results of joint actions: who took part, and what a bill is compared with. */
 export const translateToResultFacts = (
   stateBefore: unknown,
   event: RecordedEvent,

@@ -8,7 +8,10 @@ interface LeavingCommand {
   readonly field: string;
 }
 
-/** Finds the commands that `leavingCommand` made. Each ends a former member's open part in one kind of joint action. */
+/**
+ * Finds, for each category of stream, the command that ends a former member's participation in such a joint action.
+ * Only these commands have `leavingIdField`, which `leavingCommand` in `commands-on.ts` gives them.
+ */
 function collectLeavingCommands(): ReadonlyMap<string, LeavingCommand> {
   const byCategory = new Map<string, LeavingCommand>();
   for (const { category, commands } of allAggregates) {

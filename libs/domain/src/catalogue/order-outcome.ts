@@ -7,13 +7,13 @@ import type { Round } from '../kinds/order-round/state';
 
 export interface OrderOutcome {
   readonly actionId: string;
-  /** Only for a round. */
+  /** Set for an order round, and absent for a bulk purchase. */
   readonly supplierId?: string;
   /** The promise that this outcome is about. */
   readonly of: 'pricesHeld' | 'delivered';
-  /** When the goods arrived. A later correction changes the result, but not its quarter. */
+  /** When the goods arrived. The outcome counts in that quarter of the year, even if it is corrected later. */
   readonly at: Instant;
-  /** Computed on demand, since it reads the part of every member. Null if the order says nothing about it. */
+  /** Whether the promise was kept; null if that can't be judged. It is lazy, since it reads every member's bill. */
   isKept(): boolean | null;
 }
 
@@ -27,15 +27,15 @@ const tolerance = '1.02';
 function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Purchase): boolean | null {
   const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
     const share = confirmation?.shares.get(member);
-    const taken = handOut?.taken.get(member) ?? accepted?.get(member);
-    if (!includesGoods || charged.minor === 0 || !share || !taken || taken.value === '0') return [];
-    const confirmedCost = new Decimal(share.cost.minor).div(share.quantity.value).times(taken.value);
+    const takenQuantity = handOut?.taken.get(member) ?? accepted?.get(member);
+    if (!includesGoods || charged.minor === 0 || !share || !takenQuantity || takenQuantity.value === '0') return [];
+    const confirmedCost = new Decimal(share.cost.minor).div(share.quantity.value).times(takenQuantity.value);
     return confirmedCost.times(tolerance).gte(charged.minor);
   });
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
 
-/** The order of a round confirms the price of each article, so the goods of each member are compared. */
+/** Compares what each member of an order round was billed for goods with their cost at the prices of the order. */
 function roundPricesHeld({ bills, order }: Round): boolean | null {
   const findOrderLine = (code: string | undefined) =>
     code === undefined ? undefined : orThrow(order, 'the order of a billed round').lines.get(code);
@@ -52,13 +52,14 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
 
-/** Goods are expected on a day, not at a minute. */
+/** Whether goods arrived less than a day after the expected time, which counts as on time. */
 const isOnTheDay = (arrivedAt: Instant, expectedAt: Instant): boolean => arrivedAt < daysAfter(expectedAt, 1);
 
 function purchaseOutcome(purchase: Purchase, promise: OrderOutcome['of']): OrderOutcome {
   const arrivals = [...purchase.deliveries.values()].map(({ arrivedAt }) => arrivedAt);
   const { orderedAt } = orThrow(purchase.confirmation, 'the confirmation of the purchase');
   const at = arrivals.reduce(latest, orderedAt);
+  // `onTime` returns [1] or [0], or an empty list if the supplier promised no time of delivery.
   const wasOnTime = () => onTime(purchase).map(Boolean)[0] ?? null;
   return {
     actionId: purchase.purchaseId,

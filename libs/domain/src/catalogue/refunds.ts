@@ -9,7 +9,7 @@ import { billingCommands, lookUpFor, type Known } from './own-firm/trial';
 
 const refundingCommands = new Set(['EndCampaign', 'CancelFunding']);
 
-/** What this approval would post to members' accounts. */
+/** Decides the approval without recording it, and returns what it would post to members' accounts. */
 function tryApproval(approve: AnyCommandDefinition, approval: Command, state: HasChanges, known: Known) {
   const decision = approve.decide(approval, state, lookUpFor(approve, approval, state, known));
   return tryOut(approve, approval, state, known, decision);
@@ -20,10 +20,12 @@ const withListedRefunds = (definition: AnyCommandDefinition, approve: AnyCommand
   ...definition,
   decide(command: Command, state: HasChanges, known: Known) {
     const withRefunds = (event: DomainEvent): DomainEvent => {
+      // A proposal with `ownFirmId` waits because it favours its proposer's firm. It lists the accounts already.
       if (event.type !== 'ChangeProposed' || 'ownFirmId' in event.data) return event;
+      // The approval is tried on a state in which the proposal waits. `said` is the input of the proposed command.
       const { changeId, said = {}, reason } = event.data;
-      const waiting = { command: command.type, said, by: command.actor, at: command.now, id: command.id };
-      const stateWithProposal = { ...state, changes: { [changeId as string]: waiting } } as HasChanges;
+      const waitingChange = { command: command.type, said, by: command.actor, at: command.now, id: command.id };
+      const stateWithProposal = { ...state, changes: { [changeId as string]: waitingChange } } as HasChanges;
       const approval = { ...command, type: approve.type, data: ifSet({ changeId, said, reason }) };
       const refunds = describeAccounts(tryApproval(approve, approval, stateWithProposal, known));
       return { ...event, data: { ...event.data, ...refunds } };
@@ -33,7 +35,10 @@ const withListedRefunds = (definition: AnyCommandDefinition, approve: AnyCommand
   },
 });
 
-/** A cost that is recorded after the request changes the refunds. A form that is not filled in has no id. */
+/**
+ * Refuses the approval if the refunds differ from those in the proposal, as when a cost was recorded meanwhile. Rules
+ * are also run to find out who may approve. The approval then has no id, and this check is skipped.
+ */
 const refundsAreAsShown = (approve: AnyCommandDefinition) => (approval: Command, state: HasChanges, known: Known) => {
   const shownDigest = state.changes?.[approval.data['changeId'] as string]?.accountsDigest;
   if (!shownDigest || !(approval as Partial<Command>).id) return undefined;

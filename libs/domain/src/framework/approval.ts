@@ -1,5 +1,7 @@
-// A second person decides. `commandsOn` and `commandsIn` each give an `approval`, which makes the approving and the
-// rejecting command from one declaration. `proposals.ts` lists what waits for these commands.
+// Many decisions take two people: one proposes, and a second person approves or rejects. This file makes the approving
+// and the rejecting command from one declaration, and adds the rule that the second person is not the proposer.
+// The `approval` functions of `commandsOn` and `commandsIn` use it. Both commands are marked with `isStep`, which means
+// that they have no mutation of their own.
 import type { Map, Set } from 'immutable';
 import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
 import { noSuch, refusal } from './refusals';
@@ -48,33 +50,34 @@ type Check<State, Data> = (state: State, command: Command<Data>) => Refusal | un
 /**
  * Returns the whole options of the approving and of the rejecting command. Their fields and rules are added to the
  * shared ones, and their other options replace the shared ones.
- * @param asRule gives a check the form that the other rules have
+ * @param asRule converts a check, which takes `(state, command)`, to the signature of the caller's rules
  */
 export function splitApproval<State, Data, Approve extends FieldsAndRules, Reject extends FieldsAndRules>(
   declaration: FieldsAndRules & Approval<State, Data, Approve, Reject>,
   asRule: (check: Check<State, Data>) => unknown = (check) => check,
 ): [approve: Approve, reject: Reject] {
-  const { findProposal, approve, reject, ...shared } = declaration;
+  const { findProposal, approve, reject, ...sharedOptions } = declaration;
   const isProposedByAnother: Check<State, Data> = (state, { actor, data }) =>
     secondPersonRefusal(actor, findProposal(state, data));
-  // The proposer may reject too, which withdraws the proposal. Only with `isSecond` must it be another person.
+  // The proposer may reject too, which withdraws the proposal. But `isSecond` is set when the rules are only asked
+  // whether the actor could be the second person. The proposer is then refused.
   const isWaiting: Check<State, Data> = (state, command) => {
     const proposal = findProposal(state, command.data);
     return 'by' in proposal && !command.isSecond ? undefined : secondPersonRefusal(command.actor, proposal);
   };
-  const withShared = <Own extends FieldsAndRules>(options: Own, check: Check<State, Data>): Own => ({
-    ...shared,
+  const withSharedOptions = <Own extends FieldsAndRules>(options: Own, check: Check<State, Data>): Own => ({
+    ...sharedOptions,
     ...options,
     isStep: true,
-    fields: { ...shared.fields, ...options.fields },
-    rules: [...(shared.rules ?? []), asRule(check), ...(options.rules ?? [])],
+    fields: { ...sharedOptions.fields, ...options.fields },
+    rules: [...(sharedOptions.rules ?? []), asRule(check), ...(options.rules ?? [])],
   });
   const findProposer = (state: State, data: Data) => {
     const proposal = findProposal(state, data);
     return 'by' in proposal ? proposal.by : undefined;
   };
-  const rejecting = { ...withShared(reject, isWaiting), findProposer, approvedBy: approve.type };
-  return [withShared(approve, isProposedByAnother), rejecting];
+  const rejectOptions = { ...withSharedOptions(reject, isWaiting), findProposer, approvedBy: approve.type };
+  return [withSharedOptions(approve, isProposedByAnother), rejectOptions];
 }
 
 /**
@@ -88,8 +91,9 @@ export const waitingProposal = <Action, Data, Rule = never>(
   rules: readonly Rule[] = [],
 ) => {
   const isWaiting: Check<Action, Data> = (action, { actor, data, isSecond }) => {
-    const by = findProposer(action, data);
-    return by && !isSecond ? undefined : secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
+    const proposer = findProposer(action, data);
+    if (!proposer) return noSuch('proposal');
+    return isSecond ? secondPersonRefusal(actor, { by: proposer }) : undefined;
   };
   return { isStep: true, allowedWhenClosed: true, findProposer, rules: [...rules, isWaiting] } as const;
 };

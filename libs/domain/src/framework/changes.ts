@@ -1,6 +1,6 @@
 // Lists what a proposal changes, as old and new values that the approver is shown.
 // Every field of the event that opens a proposal is listed, so a new field can't be forgotten.
-// A kind declares only the rest: what takes no effect, the old values, and what follows from its state.
+// A kind of joint action declares only the exceptions, as `ChangesOf`: fields to hide, further values, and old values.
 import type { Static, TSchema } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { enumSchema, isSealed, orThrow, type DataOfType, type DomainEvent, type Instant } from '@jointly/kernel';
@@ -54,7 +54,7 @@ export const valueTypeSchema = enumSchema('ValueType', 'The type of a value, by 
 type ValueType = Static<typeof valueTypeSchema>;
 
 export interface TypedValue {
-  /** Its own name, which differs from the change's if it is one part of a row. */
+  /** The name of the value's field. For a value in a row, this is the name of its column, and not that of the list. */
   readonly field: string;
   readonly type: ValueType;
   /** Text may be sealed, or an `EntryDetail`. */
@@ -86,7 +86,10 @@ export function listChanges(before: Values, after: Values, schemas: Schemas): Fi
   });
 }
 
-/** The values of one field. For an object, this is its first field with a value. For a list of rows, its first row. */
+/**
+ * Converts one field to typed values. Of an object, only the first inner field that has a value is converted. Of a list
+ * of rows, only the first row is converted.
+ */
 export function listValues(field: string, value: unknown, schemas: Schemas): TypedValue[] {
   const [firstRow = []] = splitIntoRows({ [field]: value }, schemas).flatMap(([, rows]) => rows);
   return firstRow;
@@ -118,7 +121,7 @@ function toTypedValues(field: string, value: unknown, schema: TSchema | undefine
   return [{ field, type: inferType(plain, schema), value: plain }];
 }
 
-/** A party or a joint action, as accounts name them. */
+/** Whether the value refers to a party or a joint action, in the form `{ kind, id }`. */
 const isReference = (value: unknown): value is { readonly id: string } =>
   typeof value === 'object' && value !== null && 'kind' in value && 'id' in value;
 
@@ -150,12 +153,13 @@ const enumValuePattern = /^[A-Z]+(_[A-Z\d]+)*$/;
 function inferType(value: unknown, schema: TSchema | undefined): ValueType {
   if (typeof value === 'object' && value !== null) return orThrow(findObjectType(value), 'the type of the value');
   if (typeof value !== 'string') return typeof value === 'boolean' ? 'FLAG' : 'NUMBER';
+  // Free text has the format `visible`, and personal data is `sealed`.
   if (schema?.format === 'visible' || schema?.sealed) return 'TEXT';
   if (schema?.pattern === shareSchema.pattern) return 'SHARE';
   if (instantPattern.test(value)) return 'TIME';
   if (decimalPattern.test(value)) return 'NUMBER';
   if (idPattern.test(value)) return 'REFERENCE';
-  // Only a field that people type has `must`, its rule in words. A typed code, like MILL or ETB, is shown as written.
+  // A schema has `must` (its rule in words) only if people type the value. Such a code, like ETB, is shown as written.
   if (schema?.must) return 'TEXT';
   const codePattern = schema ? capitalisedWordPattern : enumValuePattern;
   return codePattern.test(value) ? 'CODE' : 'TEXT';

@@ -12,8 +12,8 @@ export const collectEvents = <Modules extends readonly object[]>(
 
 /**
  * The commands that a module exports, each once.
- * @param first the order of the released commands in the API's `viewerActions`, on which programs may rely. All others
- * come after them, so a new command needs no entry.
+ * @param first the names of the commands that come first, in this order. The API lists commands in this order in
+ * `viewerActions`, and programs may rely on it. All other commands follow, so a new command needs no entry.
  */
 export function collectCommands<Module extends object>(
   module: Module,

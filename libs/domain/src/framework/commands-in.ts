@@ -16,7 +16,8 @@ type NoFields = Record<never, never>;
 
 /**
  * Takes what the commands have in common, and returns the two functions that define them: `command` and `approval`.
- * The type `Common` is the part of the input that all these commands have.
+ * The type `Common` is the part of the input that all these commands have. `Lookups` has the states of the other
+ * streams that their rules read. A policy is a rule that returns a refusal, or undefined if the command may go on.
  */
 export function commandsIn<
   State,
@@ -26,7 +27,7 @@ export function commandsIn<
 >({
   allowed = [],
   input = objectSchema,
-  ...common
+  ...commonOptions
 }: Pick<CommandDefinition<Common, State, Lookups, E>, 'stream' | 'lookups' | 'lookupsOf' | 'onBehalfOf'> & {
   /** These are checked before a command's own rules. */
   readonly allowed?: readonly Policy<Common, State, Lookups>[];
@@ -41,7 +42,7 @@ export function commandsIn<
   > {
     readonly description: CommandDescription;
     readonly fields?: Fields;
-    /** For a command that needs more streams than the common ones. It names all of them. */
+    /** For a command that needs more streams. This replaces the common `lookups`, so it must name those streams too. */
     readonly lookups?: NoInfer<CommandDefinition<Input, State, Known, E>['lookups'] & {}>;
     readonly rules?: readonly Policy<Input, State, Known>[];
   }
@@ -52,7 +53,7 @@ export function commandsIn<
     ...options
   }: Options<TProperties, Input, Known>) =>
     defineCommand<Input, State, Known, E>({
-      ...(common as Pick<CommandDefinition<Input, State, Known, E>, 'stream'>),
+      ...(commonOptions as Pick<CommandDefinition<Input, State, Known, E>, 'stream'>),
       ...options,
       input: input(fields),
       policies: [...allowed, ...rules],

@@ -9,7 +9,10 @@ import type {
 } from '@jointly/kernel';
 import type { Existing } from './existing';
 
-/** The facts that follow from each event type of an aggregate. An event type that is missing does not compile. */
+/**
+ * The facts that follow from each event type of an aggregate. A fact says what an event means for participation,
+ * savings or reliability. A table that lacks an event type does not compile.
+ */
 export type FactTable<State, E extends DomainEvent> = {
   readonly [Type in E['type']]: (
     stateBefore: State,
@@ -21,14 +24,20 @@ export type FactTable<State, E extends DomainEvent> = {
 /** For an event type without facts. */
 export const noFacts = (): readonly NewFact[] => [];
 
-/** For several event types without facts. Spread it last, so that a type that the table has already does not compile. */
+/**
+ * Makes the entries of a fact table for several event types without facts. Spread the result at the end of the table:
+ * the compiler then reports any type that is listed twice.
+ */
 export const withoutFacts = <const Type extends string>(...types: readonly Type[]) =>
   Object.fromEntries(types.map((type) => [type, noFacts])) as Record<Type, typeof noFacts>;
 
 /** A fact to which the joint action is still to be added. */
 export type FactWithoutAction<F = NewFact> = F extends NewFact ? Omit<F, 'action'> : never;
 
-/** What the event types of an aggregate say about results. Those that say nothing are left out. */
+/**
+ * The facts for the results of joint actions, by event type: who took part, and what a bill is compared with. Event
+ * types without such facts are left out.
+ */
 export type ResultTable<State, E extends DomainEvent> = {
   readonly [Type in E['type']]?: (
     stateBefore: State,

@@ -17,7 +17,8 @@ export const unchanged = <State>(state: State): State => state;
 
 /** Makes the fold of a table. It throws `ImpossibleHistory` for an event about something that was never created. */
 export function evolveByType<State extends object, E extends DomainEvent>(table: FoldTable<State, E>) {
-  // A map finds the fold for an event that was just read three times as fast as an object does.
+  // `changeFolds` handles the events of commands that wait for a second person, which can occur in any stream.
+  // For an event that was just read from the log, a lookup in a map is three times as fast as one in an object.
   const folds = new Map<string, Fold<State, never>>(Object.entries({ ...(changeFolds as object), ...table }));
   return (state: State, event: RecordedEvent<E>): Existing<State> => {
     const fold = orThrow(folds.get(event.type), 'the fold of the event type');

@@ -1,4 +1,6 @@
-// The other streams that commands read before they are decided. The rules in `authority` know them by these names.
+// A command's `lookups` function names the other streams that must be loaded before the command is decided. This file
+// has the usual ones. Each returns stream ids under keys such as `association` or `enterprise`, and the command's rules
+// get the loaded states under the same keys.
 import { optional, type AssociationId, type EnterpriseId, type PersonId, type Command } from '@jointly/kernel';
 import { idSchema } from './schemas';
 import {
@@ -62,8 +64,10 @@ export const bookField = {
 export function bookOfCommand(data: unknown): string {
   const fields = data as NamesBook;
   const { book, disputeId, line, action = line?.action, advanceFor } = fields;
-  // The input of a form that is not filled in throws when a missing field is read, so `in` is checked first.
+  // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that can throw
+  // when a missing field is read, so `in` is checked first.
   const idField = ownedIdFields.find((field) => field in fields && fields[field] !== undefined);
+  // The id of something that a consortium owns ends in the consortium's id. `bookOf` reads the book from that ending.
   const ownedId = idField && fields[idField];
   return book ?? bookOf(ownedId ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook);
 }

@@ -1,4 +1,5 @@
-// A map that keeps rarely used entries compressed. It answers like a map that has them all at hand.
+// An immutable map that saves memory by keeping rarely used entries in compressed batches, called "packs".
+// Reading a packed entry decompresses its pack, so callers use the map like any other.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { hash, type Map as PlainMap } from 'immutable';
 import { uniq } from 'es-toolkit';
@@ -7,16 +8,16 @@ import { getOrThrow } from './get-or-throw';
 /** A map is a plain one until some of its entries are packed. */
 export type PackableMap<Value> = PlainMap<string, Value> | PackedMap<Value>;
 
-/** Says by which text a value can be found without its key. */
+/** Returns a second search key for a value, such as an invoice number. `valuesBy` finds values by this text. */
 export type Index<Value> = (value: Value) => string | undefined;
 
 /** Entries as compressed JSON. A field that is `undefined` comes back absent. */
 class Pack<Value> {
-  /** One character for each byte. */
+  /** The compressed bytes, as a string with one character for each byte. */
   private readonly compressed: string;
   /** The hashes of all keys, and of the texts by which the values can be found. */
   private readonly hashes: readonly number[];
-  /** An opened pack stays open until the memory is collected, since its neighbours are often needed next. */
+  /** Caches the decompressed entries until garbage collection, since other entries of the pack are often read next. */
   #opened: WeakRef<ReadonlyMap<string, Value>> | undefined;
 
   constructor(entries: readonly (readonly [string, Value])[], indexes: readonly Index<Value>[]) {
@@ -25,9 +26,9 @@ class Pack<Value> {
     this.compressed = strFromU8(deflateSync(strToU8(JSON.stringify(entries)), { level: 1 }), true);
   }
 
-  /** Different texts can have the same hash, so only "no" is certain. */
-  mayHave(hashed: number): boolean {
-    return this.hashes.includes(hashed);
+  /** Whether the pack has a key or a search text with this hash. Hashes can collide, so only "no" is certain. */
+  mayHave(textHash: number): boolean {
+    return this.hashes.includes(textHash);
   }
 
   open(): ReadonlyMap<string, Value> {
@@ -52,8 +53,8 @@ export class PackedMap<Value> {
   get(key: string): Value | undefined {
     const value = this.unpacked.get(key);
     if (value !== undefined) return value;
-    const hashed = hash(key);
-    const pack = this.packs.find((candidate) => candidate.mayHave(hashed) && candidate.open().has(key));
+    const textHash = hash(key);
+    const pack = this.packs.find((candidate) => candidate.mayHave(textHash) && candidate.open().has(key));
     return pack?.open().get(key);
   }
 
@@ -95,16 +96,16 @@ export function allValues<Value>(map: PackableMap<Value>): Value[] {
 
 /**
  * The values for which the index gives this text, in no particular order. Only packs with such a value are opened.
- * @param index one of those that `withPacked` got
+ * @param index one of the indexes that were passed to `withPacked`
  */
 export function valuesBy<Value>(map: PackableMap<Value>, index: Index<Value>, text: string): Value[] {
-  const hashed = hash(text);
-  const opened = packsOf(map)
-    .filter((pack) => pack.mayHave(hashed))
+  const textHash = hash(text);
+  const openedPacks = packsOf(map)
+    .filter((pack) => pack.mayHave(textHash))
     .map((pack) => pack.open());
   const keys = new Set<string>();
-  for (const entries of [unpackedOf(map), ...opened])
+  for (const entries of [unpackedOf(map), ...openedPacks])
     for (const [key, value] of entries) if (index(value) === text) keys.add(key);
-  // A pack may hold an earlier value of its key.
+  // A pack may hold an outdated value for a key. So the current value of each key is read and checked again.
   return [...keys].map((key): Value => getOrThrow(map, key)).filter((value) => index(value) === text);
 }

@@ -1,4 +1,5 @@
-// Processes: commands that the system gives because of events.
+// A process manager turns events into commands, which the system then sends. For example, when a member is billed,
+// a process manager sends the command that posts the debt to the member's account.
 import type { AssociationId, DomainEvent, RecordedEvent, JsonObject, RecordedEventOfType } from '@jointly/kernel';
 
 /** A command that follows from an event. It is sent by the system. */

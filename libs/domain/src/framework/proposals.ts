@@ -80,9 +80,9 @@ export interface Proposal {
   readonly withdraw?: string;
   /** The input of these commands, except the reason. */
   readonly data: JsonObject;
-  /** Some details as text, for released programs. New kinds of proposals need none: see `changes`. */
+  /** Some details as text, which existing API clients read. New kinds of proposals use `ProposalsOf.changes`. */
   readonly terms?: { field: string; value: string }[];
-  /** The person who proposed it; absent if that person recorded the event. */
+  /** The proposer, if that is not the actor of the event that opened the proposal. */
   readonly proposedById?: PersonId;
   readonly paidAt?: Instant;
   readonly subjectId?: string;
@@ -131,7 +131,7 @@ export interface ProposalsOf<E extends DomainEvent, State = never> {
   readonly opened: ByEvent<E, Proposal | undefined>;
   /** For events that open one: where the list of its changes differs from the event's fields. */
   readonly changes?: ChangesByEvent<E, State>;
-  /** The same for proposed changes and for commands that are recorded from signed papers, by the command's type. */
+  /** Like `changes`, for events that store a whole command until it is approved. The key is the command's type. */
   readonly changesOfPapers?: Readonly<Record<string, Pick<ChangesOf<JsonObject, State>, 'effects' | 'before'>>>;
   /** The events by which a second person approves one. */
   readonly approved: ByEvent<E, Ended | PartlyApproved>;
@@ -144,7 +144,8 @@ export interface ProposalsOf<E extends DomainEvent, State = never> {
    */
   readonly calledOff?: ByEvent<E, string | undefined>;
   /**
-   * Pairs of steps that need two people but no proposal. Both events have this field, which names what they are about.
+   * Pairs of events that must come from two different people, although no proposal waits between them. Two events form
+   * a pair if they have the same value in `field`.
    */
   readonly byTwoPeople?: readonly (readonly [first: E['type'], second: E['type'], field: string])[];
 }
@@ -173,7 +174,7 @@ export function mergeProposals(proposalsOfKinds: readonly AnyProposals[]): Requi
 
 export const absoluteAmount = ({ minor, currency }: Money): Money => money(Math.abs(minor), currency);
 
-/** Terms of a proposal as people read them. */
+/** Converts fields to the `terms` of a proposal: a list of field names, each with its value as readable text. */
 export const toTerms = (fields: { readonly [field: string]: JsonValue | undefined }) =>
   Object.entries(fields).flatMap(([field, value]) => (value === undefined ? [] : [{ field, value: toText(value) }]));
 

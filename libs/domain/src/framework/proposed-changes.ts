@@ -33,7 +33,7 @@ export const changeFields = {
 
 export const commandNameSchema = Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' });
 
-/** The fields of an input that may name a person. They are sealed beside `said`. */
+/** The fields of an input that may name a person. They are stored outside `said`, sealed with the subject's key. */
 const personalFields = {
   reason: optional(personal(reasonSchema, 'subjectId')),
   note: optional(personal(reasonSchema, 'subjectId')),
@@ -48,14 +48,14 @@ export const personalInput = Object.keys(personalFields) as (keyof typeof person
 const hasText = ({ data }: DomainEvent): boolean => personalInput.some((field) => field in data);
 
 /**
- * Finds the person or firm with whose key these events would seal their personal text. A waiting change seals its text
- * with the same key, so that erasing that party erases the proposal's text too.
+ * Finds the "subject" of the personal text in these events: the person or firm whose key would seal (encrypt) the text.
+ * A waiting change seals its text with the same key, so that erasing that party erases the proposal's text too.
  */
 export function findSubjectOfText(events: readonly DomainEvent[]): string | undefined {
   const data = events.findLast(hasText)?.data ?? {};
-  const suppliers = 'purchaseId' in data || 'roundId' in data ? ['supplierId'] : [];
+  const supplierFields = 'purchaseId' in data || 'roundId' in data ? ['supplierId'] : [];
   // The first of these fields that the event has names the subject.
-  const fields = ['voidedBy', 'correctedBy', 'reportedBy', 'doneBy', 'enterpriseId', 'buyerId', ...suppliers];
+  const fields = ['voidedBy', 'correctedBy', 'reportedBy', 'doneBy', 'enterpriseId', 'buyerId', ...supplierFields];
   return fields.map((field) => data[field]).find((id) => typeof id === 'string');
 }
 
@@ -78,9 +78,9 @@ const ownFirmFields = {
   memberCount: optional(Type.Integer({ minimum: 1 })),
   /** How members' accounts would change, the largest differences first. */
   accounts: optional(Type.Array(accountSchema, { maxItems: mostAccountsShown })),
-  /** Stands for all these differences. The change can be approved only while they stay the same. */
+  /** A hash of the differences on all accounts. The change can be approved only while they stay the same. */
   accountsDigest: optional(idSchema),
-  /** For a command that records something after it happened. */
+  /** When the recorded thing happened. Set only for a command that may name an earlier time. */
   happenedAt: optional(instantSchema),
 };
 
@@ -101,7 +101,10 @@ export type ChangeEvent = EventOf<typeof changeEvents>;
 
 type Proposed = RecordedEventOfType<ChangeEvent, 'ChangeProposed'>;
 
-/** What rules see in place of the personal fields, and what is recorded if these were erased meanwhile. */
+/**
+ * Builds a placeholder for each personal field of a proposal. Rules can't decrypt these fields, and see the
+ * placeholders. If the fields are erased before the approval, the placeholders are recorded in their place.
+ */
 const placeholdersFor = (data: Proposed['data']): JsonObject =>
   mapValues(pick(data, personalInput), (_value, field) =>
     field === 'evidence' ? { uri: 'erased:document', sha256: data.evidence?.sha256 ?? '' } : 'This was erased.',
@@ -141,5 +144,5 @@ export const changeFolds = {
   ChangeRejected: withoutChange,
 };
 
-/** Such an event changes nothing that people look at, except the list of proposals. */
+/** Whether the event proposes, approves or rejects a change. Of all that people see, it affects only the proposals. */
 export const isAboutChange = ({ type }: DomainEvent): boolean => type in changeFolds;

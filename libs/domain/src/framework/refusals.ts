@@ -2,7 +2,8 @@ import { commandRefusals, ifSet, refusals, type Refusal, type RefusalTable } fro
 
 /**
  * Refusals about parties and accounts, and those that several kinds of joint action share. Each has a sentence and,
- * where needed, the input field that it is about and what to do.
+ * where needed, the input field that it is about and what to do. In `['…', 'itemId', 'WAIT']`, the field is `itemId`
+ * and the advice is to wait. A name in braces, such as {who}, is filled in when the refusal is made.
  */
 export const commonRefusals = {
   NOT_PERMITTED: ['This has to be done by {who}.', 'ASK_SOMEBODY'],
@@ -266,6 +267,9 @@ export const refusalsWith = <Table extends RefusalTable>(table: Table) =>
 
 export const refusal = refusalsWith({});
 
-/** The same refusal is used for things of another association, so that it does not reveal whether they exist. */
+/**
+ * Returns the refusal for something that does not exist. Things of another association get the same refusal, so that
+ * it does not reveal whether they exist.
+ */
 export const noSuch = (subject: string, field?: string): Refusal =>
   refusal('NOT_FOUND', { thing: subject, ...ifSet({ field }) });

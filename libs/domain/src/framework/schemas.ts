@@ -1,4 +1,5 @@
 // Schemas of single fields, which commands and events of all kinds share.
+// The option `must` completes the message for an invalid value: the field "must be an e-mail address".
 import { FormatRegistry, Type, type TProperties, type Static, type TObject, type TSchema } from '@sinclair/typebox';
 import {
   described,
@@ -26,7 +27,7 @@ export const oneOfSchema = <const Words extends readonly string[]>(words: Words)
 /** A list with a limit on its length. */
 export const listSchema = <Item extends TSchema>(item: Item, maxItems: number) => Type.Array(item, { maxItems });
 
-/** The same with at least one item. */
+/** A list with at least one item, and a limit on its length. */
 export const nonEmptyListSchema = <Item extends TSchema>(item: Item, maxItems: number) =>
   Type.Array(item, { minItems: 1, maxItems });
 

@@ -2,8 +2,9 @@ import { isList, isMap, isOrdered, isSet, List, Map, OrderedMap, Set } from 'imm
 import type { JsonValue, SnapshotForm } from '@jointly/kernel';
 
 /**
- * Converts a state to plain JSON and back. Collections are marked with their type; everything else is plain already.
- * So a new field needs only a new version. The state must contain no personal data that is not sealed.
+ * Converts a state to plain JSON and back, so that it can be stored as a snapshot. An immutable collection becomes an
+ * object that names its type, such as `{ $set: [1, 2] }`. Everything else is plain JSON already. When the state gets a
+ * new field, only `version` has to be raised. All personal data in the state must be sealed (encrypted).
  */
 export const plainSnapshot = <State>(version: number): SnapshotForm<State> => ({
   version,
@@ -42,10 +43,10 @@ function mapFields(value: object, convert: (item: unknown) => unknown): unknown 
   if (Array.isArray(value)) return value.map(convert);
   let copy: Record<string, unknown> | undefined;
   for (const [name, item] of Object.entries(value)) {
-    const converted = convert(item);
-    if (converted === item) continue;
+    const convertedItem = convert(item);
+    if (convertedItem === item) continue;
     copy ??= { ...value };
-    copy[name] = converted;
+    copy[name] = convertedItem;
   }
   return copy ?? value;
 }

@@ -53,8 +53,8 @@ export const sharingOutStream = streamsOfCategory('sharingOut');
 export const associationBook = 'association';
 
 /**
- * The id of something that belongs to a consortium. It ends in the consortium's id, so that its book and the people who
- * decide about it follow from the id alone.
+ * Appends a consortium's id to the id of something that the consortium owns. The id alone then says which book the
+ * thing is in, and whose officers decide about it. An id in the association's book stays as it is.
  */
 export const ownedId = (id: string, book = associationBook): string =>
   book === associationBook ? id : `${id}_${book}`;

@@ -7,11 +7,12 @@ import type { AnyCommandDefinition, Command, Refusal } from '@jointly/kernel';
 const nobody = { actor: 'nobody', now: '', data: {} } as unknown as Command;
 /** A state in which everything that a rule looks for exists. */
 const state = { status: 'ACTIVE', grants: [], operators: [], mandates: Map(), officers: Map(), custodians: Set() };
-/** Every stream that a rule looks up has this state. No consortium owns anything. */
+/** Every lookup gets the same state. Only `owner` is undefined, as in the association's own book. */
 const known = new Proxy({}, { get: (_known, name) => (name === 'owner' ? undefined : { state }) });
 
 /**
- * Who may send a command, in the words of its refusal for everybody else; undefined if that depends on more than roles.
+ * Returns who may send a command, such as "coordinator or treasurer". The words come from the `who` of the refusal
+ * NOT_PERMITTED. Without such a refusal, the answer is "delegate" for a member's command, and otherwise undefined.
  */
 export function whoMayAsk({ onBehalfOf, policies }: AnyCommandDefinition): string | undefined {
   for (const policy of policies) {
@@ -21,7 +22,7 @@ export function whoMayAsk({ onBehalfOf, policies }: AnyCommandDefinition): strin
   return onBehalfOf && 'delegate';
 }
 
-/** Rules that need more than the person are skipped. */
+/** Runs a rule and returns its refusal. A rule that throws needs more than the made-up state has, and is skipped. */
 function tryRule(rule: () => Refusal | undefined): Refusal | undefined {
   try {
     return rule();

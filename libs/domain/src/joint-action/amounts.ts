@@ -16,8 +16,8 @@ interface InCurrency {
 const largestAmount = new Decimal(10).pow(13);
 
 /**
- * The most units that one bill can have: ten thousand hours are more than a year. A rate times this number must still
- * be a valid amount.
+ * A unit price is valid only if this many units at that price stay within the largest amount. No bill has more units:
+ * ten thousand hours are more than a year.
  */
 const mostUnits = 10_000;
 
@@ -30,8 +30,10 @@ export function moneyRefusal(
   if (!amount) return undefined;
   if (amount.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
   const isMoney = 'minor' in amount;
-  const largest = isMoney ? new Decimal(amount.minor) : inMinor(priceTimes(amount, new Decimal(mostUnits)), currency);
-  return amountRefusal(largest, field);
+  const amountToCheck = isMoney
+    ? new Decimal(amount.minor)
+    : inMinor(priceTimes(amount, new Decimal(mostUnits)), currency);
+  return amountRefusal(amountToCheck, field);
 }
 
 /** Checks that all these fields, if present, are in the right currency and not above the largest amount. */

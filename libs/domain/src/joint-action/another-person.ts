@@ -6,8 +6,8 @@ import type { ActionRule } from '../joint-action/commands-on';
 import { everMandated } from '../party-states/enterprise/state';
 
 /**
- * A person who ever acted for the enterprise can't check or decide anything about it, such as its report of sales. So
- * nobody gains by giving up a mandate for a day.
+ * A person who ever acted for the enterprise can't check or decide anything about it, such as its report of sales.
+ * Former delegates are refused too, so that nobody can get around the rule by giving up a mandate for a day.
  */
 export const notInOwnMatter: ActionRule<unknown, unknown, MemberLookups> = (_action, { actor }, { enterprise }) =>
   everMandated(enterprise.state, actor) ? refusal('OWN_MATTER') : undefined;

@@ -26,7 +26,7 @@ export const baselineClass: Readonly<Record<BaselineBasis, 'HARD' | 'SOFT'>> = {
   BUDGET: 'SOFT',
 };
 
-/** The most days between the price and the opening of the purchase. There is no limit for SOFT bases. */
+/** How many days old the compared price may be when the purchase opens. There is no limit for SOFT bases. */
 export const oldestDays: Readonly<Partial<Record<BaselineBasis, number>>> = {
   STANDALONE: 30,
   LAST_PAID: 365,

@@ -1,9 +1,11 @@
-// What a member's command says about the mandate that it needs.
+// The options of a command that is sent for a member. Usually a delegate sends it, who needs the member's mandate.
+// A coordinator can also record the command from a paper that the member signed.
 import type { Decimal } from '@jointly/kernel';
 import type { Role } from '../party-states/association/roles';
 import type { MandateScope } from '../party-states/enterprise/events';
 
 export interface ByMandate<Action, Data> {
+  /** The scope that the delegate's mandate must have, such as 'PLEDGE'. */
   readonly mandate: MandateScope;
   /** The amount that the member commits itself to, in minor units. A mandate may be limited to an amount. */
   readonly worth?: (data: Data, action: Action) => Decimal;

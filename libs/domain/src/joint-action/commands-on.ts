@@ -45,7 +45,7 @@ import { evidenceSchema, type Consent } from '../parts/evidence';
 import type { ByMandate } from './by-mandate';
 import { leavingEvents, type Leaving } from './leaving';
 
-/** A rule about the joint action itself. */
+/** A rule about the joint action itself. It returns a refusal, or undefined. `known` has the looked-up streams. */
 export type ActionRule<Action, Data, Lookups = unknown> = (
   action: Action,
   command: Command<Data>,
@@ -63,10 +63,11 @@ interface Kind<Action, Id extends string> {
   readonly isUnderway: ActionRule<Action, unknown>;
   /** The streams that the joint action names, and that all its commands look up. */
   readonly lookupsOf?: NamedStreams<Action>;
-  /** The input as rules and decisions get it, where it can name one thing in several ways. */
+  /** Normalises the input before rules and decisions get it. Some inputs can name one thing in several ways. */
   readonly resolve?: <Data>(data: Data, known: unknown) => Data;
 }
 
+/** Returns further streams to look up, whose ids are known only from the state of the joint action. */
 type NamedStreams<Action> = (
   action: Action,
   association: AssociationId,
@@ -83,9 +84,13 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   /** Who may send the command, such as `requiresRole('COORDINATOR')`. All of these must pass. */
   readonly allowed?: readonly Policy<Data, unknown, Lookups>[];
   readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
+  /** Set if the command may name an earlier time at which it happened. */
   readonly mayBeRecordedLater?: true;
+  /** Set if the command has no mutation of its own, as when it approves or rejects a proposal. */
   readonly isStep?: true;
+  /** The fields of the input that the server fills in. */
   readonly foundByServer?: readonly string[];
+  /** For a command that rejects a proposal: the type of the approving command. */
   readonly approvedBy?: string;
   readonly findProposer?: (action: Action, data: Data) => PersonId | undefined;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
@@ -233,8 +238,8 @@ export function commandsOn<
     }),
 
     /**
-     * The command that ends a former member's open part. Listed in the aggregate, it is sent for every stream whose
-     * events name the member as `enterpriseId`.
+     * Defines the command that ends a former member's participation. When a member leaves, the system sends it to each
+     * joint action whose events name the member as `enterpriseId`. The aggregate must list the command.
      */
     leavingCommand: (leaving: Leaving<Action, E>) => ({
       ...define<ActionIdField & ByEnterprise, MemberLookups>(
@@ -267,20 +272,21 @@ function withConsent<Action, E extends DomainEvent, Lookups extends MemberLookup
   const { binds, replacesUnconfirmed, mandate, fields, decide } = options;
   const isBinding = (action: Action) => (typeof binds === 'function' ? binds(action) : binds);
   return (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
+    // `confirmed` is the waiting record, if a second person is confirming it with this command.
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = determineConsent(command, known, mandate);
     const isReplaced = (paper: UnconfirmedCommand) =>
       paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
-    const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
+    const rejections = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
     if (consent.how === 'RECORDED_ON_BEHALF' && isBinding(action))
-      return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
+      return accept(...rejections, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
     const decision = decide({ ...command, data: { ...input, consent } as Data & MemberData }, action, known);
-    return withEndedPapers(decision, replaced, confirmed);
+    return withEndedPapers(decision, rejections, confirmed);
   };
 }
 
 /** What the decision of a member's command gets beside its input. */
 type MemberData = { readonly enterpriseId: EnterpriseId; readonly consent: Consent };
 
-/** A rule that is always met. `asPolicy` refuses the command before if the joint action does not exist. */
+/** This rule checks nothing itself. Its wrapper `asPolicy` refuses the command if the joint action does not exist. */
 const exists = (): undefined => undefined;

@@ -26,6 +26,7 @@ const recordFields = {
 };
 type RecordIds = FieldValues<typeof recordFields>;
 
+/** A joint action. `words` has the recorded commands that wait for confirmation, each with its input as `said`. */
 interface HasUnconfirmedCommands {
   readonly status: string;
   readonly words: UnconfirmedCommands;
@@ -47,13 +48,13 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
     command: Command<RecordIds & Readonly<Record<Id, string>>>,
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
-  const byType = indexBy(definitions, 'type');
+  const definitionsByType = indexBy(definitions, 'type');
   /** Restores the command that was recorded, as if the confirming person sent it. */
-  function restoreCommand({ words: unconfirmed }: Action, confirmation: Command<RecordIds>) {
-    const confirmed = getOrThrow(unconfirmed, confirmation.data.wordId);
+  function restoreCommand({ words: waitingRecords }: Action, confirmation: Command<RecordIds>) {
+    const confirmed = getOrThrow(waitingRecords, confirmation.data.wordId);
     // Because of `confirmed`, the command's rules ask for neither a mandate of the actor nor the paper.
     const data = { ...confirmed.said, confirmed } as unknown as Command['data'];
-    const definition = orThrow(byType.get(confirmed.command), 'the definition of the recorded command');
+    const definition = orThrow(definitionsByType.get(confirmed.command), 'the definition of the recorded command');
     return { definition, command: { ...confirmation, data } };
   }
   const isStillPossible: ActionRule<Action, RecordIds, MemberLookups> = (action, confirmation, known) => {
@@ -64,11 +65,11 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
     fields: recordFields,
     lookups: withEnterprise,
     allowed: [mayConfirmRecorded],
-    // The rules of the recorded command say whether it is still possible. If not, it can be rejected, so that it does
-    // not wait for ever.
+    // The recorded command's own rules decide whether it is possible after the joint action has ended. Rejecting the
+    // record is always possible, so that it does not wait for ever.
     allowedWhenClosed: true,
-    findProposal: ({ words: unconfirmed }, { wordId, enterpriseId }) => {
-      const record = unconfirmed.get(wordId);
+    findProposal: ({ words: waitingRecords }, { wordId, enterpriseId }) => {
+      const record = waitingRecords.get(wordId);
       return record?.enterpriseId === enterpriseId ? { by: record.recordedBy } : noSuch('proposal');
     },
     approve: {

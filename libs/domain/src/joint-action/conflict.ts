@@ -15,7 +15,7 @@ export const officersWhoChoose = requiresRole('COORDINATOR', 'AWARD_COMMITTEE', 
 export const hasNoConflict: ActionRule<WithConflicts, unknown> = ({ conflicts }, { actor }) =>
   conflicts.includes(actor) ? refusal('CONFLICT_OF_INTEREST') : undefined;
 
-/** Nobody ends their own conflict of interest. */
+/** For the command that ends a conflict of interest: `personId` must have a conflict, and must not be the actor. */
 export const isStatedByAnother: ActionRule<WithConflicts, { readonly personId: string }> = (
   { conflicts },
   { actor, data },

@@ -25,6 +25,7 @@ export const costIdField = { costId: described(idSchema, 'The cost, by the id th
 
 const notFound = noSuch('cost', 'costId');
 
+/** The cost must wait for approval, and the actor must not be the person who recorded it. */
 export const isProposedByAnother: CostRule = ({ costs }, { actor, data: { costId } }) => {
   const cost = costs.get(costId);
   if (!cost) return notFound;
@@ -52,34 +53,35 @@ export const correctsField = {
   ),
 };
 
+/** If the input names a wrong cost in `corrects`, that cost must exist and not be voided. */
 export const correctedCostStands: ActionRule<Costing, { readonly corrects?: string }> = (action, command, known) => {
   const { corrects: costId } = command.data;
-  const refused = costId === undefined ? undefined : costStands(action, { ...command, data: { costId } }, known);
-  return refused && { ...refused, field: 'corrects' };
+  const costRefusal = costId === undefined ? undefined : costStands(action, { ...command, data: { costId } }, known);
+  return costRefusal && { ...costRefusal, field: 'corrects' };
 };
 
 /** The costs that a correction replaces. */
 interface Replaced {
-  /** The one that counts at present. */
+  /** The id of the replaced cost that counts in the books at present. */
   readonly counted: string | undefined;
-  /** Those that wait for approval: the named cost itself, or an earlier correction of it. */
+  /** The ids of replaced costs that wait for approval: the named cost itself, or an earlier correction of it. */
   readonly waiting: readonly string[];
 }
 
 /** Finds the costs that end when a new cost corrects the one with the id `corrects`. */
 export function findReplacedCosts({ costs }: Costing, corrects: string | undefined): Replaced {
   if (corrects === undefined) return { counted: undefined, waiting: [] };
-  const standing = costs.filterNot(({ voided }) => voided === true);
-  const correctedCost = standing.get(corrects);
+  const validCosts = costs.filterNot(({ voided }) => voided === true);
+  const correctedCost = validCosts.get(corrects);
   // A cost that waits for approval does not count yet. If it is itself a correction, its original still counts.
   const originalId = correctedCost?.awaitsApproval ? correctedCost.corrects : corrects;
-  const counted = originalId !== undefined && standing.has(originalId) ? originalId : undefined;
-  const waiting = standing.filter((cost, costId) => {
-    const correctsSameCost = counted !== undefined && cost.corrects === counted;
+  const countedId = originalId !== undefined && validCosts.has(originalId) ? originalId : undefined;
+  const waitingCosts = validCosts.filter((cost, costId) => {
+    const correctsSameCost = countedId !== undefined && cost.corrects === countedId;
     return cost.awaitsApproval && (costId === corrects || correctsSameCost);
   });
-  return { counted, waiting: [...waiting.keys()].sort() };
+  return { counted: countedId, waiting: [...waitingCosts.keys()].sort() };
 }
 
-/** What the event that voids a cost says if another cost replaces it. */
+/** Returns the fields for the event that voids a cost because the cost `replacedBy` corrects it. */
 export const voidedFor = (replacedBy: string) => ({ replacedBy, reason: 'It was corrected.' });

@@ -35,7 +35,7 @@ export const withCreditor = ({ association, data }: Pick<Command<Owing>, 'associ
 export const supplierIsKnown: PolicyOn<CreditorLookups> = (_command, _state, { creditor }) =>
   creditor.state.status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
 
-/** A cost is paid when it was agreed, or otherwise after the period in the association's rules. */
+/** Returns a cost's supplier and due date for its event. By default, it is due after the usual payment period. */
 export const supplierDebt = (
   { data, now }: Pick<Command<Owing>, 'data' | 'now'>,
   { association }: AssociationLookups,

@@ -11,7 +11,10 @@ interface Costs {
   readonly after: number;
 }
 
-/** Costs can always be lowered, also if they stay above a limit that has fallen since. */
+/**
+ * Refuses a command that raises the costs to more than the officers may spend. A command that lowers the costs is
+ * always accepted, even if they stay above the limit.
+ */
 export function higherCostsRefusal(known: AssociationLookups, { actionId, before, after }: Costs) {
   const { currency } = requireExisting(known.association.state);
   return after > before ? spendingRefusal(known, { on: actionId, total: money(after, currency) }) : undefined;

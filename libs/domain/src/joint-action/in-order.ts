@@ -3,8 +3,9 @@ import type { ActionRule } from '../joint-action/commands-on';
 import { refusal } from '../framework/refusals';
 
 /**
- * An event that is recorded later can't have happened before the event that it follows from, such as an order or the
- * last reading. `earliestFor` returns the time of that earlier event, if there is one.
+ * Makes a rule that refuses a command whose `occurredAt` is too early. People can record something after it happened,
+ * but a delivery can't have happened before its order, nor a meter reading before the last one.
+ * @param earliestFor returns the earliest possible time, or undefined if there is no limit
  */
 export const isNotBefore =
   <Action, Data>(earliestFor: (action: Action, data: Data) => Instant | undefined): ActionRule<Action, Data> =>

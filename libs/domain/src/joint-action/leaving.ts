@@ -1,5 +1,5 @@
-// What happens in a joint action when one of its members leaves the association. What binds nobody yet ends. What is
-// binding or owed stays.
+// What happens in a joint action when one of its members leaves the association. Entries that are not binding yet,
+// such as a pledge in an open funding, end. Binding commitments and debts stay.
 import type { CommandId, DomainEvent, EnterpriseId, Instant, CommandDescription } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
 import { rejectPapersOfLeaver, type UnconfirmedCommand, type PaperEvent } from '../authority/unconfirmed-commands';
@@ -16,13 +16,13 @@ export interface Leaver {
 export interface Leaving<Action, E extends DomainEvent> {
   readonly type: string;
   readonly description: CommandDescription;
-  /** The events that end what is still open. None if nothing is, since the command is sent again and again. */
+  /** Returns the events that end the member's open entries. There may be none, since the command is repeated. */
   readonly ends: (action: Action, leaver: Leaver) => readonly E[];
   /** Whether a record from the member's signed paper can't be confirmed any more, and is rejected. */
   readonly rejects?: (paper: UnconfirmedCommand, action: Action) => boolean;
 }
 
-/** Decides on the present state: a member that was admitted again keeps what it has. */
+/** Builds the events that end a former member's participation. There are none if it was admitted again meanwhile. */
 export function leavingEvents<Action, E extends DomainEvent>(
   { ends, rejects = () => false }: Leaving<Action, E>,
   action: Action,
@@ -31,7 +31,7 @@ export function leavingEvents<Action, E extends DomainEvent>(
 ): (E | PaperEvent)[] {
   if (state.status === 'ABSENT' || state.leftAt === undefined || isMember(state)) return [];
   const { enterpriseId, leftAt } = state;
-  // A rejection is sealed with the enterprise's key, and an erased one has none.
+  // The reason of a rejection is encrypted with the enterprise's key. An erased enterprise has no key any more.
   const isRejected = (paper: UnconfirmedCommand): boolean => state.status !== 'ERASED' && rejects(paper, action);
   return [
     ...ends(action, { enterpriseId, leftAt, id: command.id, now: command.now }),

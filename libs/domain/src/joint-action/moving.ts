@@ -29,7 +29,7 @@ export const moveFields = {
 type Recorded = FieldValues<typeof moveFields>;
 export type MovedBetween = Omit<Recorded, 'evidence'>;
 
-const mayRecord = requiresRole('COORDINATOR', 'TREASURER');
+const requiresRecordingRole = requiresRole('COORDINATOR', 'TREASURER');
 
 type MovePolicy = Policy<MovedBetween & OnBehalf, unknown, MemberLookups>;
 
@@ -40,16 +40,18 @@ type MovePolicy = Policy<MovedBetween & OnBehalf, unknown, MemberLookups>;
  */
 const isImpartialOfficer: MovePolicy = (command, state, known) => {
   const { association, actor, now, data } = command;
-  const refused = data.confirmed ? undefined : mayRecord(command, state, known);
-  if (refused) return refused;
+  // `confirmed` is set if the actor is the second person, who confirms the move. Otherwise the actor records it.
+  const roleRefusal = data.confirmed ? undefined : requiresRecordingRole(command, state, known);
+  if (roleRefusal) return roleRefusal;
   const wrongMember = enterpriseStream(association, data.fromEnterpriseId);
   const firms = [known.enterprise, ...Object.values(lookUpFurther<EnterpriseState>(known, { wrongMember }))];
   const actsForEither = (person: PersonId) => firms.some((firm) => everMandated(firm.state, person));
   if (!actsForEither(actor)) return undefined;
-  // A policy returns a refusal, so `!mayRecord(…)` means that the officer has the role.
-  const couldRecord = (officer: PersonId) =>
-    !actsForEither(officer) && !mayRecord({ ...command, actor: officer }, state, known);
-  return data.confirmed || listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;
+  if (data.confirmed) return refusal('OWN_MATTER');
+  const hasRecordingRole = (officer: PersonId) =>
+    requiresRecordingRole({ ...command, actor: officer }, state, known) === undefined;
+  const couldRecord = (officer: PersonId) => !actsForEither(officer) && hasRecordingRole(officer);
+  return listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;
 };
 
 export const mayMove: readonly MovePolicy[] = [isImpartialOfficer, isNotClusterAgent, requiresMembership];
@@ -59,10 +61,15 @@ export function findConsent({ confirmed }: OnBehalf): Consent | undefined {
   return confirmed && toConfirmedConsent(confirmed);
 }
 
-/** A move takes the place of an earlier one of the same entry that still waits. */
+/**
+ * Records a move, which then waits for confirmation in the joint action's `words`. If an earlier move from the same
+ * member still waits there, that move is rejected.
+ */
 export function recordMove(command: Command<Recorded>, action: { readonly words: UnconfirmedCommands }) {
-  const said = omit(command.data, ['evidence']);
-  const earlier = action.words.find((paper) => paper.said['fromEnterpriseId'] === said.fromEnterpriseId);
-  const replaced = earlier ? rejectReplacedPapers(action, earlier.enterpriseId, (paper) => paper === earlier) : [];
-  return accept(...replaced, paperRecordedEvent(command, said, command.data.evidence));
+  const input = omit(command.data, ['evidence']);
+  const earlierMove = action.words.find((paper) => paper.said['fromEnterpriseId'] === input.fromEnterpriseId);
+  const rejections = earlierMove
+    ? rejectReplacedPapers(action, earlierMove.enterpriseId, (paper) => paper === earlierMove)
+    : [];
+  return accept(...rejections, paperRecordedEvent(command, input, command.data.evidence));
 }

@@ -1,4 +1,6 @@
-// What a waiting change would post to members' accounts. The approver is shown it, and the approval posts nothing else.
+// Describes how members' accounts would change if a proposed command were approved. The proposal shows these amounts
+// to the approver, and stores a hash of them. The approval is refused if its amounts have another hash.
+// `effects` has an entry for each member, in which `owed` is the amount that would be added to the member's debt.
 import { sortBy } from 'es-toolkit';
 import { partId } from '@jointly/kernel';
 import { absoluteAmount } from '../../framework/proposals';
@@ -17,7 +19,7 @@ export function digestOfAccounts(effects: Effects): string {
   return partId('accounts', 'differences', JSON.stringify(rows));
 }
 
-/** The largest differences come first. Undefined if no account would change yet. */
+/** Returns the proposal's fields: the largest differences, and the hash of all. Undefined if there are none. */
 export function describeAccounts(effects: Effects) {
   const accounts = listDifferences(effects)
     .slice(0, mostAccountsShown)

@@ -1,4 +1,6 @@
-// What the approver of a waiting change needs beside its input: the invoice that it changes, or the run that it ends.
+// A command that favours its sender's firm waits for an approver, who is shown the command's input. This file adds
+// details of the invoice or the joint run (a shared use of an asset) that the input names only by its id.
+// For each command, `effects` returns the added values, and `before` returns the values that the command replaces.
 import { pick } from 'es-toolkit';
 import type { JsonObject, Money } from '@jointly/kernel';
 import type { AnyProposals } from '../../framework/proposals';
@@ -15,13 +17,13 @@ type FindInvoice<Action> = (
 /** Shows the number and the total of the invoice that a credit note credits, or that a correction replaces. */
 const describeInvoices = <Action>(findInvoice: FindInvoice<Action>) => ({
   effects({ credits = '', corrects = '' }: JsonObject, action: Action) {
-    const corrected = findInvoice(action, corrects as string);
-    const credited = findInvoice(action, credits as string);
+    const correctedInvoice = findInvoice(action, corrects as string);
+    const creditedInvoice = findInvoice(action, credits as string);
     return {
-      creditedNumber: credited?.number,
-      creditedTotal: credited?.total,
-      correctedNumber: corrected?.number,
-      formerTotal: corrected?.total,
+      creditedNumber: creditedInvoice?.number,
+      creditedTotal: creditedInvoice?.total,
+      correctedNumber: correctedInvoice?.number,
+      formerTotal: correctedInvoice?.total,
     };
   },
 });

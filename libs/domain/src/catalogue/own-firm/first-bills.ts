@@ -1,5 +1,6 @@
-// Finds the members who gain by a first bill that is too low. A first bill lowers no debt, so the accounts don't show
-// this gain. Its figures are compared with what was agreed instead.
+// An officer must not decide alone on something that favours their own firm. Most gains show up as a lower debt on an
+// account. But a first bill that is too low lowers no debt, since nothing was owed before it. This file finds the
+// members who may gain by such a bill, by comparing the bill with what was agreed.
 import { Decimal, lookUpFurther, type EnterpriseId } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -19,10 +20,10 @@ import type { Known, TriedEvent } from './trial';
 function findBuyersBelowAgreed(purchase: Purchase, supplierId: unknown, known: Known): EnterpriseId[] {
   const { confirmation } = purchase;
   if (!confirmation || confirmation.supplierId !== supplierId) return [];
-  const { agreed, invoiced } = agreedAndInvoiced(purchase);
+  const { agreed: agreedTotal, invoiced: invoicedTotal } = agreedAndInvoiced(purchase);
   const { invoiceTolerance } = getRules((known as unknown as AssociationLookups).association);
-  const lowest = agreed.times(new Decimal(1).minus(invoiceTolerance)).floor();
-  return invoiced.lt(lowest) ? [...confirmation.shares.keys()] : [];
+  const lowestToleratedTotal = agreedTotal.times(new Decimal(1).minus(invoiceTolerance)).floor();
+  return invoicedTotal.lt(lowestToleratedTotal) ? [...confirmation.shares.keys()] : [];
 }
 
 /**
@@ -44,32 +45,36 @@ function findTakersBelowAgreed(round: Round, { event }: TriedEvent, known: Known
   );
 }
 
-/** The members that count as having come to a run, or that pay nothing for one that has begun. */
+/**
+ * Lists the participants of a joint run that was completed, or cancelled after its start. Members that the event marks
+ * as absent are left out. A run that is cancelled before its start favours nobody.
+ */
 function findRunParticipants({ event: { type, data, recordedAt }, before }: TriedEvent): EnterpriseId[] {
   const { participants, start } = getOrThrow((before as Asset).runs, data['runId'] as string);
   if (type === 'RunCancelled' && recordedAt < start) return [];
-  const absent = (data['absent'] ?? []) as readonly EnterpriseId[];
-  return [...participants.keys()].filter((id) => !absent.includes(id));
+  const absentMembers = (data['absent'] ?? []) as readonly EnterpriseId[];
+  return [...participants.keys()].filter((id) => !absentMembers.includes(id));
 }
 
 /**
  * The members who may gain by this event. An invoice that waits for approval is left out, since another person sees it
- * anyway. A round's invoice waits if it has `grounds`.
+ * anyway. The invoice of an order round waits if it lists `grounds` for an approval. An invoice with `credits` is a
+ * credit note, and so no first bill.
  * @throws LookupsMissing
  */
-export function findGainersByFirstBill(tried: TriedEvent, known: Known): EnterpriseId[] {
-  const { type, data } = tried.event;
+export function findGainersByFirstBill(triedEvent: TriedEvent, known: Known): EnterpriseId[] {
+  const { type, data } = triedEvent.event;
   switch (type) {
     case 'InvoiceRecorded':
       if (data['credits'] || data['awaitsApproval']) return [];
-      return findBuyersBelowAgreed(tried.after as Purchase, data['supplierId'], known);
+      return findBuyersBelowAgreed(triedEvent.after as Purchase, data['supplierId'], known);
     case 'RoundInvoiceRecorded':
       if (data['credits'] || (data['grounds'] as readonly string[]).length > 0) return [];
-      return findTakersBelowAgreed(tried.after as Round, tried, known);
+      return findTakersBelowAgreed(triedEvent.after as Round, triedEvent, known);
     case 'RunCompleted':
-      return findRunParticipants(tried);
+      return findRunParticipants(triedEvent);
     case 'RunCancelled':
-      return data['cause'] === 'COORDINATOR' ? findRunParticipants(tried) : [];
+      return data['cause'] === 'COORDINATOR' ? findRunParticipants(triedEvent) : [];
     default:
       return [];
   }

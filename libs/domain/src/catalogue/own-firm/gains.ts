@@ -37,7 +37,10 @@ export interface Effect {
 export type Effects = ReadonlyMap<EnterpriseId, Effect>;
 type MemberEffect = readonly [EnterpriseId, Effect];
 
-/** The effects of a command's decision, and of all that would follow from it. @throws LookupsMissing */
+/**
+ * Returns the effects on each member of a command's decision, and of all commands that would follow from it.
+ * @throws LookupsMissing if a stream is needed that is not loaded yet
+ */
 export function tryOut(
   definition: AnyCommandDefinition,
   command: Command,
@@ -51,7 +54,7 @@ export function tryOut(
     ...events.flatMap(effectsOnLaterBills),
     ...effectsOnAccounts(obligations, association, known),
   ]);
-  for (const id of events.flatMap((tried) => findGainersByFirstBill(tried, known)))
+  for (const id of events.flatMap((triedEvent) => findGainersByFirstBill(triedEvent, known)))
     effects.set(id, { ...effects.get(id), isGain: true });
   for (const id of events.flatMap(findClearedRecords))
     effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
@@ -59,17 +62,18 @@ export function tryOut(
 }
 
 /**
- * Whether the members share the gain. They do if several gain, and these are most of those whom it concerns: when one
- * member takes more goods, all the others pay less.
+ * Whether the members share the gain: at least two members gain, and they are the majority of the members concerned.
+ * For example, when one member takes more goods, all the others pay less.
  */
 export function isShared(effects: Effects): boolean {
-  const gaining = [...effects.values()].filter(({ isGain }) => isGain).length;
-  return gaining > 1 && gaining > effects.size - gaining;
+  const gainerCount = [...effects.values()].filter(({ isGain }) => isGain).length;
+  return gainerCount > 1 && gainerCount > effects.size - gainerCount;
 }
 
 /**
- * Whether this is the owner's part of a charge for using a machine, and no reversal of it. It does not count as a gain,
- * since the next user can't wait for an approval of the last return. The user sees its bill and can dispute it.
+ * Whether the posting credits a machine's owner with its part of a charge for using the machine, and is no reversal.
+ * This credit does not count as a gain. Otherwise the return of a machine would wait for an approval, and so would the
+ * next user. The member that used the machine sees its bill and can dispute it.
  */
 const isOwnersFirstPart = ({ itemId, undoes }: Obligation): boolean =>
   chargeOfOwnersPart(itemId) !== undefined && undoes === undefined;
@@ -79,7 +83,7 @@ function effectsOnAccounts(postings: readonly Obligation[], association: Associa
   const obligations = postings.filter((posting) => posting.party.kind === 'MEMBER' && !isOwnersFirstPart(posting));
   const accountStreamFor = (obligation: Obligation) =>
     accountStream(association, obligation.party.id, bookOfCommand(obligation));
-  // Only the account knows the amount of an item that is cancelled.
+  // A posting without an amount cancels an earlier item. The amount has to be read from the member's account.
   const streams = obligations.filter(({ amount }) => !amount).map(accountStreamFor);
   const accounts = lookUpFurther<AccountState>(known, Object.fromEntries(streams.map((stream) => [stream, stream])));
   const debts = new Map<EnterpriseId, Money>();
@@ -99,7 +103,7 @@ const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
     ? findShortMembers(sale as Sale).filter((id) => !isReleased(sale as Sale, id))
     : [];
 
-/** The members for which a result that counted against them would be replaced. */
+/** Finds the members whose record of reliability would improve, because the event replaces a missed commitment. */
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
   const facts = translateToFacts(before, event, after);
   // A sale states each member's result again whenever it changes, so its facts don't say what they replace.
@@ -107,6 +111,7 @@ function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[
     return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));
   const members: EnterpriseId[] = [];
   for (const fact of facts) {
+    // `supersedes` names the earlier result that the fact replaces. The outcome '0' means that nothing was kept.
     if (fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0')
       members.push(fact.enterprise);
   }
@@ -119,20 +124,26 @@ const listEffects = (
   gains: (member: EnterpriseId) => boolean = () => true,
 ): MemberEffect[] => [...members].map((id) => [id, { isGain: gains(id) }]);
 
-/** A member that took less is billed for less. */
+/** Returns the effects of approving a hand-out of goods. A member that took less gains: its bill is lower. */
 function effectsOfHandOut(purchase: Purchase): MemberEffect[] {
   if (!purchase.recordedHandOut) return [];
-  const { taken } = purchase.recordedHandOut;
+  const { taken: takenQuantities } = purchase.recordedHandOut;
   const acceptedQuantity = ({ accepted }: Pick<Purchase, 'accepted'>, id: EnterpriseId) =>
     Number(accepted?.get(id)?.value ?? 0);
-  const after = afterHandOut(purchase, taken);
+  const after = afterHandOut(purchase, takenQuantities);
   return listEffects(
-    membersChangedBy(purchase, taken),
+    membersChangedBy(purchase, takenQuantities),
     (id) => acceptedQuantity(after, id) < acceptedQuantity(purchase, id),
   );
 }
 
-/** Some events post nothing yet, but change what will be billed, paid or demanded. */
+/**
+ * Returns the effects of events that post nothing yet, but change what will be billed, paid or demanded:
+ * - A supplier's credit note (an invoice with `credits`) favours all buyers.
+ * - A new date for a sale favours the members that have delivered too little.
+ * - The withdrawal of a share in an asset favours the other shareholders.
+ * - A new tariff favours the member that owns the asset.
+ */
 function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): MemberEffect[] {
   switch (type) {
     case 'InvoiceRecorded':
@@ -142,8 +153,8 @@ function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): Mem
     case 'RoundInvoiceRecorded':
       return data['credits'] ? listEffects((before as Round).baskets.keys()) : [];
     case 'SaleDateMoved': {
-      const short = new Set(findShortMembers(before as Sale));
-      return listEffects(participants(before as Sale), (id) => short.has(id));
+      const membersBehind = new Set(findShortMembers(before as Sale));
+      return listEffects(participants(before as Sale), (id) => membersBehind.has(id));
     }
     case 'ShareWithdrawn':
       return listEffects((before as Asset).shares.filter(Boolean).keys(), (id) => id !== data['enterpriseId']);

@@ -36,7 +36,10 @@ function isOfficer({ actor, now }: Command, state: State, known: Known): boolean
   return listOfficers(governance as AssociationLookups, now).includes(actor);
 }
 
-/** The gains of the firms that the actor ever acted for. In its own affairs, a consortium is not its officers' firm. */
+/**
+ * Lists the gains of the firms that the actor ever acted for. The consortium that the command is about, or whose book
+ * it is in, is left out: its officers are meant to work in its favour.
+ */
 function findOwnGains(effects: Effects, { actor, association }: Command, state: State, known: Known) {
   const consortiumId = state.enterpriseId ?? (known['owner']?.state as State | undefined)?.enterpriseId;
   const gains = [...effects].filter(([id, { isGain }]) => isGain && id !== consortiumId);
@@ -60,11 +63,11 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const decision = definition.decide(command, state, known);
     if (decision.refusal || !isOfficer(command, state, known)) return decision;
     const effects = tryOut(definition, command, state, known, decision);
-    // What officers do as their firm's delegates, any member may do.
+    // A gain does not count if the officer openly acts on behalf of that firm, as the delegate of any member could.
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
-    const largest = maxBy(gains, ([, { owed }]) => -(owed?.minor ?? 0));
-    if (!largest) return decision;
-    const [ownFirmId, effect] = largest;
+    const largestGain = maxBy(gains, ([, { owed }]) => -(owed?.minor ?? 0));
+    if (!largestGain) return decision;
+    const [ownFirmId, effect] = largestGain;
     const subjectId = findSubjectOfText(decision.events) ?? ownFirmId;
     return proposeOwnFirmChange(definition, command, state as object, {
       subjectId,
@@ -78,7 +81,7 @@ const draftId = '00000000-0000-4000-8000-000000000000' as CommandId;
 
 /** Refuses an officer who could otherwise approve, if the approval would single out their firm. */
 function partialityRefusal(approve: AnyCommandDefinition, step: Command, state: State, known: Known) {
-  // A form that is not filled in has no effect that could be tried.
+  // Rules are also run with incomplete input, to find out who may use a form. Such an approval can't be tried.
   const isComplete = (approve.input.required ?? []).every((field) => field in step.data);
   if (!isComplete || !isOfficer(step, state, known)) return undefined;
   // Any member's delegate may confirm what was recorded for it, such as the weight of a delivery.
@@ -92,17 +95,19 @@ function partialityRefusal(approve: AnyCommandDefinition, step: Command, state: 
   if (firstRefusal(approve.policies, approval, state, approvalLookups)) return undefined;
   const effects = tryOut(approve, approval, state, known, approve.decide(approval, state, approvalLookups));
 
-  // A cleared record singles a firm out even if the members share the gain.
-  const singledOut = isShared(effects) ? new Map([...effects].filter(([, effect]) => effect.clearsRecord)) : effects;
-  return findOwnGains(singledOut, approval, state, known).length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
+  // If the members share the gain, only those firms are singled out whose missed commitment would no longer count.
+  const singledOutEffects = isShared(effects)
+    ? new Map([...effects].filter(([, effect]) => effect.clearsRecord))
+    : effects;
+  return findOwnGains(singledOutEffects, approval, state, known).length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
 }
 
 const steps = new Map([ApproveOwnFirmChange, RejectOwnFirmChange].map((step) => [step.type, step]));
 const findCommand = (type = ''): AnyCommandDefinition | undefined => billingCommands.get(type) ?? steps.get(type);
 
 /**
- * Adds this rule to a command that can change members' bills. Whoever can't approve a proposal can't reject it either,
- * so that one stand-in can do both.
+ * Adds the own-firm rule to a command that can change members' bills. An officer who can't approve a proposal can't
+ * reject it either. If no officer can decide, the same person may therefore stand in for both steps.
  */
 export function withOwnFirmRule(definition: AnyCommandDefinition): AnyCommandDefinition {
   if (!findCommand(definition.type)) return definition;

@@ -1,5 +1,6 @@
-// Tries a decision without recording it: its events, the commands that follow from them in joint actions, and what all
-// these would post to accounts.
+// Simulates a decision in memory, to find out which members would gain by it. A trial folds the decision's events, and
+// decides the commands that processes would send because of them. It collects all events, and all postings to accounts.
+// If a trial needs a stream that is not loaded, it throws `LookupsMissing`. The caller loads it and tries again.
 import { omit } from 'es-toolkit';
 import {
   decide,
@@ -21,6 +22,7 @@ import type { Obligation } from '../../accounts/rules/obligation';
 import type { Consequence } from '../../framework/process-manager';
 import { kinds } from '../kinds';
 
+/** The states of the streams that a command has looked up, by their names. */
 export type Known = Record<string, StreamState>;
 
 /**
@@ -52,7 +54,7 @@ export const billingCommands = indexBy(
 
 const processes = kinds.flatMap(({ process = [] }) => process);
 
-/** What the command would look up if it were sent. @throws LookupsMissing */
+/** Returns the states of the streams that the command would look up if it were sent. @throws LookupsMissing */
 export const lookUpFor = (definition: AnyCommandDefinition, command: Command, state: unknown, known: Known): Known =>
   lookUpFurther(known, {
     ...definition.lookups?.(command),
@@ -74,9 +76,9 @@ export class Trial {
   constructor(private readonly known: Known) {}
 
   /** Folds the events of a command, and carries out what follows from them. @throws LookupsMissing */
-  add(command: Command, stream: StreamId, state: unknown, decided: readonly DomainEvent[]): this {
+  add(command: Command, stream: StreamId, state: unknown, decidedEvents: readonly DomainEvent[]): this {
     const aggregate = billingAggregates.get(parseStreamId(stream).category);
-    const events = decided.map((event, index) => asRecorded(event, index, command, stream));
+    const events = decidedEvents.map((event, index) => asRecorded(event, index, command, stream));
     this.states.set(stream, state);
     for (const event of events) {
       const before = this.states.get(stream);
@@ -106,27 +108,30 @@ export class Trial {
     this.add(command, stream, state, decide(definition, command, state, known).events);
   }
 
-  /** Streams that the trial has changed are looked up with these changes. */
+  /** Returns the lookups with the trial's state for each stream that the trial has changed. */
   private asTried(known: Known): Known {
-    const tried = { ...known };
+    const triedLookups = { ...known };
     for (const [name, lookup] of Object.entries(known))
-      tried[name] = { ...lookup, state: this.states.get(lookup.stream) ?? lookup.state };
-    return tried;
+      triedLookups[name] = { ...lookup, state: this.states.get(lookup.stream) ?? lookup.state };
+    return triedLookups;
   }
 }
 
-/** A bill that waits for its monthly invoice posts nothing yet, but it changes what the member will owe. */
+/**
+ * Removes `invoiceAt` from the bill for using an asset, so that the trial posts the bill at once. With that field, the
+ * bill would wait for the monthly invoice, and the trial would miss that it changes what the member owes.
+ */
 const asIfChargedAtOnce = (event: RecordedEvent): RecordedEvent =>
   event.type === 'UsageBilled' ? { ...event, data: omit(event.data, ['invoiceAt']) as RecordedEvent['data'] } : event;
 
 /** The ids in a trial only have to differ from each other, so they need no hash. */
 const triedId = (causeId: string, index: number): string => `${causeId}_${index}`;
 
-/** An event that is only folded and never stored. So its revision, salt and authority are empty values. */
+/** Gives a decided event the form of a stored one, so that it can be folded. Revision, salt and authority are empty. */
 function asRecorded(event: DomainEvent, index: number, command: Command, stream: StreamId): RecordedEvent {
   const { id: commandId, type, association, actor, now: recordedAt, occurredAt, correlationId, causationId } = command;
   const origin = { actor, command: type, commandId, correlationId, causationId };
   const metadata = { ...origin, authority: [], clock: 'controlled' as const, salt: '' };
-  const place = { eventId: triedId(commandId, index) as EventId, stream, association, revision: 0 };
-  return { occurredAt, ...event, ...place, recordedAt, metadata };
+  const position = { eventId: triedId(commandId, index) as EventId, stream, association, revision: 0 };
+  return { occurredAt, ...event, ...position, recordedAt, metadata };
 }

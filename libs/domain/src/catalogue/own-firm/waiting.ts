@@ -1,5 +1,6 @@
 // A command that favours its sender's firm waits as a proposed change. One pair of commands approves and rejects all
 // such changes. In their events, `said` is the input of the waiting command without its personal fields.
+// The personal fields are stored encrypted. Decisions can't decrypt, so the approval carries these fields in `opened`.
 import { isEqual, omit, pick } from 'es-toolkit';
 import {
   accept,
@@ -23,7 +24,11 @@ import { digestOfAccounts } from './accounts';
 import { tryOut } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 
-/** A change replaces one with the same input that its proposer entered before. */
+/**
+ * Records a command as a proposed change. If the same person proposed the same command with the same input before,
+ * that earlier change is rejected.
+ * @param effects further fields of the event, which tell the approver who would gain how much
+ */
 export function proposeOwnFirmChange(
   { mayBeRecordedLater }: AnyCommandDefinition,
   { id, actor, type: command, data, occurredAt }: Command,
@@ -31,11 +36,11 @@ export function proposeOwnFirmChange(
   effects: JsonObject,
 ): Decision {
   const said = omit(data, personalInput);
-  const replaced = Object.entries(changes).filter(
+  const replacedChanges = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(change.said, said),
   );
   const details = { ...pick(data, personalInput), ...effects, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
-  const rejections = replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } }));
+  const rejections = replacedChanges.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } }));
   return accept<DomainEvent>(...rejections, {
     type: 'ChangeProposed',
     data: { changeId: defineIdKind('change')(id), command, said, ...details },
@@ -57,21 +62,24 @@ function getDefinition(type: string): AnyCommandDefinition {
   return definition;
 }
 
-/** Finds the waiting change. Only changes of this kind have `withheld`: the placeholders for their personal fields. */
+/**
+ * Finds the waiting change that the input names. Changes that wait for other reasons are ignored. Only own-firm changes
+ * have `withheld`, which holds placeholders for their personal fields.
+ */
 function findChange({ changes }: HasChanges, { changeId, said }: StepInput) {
   const change = changes?.[changeId];
   return change?.withheld && isEqual(change.said, said) ? change : undefined;
 }
 
-/** The command as its proposer sent it. No decision can open its personal fields, so the approval brings them along. */
+/** Rebuilds the command as its proposer sent it. A personal field that the approval lacks keeps its placeholder. */
 function restoreProposedCommand(approval: Command<StepInput>, state: HasChanges, known: Known) {
   const change = findChange(state, approval.data);
   if (!change) throw new RangeError(`The change ${approval.data.changeId} does not wait.`);
   const { by: actor, command: type, said, withheld, happenedAt: occurredAt = approval.occurredAt } = change;
   const id = orThrow(change.id, 'the id of the proposed command');
   const definition = getDefinition(type);
-  const opened = pick(approval.data.opened ?? {}, Object.keys(withheld ?? {}));
-  const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...opened } };
+  const decryptedFields = pick(approval.data.opened ?? {}, Object.keys(withheld ?? {}));
+  const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...decryptedFields } };
   return { definition, command, change, lookups: lookUpFor(definition, command, state, known) };
 }
 
@@ -79,8 +87,8 @@ function restoreProposedCommand(approval: Command<StepInput>, state: HasChanges,
  * The approval must post the amounts that the proposal shows. Otherwise the sender or the approver could change them
  * afterwards, by changing what a bill is made from.
  */
-function amountsAreAsShown(approving: Command<StepInput>, state: HasChanges, known: Known) {
-  const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
+function amountsAreAsShown(approvalCommand: Command<StepInput>, state: HasChanges, known: Known) {
+  const { definition, command, change, lookups } = restoreProposedCommand(approvalCommand, state, known);
   if (!change.accountsDigest) return undefined;
   const effects = tryOut(definition, command, state, known, definition.decide(command, state, lookups));
   return digestOfAccounts(effects) === change.accountsDigest ? undefined : refusal('AMOUNTS_CHANGED');
@@ -92,7 +100,8 @@ const { approval } = commandsIn<HasChanges, DomainEvent, AssociationLookups, Ste
   stream: (command) => getDefinition(command.data.command).stream(withProposedInput(command)),
   lookups: (command) => withAssociation(withProposedInput(command)),
   allowed: [
-    // This refusal lets a member's delegate stand in where there is no other officer.
+    // The proposer is refused for having an interest. That code lets a member's delegate stand in as the second
+    // person, if there is no other officer.
     ({ actor, data }, state) => (findChange(state, data)?.by === actor ? refusal('OWN_MATTER') : undefined),
     (command, state, known) => firstRefusal(mayKeepBooks, withProposedInput(command), state, known),
   ],
@@ -109,21 +118,25 @@ export const [ApproveOwnFirmChange, RejectOwnFirmChange]: readonly [AnyCommandDe
       description: 'Another person approves what favours the firm of the officer who entered it. It takes effect.',
       fields: { opened: optional(changeFields.said, 'The personal fields of the input.') },
       rules: [
-        // The change must still be possible. Time alone does not make it impossible.
-        (approving, state, known) => {
-          const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
+        // The proposed command must pass its rules in the present state. It is checked with its original time, so that
+        // a deadline that passed during the wait does not refuse it.
+        (approvalCommand, state, known) => {
+          const { definition, command, change, lookups } = restoreProposedCommand(approvalCommand, state, known);
           const asProposed = { ...command, now: change.at, occurredAt: change.happenedAt ?? change.at };
           return firstRefusal(definition.policies, asProposed, state, lookups);
         },
         amountsAreAsShown,
       ],
-      decide(approving, state, known) {
-        const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
+      decide(approvalCommand, state, known) {
+        const { definition, command, change, lookups } = restoreProposedCommand(approvalCommand, state, known);
         const decision = definition.decide(command, state, lookups);
         if (decision.refusal) return { events: [], refusal: decision.refusal };
         const time = ifSet({ occurredAt: change.happenedAt });
         const events = decision.events.map(({ type, data }) => ({ type, data, ...time }));
-        return { ...decision, events: [{ type: 'ChangeApproved', data: toEventData(approving.data) }, ...events] };
+        return {
+          ...decision,
+          events: [{ type: 'ChangeApproved', data: toEventData(approvalCommand.data) }, ...events],
+        };
       },
     },
     reject: {
