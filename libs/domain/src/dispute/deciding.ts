@@ -1,4 +1,6 @@
 // How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
+// An outcome can set a new amount for the disputed item, or excuse a broken commitment. A dispute's `of` has the ids
+// of the dispute, the member, the joint action and the disputed item.
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -73,24 +75,25 @@ const isNotErased: DisputeRule<unknown, MemberLookups> = (_dispute, _command, { 
   enterprise.state.status === 'ERASED' ? refusal('ENTERPRISE_ERASED') : undefined;
 
 /** A proposal can't be replaced while it waits, so that a person who agrees to it agrees to what they read. */
-const noOutcomeWaits: DisputeRule = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
+const noOutcomeWaits: DisputeRule = ({ proposed: proposedOutcome }) =>
+  proposedOutcome ? refusal('OUTCOME_WAITS') : undefined;
 
 /** An outcome may change only a disputed amount, and must not raise what the disputing side owes. */
 const isPossibleAmount: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups> = (
-  { amount: disputed, side, of: disputeIds },
+  { amount: disputedAmount, side, of: disputeIds },
   { data: { amount } },
   { action },
 ) => {
   if (!amount) return undefined;
-  if (!disputed) return refusal('NO_AMOUNT_HERE');
-  // The final payment of a sale deducts the advances that the sale recorded. It would not deduct what a dispute added,
-  // so the member would get that twice.
+  if (!disputedAmount) return refusal('NO_AMOUNT_HERE');
+  // A sale's payments are advances until its proceeds are finally shared. The final payment deducts only the advances
+  // that the sale recorded. If a dispute raised an advance, the member would get the increase twice.
   if (disputeIds.action.kind === 'jointSale' && !action.state.shared?.isFinal) return refusal('STILL_AN_ADVANCE');
-  const most = { ...disputed, minor: Math.abs(disputed.minor) };
+  const most = { ...disputedAmount, minor: Math.abs(disputedAmount.minor) };
   // An amount below zero is owed to the member. It can rise only if the member disputes it.
-  const isCapped = disputed.minor > 0 || side === 'ASSOCIATION';
+  const isCapped = disputedAmount.minor > 0 || side === 'ASSOCIATION';
   return (
-    moneyRefusal(disputed, amount, 'amount') ??
+    moneyRefusal(disputedAmount, amount, 'amount') ??
     (isCapped && amount.minor > most.minor ? refusal('ABOVE_DISPUTED', { most }) : undefined)
   );
 };
@@ -100,15 +103,18 @@ const withAccount = (command: Pick<Command<Matter>, 'association' | 'data'>) => 
   account: accountStream(command.association, command.data.enterpriseId, bookOfCommand(command.data)),
 });
 
-/** An amount that is decided while its bill is voided, or has become other bills, would have a wrong effect. */
+/** Refuses a new amount if the disputed bill is voided, or was issued again in parts or with another amount. */
 function changedBillRefusal(dispute: Dispute, { account: { state } }: AccountLookups) {
   const { of: disputeIds, amount, outcomeId: decisionId } = dispute;
   if (!amount || state.status !== 'OPEN') return undefined;
-  const disputed = { lineId: disputeIds.lineId, minor: Math.abs(amount.minor), decisionId };
-  return canDecideAmount(state, disputed) ? undefined : refusal('BILL_VOIDED');
+  const disputedItem = { lineId: disputeIds.lineId, minor: Math.abs(amount.minor), decisionId };
+  return canDecideAmount(state, disputedItem) ? undefined : refusal('BILL_VOIDED');
 }
 
-/** An amount can be proposed while the bill is voided. If the bill was entered again, it must fit the dispute. */
+/**
+ * If the disputed bill was voided and entered again, an amount can be proposed only if the new bill fits the dispute.
+ * While there is no valid bill, an amount can be proposed, but not approved.
+ */
 const fitsNewBill: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups & AccountLookups> = (
   dispute,
   { data },
@@ -145,6 +151,7 @@ export const ProposeDisputeOutcome = disputeCommand({
 const billIsUnchanged: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, known) =>
   dispute.proposed?.amount && changedBillRefusal(dispute, known);
 
+/** Whether the outcome with this id lowered the disputed item, and that reduction still applies. */
 const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
   outcomeId !== undefined && state.status === 'OPEN' && reductionsOfDecision(state.items, outcomeId).length > 0;
 
@@ -154,18 +161,22 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
   allowed: [requiresRole('MEDIATOR', 'COMMISSION')],
   allowedWhenClosed: true,
   rules: [isSameDispute, hasNoPart],
-  findProposal: ({ proposed }, { outcomeId }) =>
-    proposed?.outcomeId === outcomeId ? proposed : noSuch('proposal', 'outcomeId'),
+  findProposal: ({ proposed: proposedOutcome }, { outcomeId }) =>
+    proposedOutcome?.outcomeId === outcomeId ? proposedOutcome : noSuch('proposal', 'outcomeId'),
   approve: {
     type: 'ApproveDisputeOutcome',
     description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
     lookups: withAccount,
     rules: [isNotErased, billIsUnchanged],
-    decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association, account }) => {
-      const outcome = omit(orThrow(proposed, 'the proposed outcome'), ['by']);
+    decide: (
+      { now },
+      { of: disputeIds, proposed: proposedOutcome, outcomeId: earlierOutcomeId },
+      { association, account },
+    ) => {
+      const outcome = omit(orThrow(proposedOutcome, 'the proposed outcome'), ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-      const liftsReduction = isReductionInForce(account, replaces) || undefined;
-      const data = { ...disputeIds, ...outcome, ...ifSet({ replaces, liftsReduction }), dueAt };
+      const liftsReduction = isReductionInForce(account, earlierOutcomeId) || undefined;
+      const data = { ...disputeIds, ...outcome, ...ifSet({ replaces: earlierOutcomeId, liftsReduction }), dueAt };
       return accept({ type: 'DisputeDecided', data });
     },
   },

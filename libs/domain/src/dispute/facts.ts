@@ -2,7 +2,10 @@ import { noFacts, type FactTable } from '../framework/fact-table';
 import type { DisputeEvent, RecordedDisputeEvent } from './events';
 import type { DisputeState } from './state';
 
-/** What is excused counts neither for nor against the member. What is only disputed still counts. */
+/**
+ * Translates the events of a dispute into facts for the member's reliability. An obligation that is excused counts
+ * neither for nor against the member. An obligation that is only disputed still counts.
+ */
 export const disputeFacts: FactTable<DisputeState, DisputeEvent> = {
   // The association only disputes what it owes itself. That is no obligation of the member.
   DisputeOpened: (_before, { data }) =>

@@ -1,4 +1,6 @@
-// How a dispute begins, and what both sides can add to it.
+// How a dispute begins, and what both sides can add to it. The sides are a member and the association.
+// The disputed thing is called a "line": an item on the member's account, a booking, a run, or a promise in a sale.
+// Each rule returns a refusal, or undefined if the command may go on.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -54,13 +56,13 @@ const evidence = optional(
 const { action } = DisputeOpened.schema.properties;
 
 /** What the log contains about the disputed item. The API looks it up and adds it to the command. */
-const foundLine = objectSchema({
+const foundLineSchema = objectSchema({
   action: described(action, 'The joint action that it belongs to.'),
   dueAt: described(instantSchema, 'The deadline of the commitment, before any days of grace.'),
   handledBy: described(listSchema(personIdSchema, 20), 'The officer who entered it.'),
 });
 
-const opening = objectSchema({
+const openingSchema = objectSchema({
   enterpriseId: described(enterpriseIdSchema, 'The member whose account, booking, run or promise is disputed.'),
   lineId: described(
     idSchema,
@@ -70,26 +72,28 @@ const opening = objectSchema({
   reason: described(disputeReasonSchema, 'The kind of objection, chosen from a fixed list.'),
   statement,
   evidence,
-  line: optional(foundLine, 'What the log has about it.'),
+  line: optional(foundLineSchema, 'What the log has about it.'),
 });
-type Opening = Static<typeof opening>;
+type Opening = Static<typeof openingSchema>;
 type Lookups = MemberLookups & AccountLookups;
 type Rule = Policy<Opening, DisputeState, Lookups>;
 
-const scopes = Object.keys(mandateScopeSchema.words) as MandateScope[];
+const mandateScopes = Object.keys(mandateScopeSchema.words) as MandateScope[];
 
 /** A mandate of any scope is enough: a person who may book for a member may also dispute its bookings. */
 const speaksForMember: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) => {
-  const refusals = scopes.map((scope) => requiresMandate(scope)(...policyArguments));
+  const refusals = mandateScopes.map((scope) => requiresMandate(scope)(...policyArguments));
   return refusals.includes(undefined) ? undefined : refusals[0];
 };
 
 const speaksFor = (side: Dispute['side'] = 'MEMBER'): Policy<OnBehalf, unknown, MemberLookups> =>
   side === 'MEMBER' ? speaksForMember : requiresRole('COORDINATOR', 'TREASURER');
 
-/** A policy returns a refusal, so `&&` refuses only people whom both sides refuse. */
-const speaksForEitherSide: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) =>
-  speaksForMember(...policyArguments) && speaksFor('ASSOCIATION')(...policyArguments);
+const speaksForEitherSide: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) => {
+  const refusalForMember = speaksForMember(...policyArguments);
+  if (!refusalForMember) return undefined;
+  return speaksFor('ASSOCIATION')(...policyArguments);
+};
 
 /** The disputed item of the account; undefined if there is none, or if all of it was reversed. */
 const findDisputedItem = ({ account }: Lookups, id: string) => {
@@ -98,8 +102,8 @@ const findDisputedItem = ({ account }: Lookups, id: string) => {
 };
 
 /**
- * The association can only dispute what it owes, which is below zero on the member's account. It can correct by itself
- * what it is owed.
+ * The API must have found the line. The association can only dispute an amount that it owes, which is below zero on
+ * the member's account. It needs no dispute to correct an amount that it is owed.
  */
 const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
   const maySideDispute = side !== 'ASSOCIATION' || (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
@@ -112,6 +116,7 @@ const isRecent: Rule = ({ data: { line }, now }) => {
 };
 
 const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
+  // A bill that was issued again is on hold while a dispute about the earlier bill is open.
   const isHeld = state.status === 'OPEN' && isOnHold(state.items, findItem(state, data.lineId));
   if (status === 'OPEN' || (isHeld && status === 'ABSENT')) return refusal('DISPUTED_ALREADY');
   return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
@@ -132,7 +137,7 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
     ...withEnterprise({ association, data }),
     account: accountStream(association, data.enterpriseId, bookOf(data.line?.action.id ?? '')),
   }),
-  input: opening,
+  input: openingSchema,
   policies: [
     (command, state, known) => speaksFor(command.data.side)(command, state, known),
     lineExists,

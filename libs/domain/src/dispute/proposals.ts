@@ -9,7 +9,7 @@ function outcomeCode({ amount, excused }: FieldValues<typeof outcomeFields>) {
   return amount ? 'CORRECTED' : 'STANDS';
 }
 
-/** What a second person decides on in a dispute. */
+/** Declares a mediator's outcome as a proposal for a second person: the event that opens it, and those that end it. */
 export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {
   opened: {
     // There is one proposal for each dispute, and a later one replaces it.
@@ -25,6 +25,7 @@ export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {
       data: { disputeId, enterpriseId, action, outcomeId },
     }),
   },
+  // The approver sees the code of the outcome in place of `excused`, and the disputed amount beside a new amount.
   changes: {
     DisputeOutcomeProposed: {
       leftOut: ['excused'],

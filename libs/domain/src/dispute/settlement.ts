@@ -23,7 +23,7 @@ export const disputeSettlementProcess = defineProcessManager<DisputeEvent | Acco
 type DisputedItem = RecordedDisputeEvent<'DisputeLapsed'>['data'];
 type Outcome = RecordedDisputeEvent<'DisputeDecided'>['data'];
 
-/** With `disputeId`, this puts the item on hold. Without it, it releases the item, which may get a new due date. */
+/** Builds the command that puts the item on hold (with `disputeId`) or releases it, perhaps with a new `dueAt`. */
 const markItem = (
   { enterpriseId, lineId: itemId, action }: DisputedItem,
   change?: { readonly disputeId: string } | { readonly dueAt: Instant },
@@ -40,10 +40,13 @@ const reduceItem = ({ enterpriseId, action, lineId, outcomeId, amount: stillOwed
     ? postCancellation(memberParty(enterpriseId), { itemId: outcomeId, action, undoes: lineId, leaves: stillOwed })
     : [];
 
-/** The costs that members share are fixed, so the association bears what one of them no longer owes. */
+/**
+ * Books a loss if a dispute lowered a member's part of a shared cost. The total cost and the parts of the other members
+ * stay the same, so the association bears the difference.
+ */
 function bookLossOfSharedCost(posting: Posting): Reaction[] {
   const { itemId, action, against, amount } = posting;
-  // All other kinds of item say what they are posted `against`.
+  // A part of a shared cost is the only kind of item that names no opposite ledger account in `against`.
   const isSharedCost = against === undefined;
   if (!isChangeByDispute(posting) || !action || !isSharedCost) return [];
   const loss = negateMoney(amount);

@@ -19,7 +19,9 @@ export interface Dispute {
   readonly endsAt: Instant;
   /** Everybody who recorded the disputed line or made a statement. They can't decide the dispute. */
   readonly parties: Set<PersonId>;
+  /** The number of statements, including the one that opened the dispute. */
   readonly statements: number;
+  /** The outcome that a mediator proposed, while it waits for a second person. */
   readonly proposed?: (Pick<Proposed, 'outcomeId' | 'amount' | 'excused'> & { readonly by: PersonId }) | undefined;
   /** The outcome in effect. */
   readonly outcomeId?: string;

@@ -22,7 +22,8 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveFund,
   commands: [
-    // The list fixes the order of the released commands in the API's `viewerActions`. All others follow them.
+    // This collects all commands that the modules export. The named ones come first and in this order, because
+    // programs may rely on the order of the API's `viewerActions`.
     ...collectCommands(
       { ...calledPledges, ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges },
       [
@@ -50,11 +51,12 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
     ]),
   ],
   deadlines,
-  /** `now` can be later than the deadline. The time to pay begins now, when members are asked to pay. */
+  /** Closes the funding. `now` can be later than the deadline, and the members' time to pay counts from `now`. */
   passDeadline: (state: FundingState, _deadline: Deadline, now: Instant) =>
     closingEvents(requireExisting(state), 'DEADLINE', now),
 };
 
+/** Returns the deadline of the latest funding while it is open. A funding gets its `outcome` when it closes. */
 function deadlines(state: FundingState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   const { fundingId, outcome, closesAt } = currentFunding(state);

@@ -1,5 +1,6 @@
 // Corrects pledges after the call, which is when a funding closes and members are asked to pay. A pledge can have the
 // wrong amount, be entered for the wrong member, or have been left out.
+// A `fund` has all fundings of one joint action. A funding has an `outcome` once it has closed.
 import { Type } from '@sinclair/typebox';
 import {
   accept,
@@ -27,17 +28,19 @@ import type { Funding, FundingHistory } from './state';
 export interface CorrectedPledge {
   readonly enterpriseId: EnterpriseId;
   readonly amount: Money;
+  /** The id of the wrong pledge. */
   readonly corrects?: string;
+  /** Set if the member only gave money to a campaign, and did not take part in it. */
   readonly onlyPaid?: boolean;
 }
 
 interface FoundPledge {
   readonly funding: Funding;
-  /** The other member whose pledge is corrected. */
+  /** The member for which the pledge was entered by mistake, if there is one. */
   readonly inPlaceOf?: EnterpriseId;
 }
 
-/** The funding with the pledge that is corrected, or the latest if none is named. */
+/** Finds the funding that has the wrong pledge. If the input names no pledge, this returns the latest funding. */
 export function findCorrected(
   fund: FundingHistory,
   { enterpriseId, corrects }: CorrectedPledge,
@@ -80,11 +83,14 @@ const canGetPledge: FundRule<CorrectedPledge, MemberLookups> = (fund, command, k
 /** `wrongMember` is looked up only if the pledge was entered for another member. */
 type Lookups = MemberLookups & { readonly wrongMember?: StreamState<EnterpriseState> };
 
-/** The member that is released gains, so nobody who acted for it may enter or confirm this. */
+/** Refuses an actor who ever acted for the wrong member, since the correction frees that member from its pledge. */
 const releasesNoOwnFirm: FundRule<CorrectedPledge, Lookups> = (_fund, { actor }, { wrongMember }) =>
   wrongMember && everMandated(wrongMember.state, actor) ? refusal('OWN_MATTER') : undefined;
 
-/** `data` is the command's input. Or it is the input of a confirmation, whose `wordId` names the recorded command. */
+/**
+ * Finds the member for which the pledge was entered by mistake. `data` is the input of the correction or of its
+ * confirmation. A confirmation names the waiting correction by `wordId`, and `said` is that correction's input.
+ */
 function findWrongMember(fund: FundingHistory, data: JsonObject = {}): EnterpriseId | undefined {
   const input = fund.words.get(data['wordId'] as string)?.said ?? data;
   return findCorrected(fund, input as unknown as CorrectedPledge)?.inPlaceOf;
@@ -108,8 +114,11 @@ export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>(
     'A coordinator corrects or adds a pledge after the funding has closed, with a signed paper as evidence. All contributions are calculated again, within the pledges. If the target is no longer reached, no other member owes more than before. It takes two people.',
   fields,
   mandate: 'PLEDGE',
+  // The correction waits until a second person confirms it.
   binds: true,
+  // A coordinator who never acted for the member records it. The member's own delegate can't.
   witnesses: ['COORDINATOR'],
+  // It replaces the member's earlier papers that still wait for confirmation.
   replacesUnconfirmed: true,
   lookupsOf: (fund, association, data) => {
     const wrongId = findWrongMember(fund, data);

@@ -1,5 +1,6 @@
 // Returns the money of a funding, because its plan was given up or because the joint action is over. The givers are
 // the members who pledged and the grantors. Each gets back what it gave, less its part of what was spent or lost.
+// A funding has an `outcome` once it has closed, and `isRaised` if it ever reached its target.
 import {
   accept,
   daysAfter,
@@ -39,8 +40,9 @@ export const namedFunding = (fund: FundingHistory, { fundingId }: NamesFunding):
   fundingId === undefined ? currentFunding(fund) : fund.fundings.get(fundingId);
 
 /**
- * Money that was raised for a consortium is its members' capital, which they get back only when they leave. What was
- * raised for a campaign is returned when the campaign ends.
+ * The funding must exist and must not have failed. Two kinds of funding can't be cancelled once their money is raised.
+ * A consortium's money is its members' capital, which they get back only when they leave. A campaign's money is
+ * returned when the campaign ends.
  */
 const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
   const funding = namedFunding(fund, data);
@@ -60,13 +62,13 @@ type PoolLookups = AssociationLookups & {
 /** Money that paid for an asset can't go back while the asset is shared. Its value is a loss once it is retired. */
 const isNotInAsset: FundRule<NamesFunding, PoolLookups> = (fund, { data }, { asset: { state } }) => {
   const funding = namedFunding(fund, data);
-  const isHeld = funding?.outcome === 'REACHED' && state.status === 'SHARED';
-  return isHeld && paidForAsset(fund, funding, state) ? refusal('MONEY_IN_ASSET') : undefined;
+  const holdsMoneyOfSharedAsset = funding?.outcome === 'REACHED' && state.status === 'SHARED';
+  return holdsMoneyOfSharedAsset && paidForAsset(fund, funding, state) ? refusal('MONEY_IN_ASSET') : undefined;
 };
 
 /**
- * The money that was spent or written off and that nobody has borne yet, according to the accounts. Two people were
- * needed for each of these entries. Those who gave for an asset's upkeep do not bear its loss in value.
+ * Calculates from the accounts the money that was spent or written off, and that nobody has borne yet. The givers of a
+ * funding for an asset's upkeep bear at most the costs since that funding opened, and not the asset's loss in value.
  */
 function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: PoolLookups): Money {
   if (!funding.isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
@@ -80,15 +82,19 @@ function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: P
 
 type Ending = Omit<RecordedFundingEvent<'FundingCancelled'>['data'], 'action' | 'fundingId'>;
 
-/** If a funding is cancelled again, each party's part of the loss is calculated again and corrected. */
+/**
+ * Builds `FundingCancelled`, and an event for each giver whose debt changes. If the funding was cancelled before, these
+ * events correct each giver's part of the loss.
+ * @param lossByGiver each giver's part of the loss, by the id of its pledge or grant
+ */
 function endingEvents(
   { id, now }: Pick<Command, 'id' | 'now'>,
   fund: FundingHistory,
   funding: Funding,
   ending: Ending,
-  borne: ReadonlyMap<string, Money>,
+  lossByGiver: ReadonlyMap<string, Money>,
 ) {
-  const terms = { borne, returnId: newId('return', id), dueAt: daysAfter(now, funding.paymentDueDays) };
+  const terms = { borne: lossByGiver, returnId: newId('return', id), dueAt: daysAfter(now, funding.paymentDueDays) };
   const event: FundingEvent = { type: 'FundingCancelled', data: { ...ending, ...fundingIds(fund, funding) } };
   return [event, ...returnEvents(fund, funding, terms)];
 }
@@ -117,13 +123,15 @@ export const CancelFunding = needsSecondPerson(
     decide: (command, fund, known: PoolLookups) => {
       const { reason, ...data } = command.data;
       const funding = orThrow(namedFunding(fund, data), 'the funding to cancel');
-      const lost = unsharedLoss(fund, funding, known);
+      const lostAmount = unsharedLoss(fund, funding, known);
       return accept<FundingEvent | PaperEvent>(
-        ...endingEvents(command, fund, funding, { lost, reason }, shareLoss([funding], lost)),
+        ...endingEvents(command, fund, funding, { lost: lostAmount, reason }, shareLoss([funding], lostAmount)),
+        // If the funding was still open, pledges from signed papers that nobody has confirmed are rejected.
         ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
       );
     },
   }),
+  // A second person is needed only if the funding reached its target.
   (fund, { data }) => fund.status !== 'ABSENT' && namedFunding(fund, data)?.isRaised,
 );
 
@@ -138,11 +146,11 @@ export const ReturnUnspent = fundingCommand({
   decide: (command, fund) => {
     const funding = getOrThrow(fund.fundings, command.data.fundingId);
     // The givers of all fundings bear what was spent. The event has the part of this funding's givers.
-    const borne = shareLoss([...fund.fundings.values()], command.data.spent, { isSpent: true });
-    const pledges = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
-    const parts = [...funding.grants.keys(), ...pledges].flatMap((id) => borne.get(id) ?? []);
-    const lost = sumMoney(parts, fund.currency);
-    return accept(...endingEvents(command, fund, funding, { lost, isSpent: true }, borne));
+    const lossByGiver = shareLoss([...fund.fundings.values()], command.data.spent, { isSpent: true });
+    const pledgeIds = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
+    const parts = [...funding.grants.keys(), ...pledgeIds].flatMap((id) => lossByGiver.get(id) ?? []);
+    const lostAmount = sumMoney(parts, fund.currency);
+    return accept(...endingEvents(command, fund, funding, { lost: lostAmount, isSpent: true }, lossByGiver));
   },
 });
 

@@ -1,4 +1,6 @@
-// The events by which a funding closes, and by which its money goes back.
+// The events by which a funding closes, and by which its money goes back. The "givers" of a funding are the members
+// who pledged and the grantors. `history.words` has the pledges and withdrawals that were recorded from signed papers,
+// and that still wait for a second person to confirm them.
 import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
 import { isWithdrawal, toConfirmedConsent, rejectLapsedPapers, type PaperEvent } from '../authority';
 import type { UnconfirmedCommand } from '../authority/unconfirmed-commands';
@@ -22,7 +24,7 @@ export function closingEvents(
   by: 'COORDINATOR' | 'DEADLINE',
   at: Instant,
 ): (FundingEvent | PaperEvent)[] {
-  // A withdrawal can still wait from an earlier funding.
+  // A waiting withdrawal may belong to an earlier funding, so the member must have a pledge in the latest one.
   const withdrawsOpenPledge = (paper: UnconfirmedCommand) =>
     isWithdrawal(paper) && currentFunding(history).contributions.has(paper.enterpriseId);
   const withdrawals = [...history.words.filter(withdrawsOpenPledge).values()];
@@ -68,23 +70,23 @@ const withoutContributions = (funding: Funding, members: readonly ByEnterprise[]
 interface ReturnTerms {
   /** What each giver bears, by the ids of pledges and grants; absent if nobody bears anything. */
   readonly borne?: ReadonlyMap<string, Money>;
-  /** The ids of the new items on accounts are derived from it, so each command has its own. */
+  /** The ids of the new items on accounts are derived from this id, so it must differ for each command. */
   readonly returnId: string;
   readonly dueAt: Instant;
 }
 
-/** Builds an event for each giver whose debt changes: from now on, it owes only the part that it bears. */
+/** Builds an event for each giver whose debt changes: from now on, it owes only its part of what was spent or lost. */
 export function returnEvents(
   history: FundingHistory,
   funding: Funding,
-  { borne: parts, returnId, dueAt }: ReturnTerms,
+  { borne: lossByGiver, returnId, dueAt }: ReturnTerms,
 ): FundingEvent[] {
   const changeOfDebt = (id: string, owedBefore: Money | undefined) => {
-    const borne = parts?.get(id) ?? money(0, history.currency);
+    const borne = lossByGiver?.get(id) ?? money(0, history.currency);
     if (!owedBefore || owedBefore.minor === borne.minor) return undefined;
     return { itemId: partId('return', returnId, id), borne, difference: subtractMoney(borne, owedBefore), dueAt };
   };
-  const grants = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
+  const grantEvents = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
     // A grant that is never repaid stays owed in full, unless the target was missed.
     const change = goesBack === 'NEVER' && funding.isRaised ? undefined : changeOfDebt(grantId, owed);
     const data = { ...fundingIds(history, funding), grantId, ...ifSet({ party }) };
@@ -95,5 +97,5 @@ export function returnEvents(
     const data = { ...fundingIds(history, funding), pledgeId, enterpriseId };
     return change ? [{ type: 'ContributionReturned', data: { ...data, ...change } }] : [];
   });
-  return [...grants, ...contributions];
+  return [...grantEvents, ...contributions];
 }

@@ -1,4 +1,5 @@
-// Corrects the target or a grant.
+// The commands that correct the target of a funding, or one of its grants. If the funding has closed (it then has an
+// `outcome`), the members' contributions are calculated again. A `fund` has all fundings of one joint action.
 import { accept, daysAfter, described, ifSet, newId, optional, subtractMoney } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, coordinatorsOnly, needsSecondPerson } from '../authority';
 import { noSuch } from '../framework/refusals';
@@ -12,13 +13,14 @@ import { refusal } from './refusals';
 import { currentFunding, fundingIds, withGranted } from './rules';
 import { timeToWithdraw, type Funding } from './state';
 
+/** Officers can't correct a target that a consortium set by a motion. */
 const isNotSetByMotion: FundRule = ({ action }) =>
   isFundedByMotion(action.id) ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 
 const targetCanChange: FundRule = (fund) => {
   const funding = currentFunding(fund);
-  const refused = finalRefusal(fund, funding);
-  if (refused) return refused;
+  const closedRefusal = finalRefusal(fund, funding);
+  if (closedRefusal) return closedRefusal;
   return funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined;
 };
 
@@ -50,12 +52,14 @@ export const CorrectFundingTarget = needsSecondPerson(
       return accept(...events, ...recalculationEvents(command, fund, { ...funding, target }));
     },
   }),
+  // A second person is needed once the funding has closed or a member has pledged.
   (fund) => fund.status !== 'ABSENT' && isClosedOrHasPledges(currentFunding(fund)),
 );
 
 const grantCanChange: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
   const foundGrant = findGrant(fund, data.grantId);
   if (!foundGrant) return noSuch('grant', 'grantId');
+  // `bridge` is the party that advances the grant until the grantor pays.
   const { bridge, settled } = foundGrant.grant;
   const isStillAdvanced = bridge !== undefined && !settled;
   return finalRefusal(fund, foundGrant.funding) ?? (isStillAdvanced ? refusal('GRANT_ADVANCED') : undefined);
@@ -81,17 +85,24 @@ export const CorrectGrant = needsSecondPerson(
       const { goesBack = grant.goesBack } = command.data;
       const dueAt = daysAfter(funding.outcome ? command.now : funding.closesAt, funding.paymentDueDays);
       // Once the money has gone back, a grantor owes its part of the loss, unless the grant is never repaid.
-      const owed = hasGoneBack(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
-      const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owed, grant.owed), dueAt };
-      const corrected = { grantId, was: grant.amount, amount, goesBack, ...ifSet({ party: grant.party, grantor }) };
+      const owedAmount = hasGoneBack(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
+      const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owedAmount, grant.owed), dueAt };
+      const correctionFields = {
+        grantId,
+        was: grant.amount,
+        amount,
+        goesBack,
+        ...ifSet({ party: grant.party, grantor }),
+      };
       return accept<FundingEvent>(
         {
           type: 'GrantCorrected',
-          data: { ...fundingIds(fund, funding), ...corrected, ...posting, ...returnMark(funding) },
+          data: { ...fundingIds(fund, funding), ...correctionFields, ...posting, ...returnMark(funding) },
         },
-        ...recalculationEvents(command, fund, withGranted(funding, grantId, { amount, goesBack, owed })),
+        ...recalculationEvents(command, fund, withGranted(funding, grantId, { amount, goesBack, owed: owedAmount })),
       );
     },
   }),
+  // A second person is needed once the grant's funding has closed.
   (fund, { data }) => fund.status !== 'ABSENT' && getGrant(fund, data.grantId).funding.outcome,
 );

@@ -1,4 +1,5 @@
 // The events of fundings. A funding collects members' pledges and grants from outside until a target is reached.
+// The pledges are then "called": each member is asked to pay its part of the target.
 import { Type } from '@sinclair/typebox';
 import {
   defineEvent,
@@ -194,9 +195,9 @@ export const ContributionReturned = defineEvent(
   { ...ofMember, ...returnFields },
 );
 
-const corrected = { was: described(amountSchema, 'The wrong amount.'), amount: amountSchema };
+const correctionFields = { was: described(amountSchema, 'The wrong amount.'), amount: amountSchema };
 
-const posting = {
+const postingFields = {
   itemId: described(idSchema, 'The item on its account.'),
   difference: described(moneySchema, 'The change of what it owes. If negative, it owes less.'),
   dueAt: instantSchema,
@@ -211,7 +212,7 @@ export const FundingDeadlineMoved = defineEvent(
 export const FundingTargetCorrected = defineEvent(
   'FundingTargetCorrected',
   'The target of a funding was corrected. After the call, a ContributionRecalculated follows for each member whose contribution changes.',
-  { ...ofFunding, ...corrected, isAfterReturn },
+  { ...ofFunding, ...correctionFields, isAfterReturn },
 );
 
 export const PledgeCorrected = defineEvent(
@@ -219,7 +220,7 @@ export const PledgeCorrected = defineEvent(
   'Two people corrected, added or withdrew a pledge after the funding had closed. Zero stands for no pledge. A ContributionRecalculated follows for each member whose part changes.',
   {
     ...ofMember,
-    ...corrected,
+    ...correctionFields,
     inPlaceOf: optional(enterpriseIdSchema, 'The member for which the pledge was entered by mistake. It has none now.'),
     tookPart: optional(
       Type.Boolean(),
@@ -236,11 +237,11 @@ export const GrantCorrected = defineEvent(
   {
     ...ofFunding,
     grantId: idSchema,
-    ...corrected,
+    ...correctionFields,
     grantor: optional(personal(nameSchema, 'fundingId')),
     goesBack: grantReturn,
     party: optional(partySchema),
-    ...posting,
+    ...postingFields,
     isAfterReturn,
   },
 );
@@ -251,7 +252,7 @@ export const ContributionRecalculated = defineEvent(
   {
     ...ofMember,
     amount: described(amountSchema, 'Its contribution now.'),
-    ...posting,
+    ...postingFields,
     undoes: optional(idSchema, 'The charge that a reduction is taken off.'),
   },
 );

@@ -1,5 +1,7 @@
 // The facts that fundings give the indicators. A pledge commits a member to an amount, and each later event about that
-// money replaces the commitment. A `tie` says that several members raised money together.
+// money replaces the commitment. A contribution's `boundBy` is the id of the event that made the present commitment.
+// The facts are: `responded` (a member joined), `committed` and `exposure` (the amount that a member has committed
+// itself to pay), and `tie` (several members raised money together).
 import { xor } from 'es-toolkit';
 import { money, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -13,10 +15,10 @@ import { withCorrectedPledge, type Funding, type FundingState } from './state';
 export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   ContributionPledged: (before, { data, eventId }) => {
     const { enterpriseId, amount } = data;
-    const earlier = getFunding(before, data).contributions.get(enterpriseId)?.boundBy;
+    const earlierEventId = getFunding(before, data).contributions.get(enterpriseId)?.boundBy;
     const responded = { fact: 'responded', enterprise: enterpriseId, response: 'JOINED' } as const;
-    const responseFacts = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
-    return [...responseFacts, ...commitmentFacts(data, enterpriseId, amount, eventId, earlier)];
+    const responseFacts = earlierEventId === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
+    return [...responseFacts, ...commitmentFacts(data, enterpriseId, amount, eventId, earlierEventId)];
   },
   PledgeWithdrawn: endedPledgeFacts,
   PledgeLapsed: endedPledgeFacts,
@@ -32,7 +34,7 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
       ...(isActingTogether ? [tie] : []),
     ];
   },
-  /** Changes to amounts that were already called follow from the events that return money. */
+  /** Cancelling an open funding ends all commitments. For a closed funding, `ContributionReturned` changes them. */
   FundingCancelled: (before, { data, eventId }) => {
     const funding = getFunding(before, data);
     return funding.outcome ? [] : newCommitmentFacts(data, funding, new Map(), eventId);
@@ -41,12 +43,12 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
     return commitmentFacts(data, data.enterpriseId, data.borne, eventId, boundBy);
   },
-  /** A member that had no pledge joins. The events that follow commit it. */
+  /** A member that had no pledge gets a commitment of zero, which `ContributionRecalculated` then replaces. */
   PledgeCorrected: (before, { data, eventId }) => {
     const { enterpriseId: enterprise, amount } = data;
     const funding = getFunding(before, data);
-    const isKnown = funding.contributions.has(enterprise);
-    const commitment = isKnown ? [] : commitmentFacts(data, enterprise, money(0, amount.currency), eventId);
+    const hadPledge = funding.contributions.has(enterprise);
+    const commitment = hadPledge ? [] : commitmentFacts(data, enterprise, money(0, amount.currency), eventId);
     return [...changedPledgersFacts(data, funding, withCorrectedPledge(funding, data)), ...commitment];
   },
   ContributionRecalculated: (before, { data, eventId }) => {
@@ -78,26 +80,30 @@ const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
 
 /** Corrects who joined, and who raised the money together, after a called pledge was added, moved or withdrawn. */
 function changedPledgersFacts(ids: OfFunding, before: Funding, after: Funding): NewFact[] {
-  const earlier = listPledgers(before);
+  const earlierParties = listPledgers(before);
   const parties = listPledgers(after);
   const action = partOfAction(ids);
-  const answers = xor(earlier, parties).map((enterprise): NewFact => {
+  const answers = xor(earlierParties, parties).map((enterprise): NewFact => {
     return { fact: 'responded', enterprise, response: parties.includes(enterprise) ? 'JOINED' : 'NONE', action };
   });
-  const changesTie = answers.length > 0 && Math.max(earlier.length, parties.length) > 1;
+  const changesTie = answers.length > 0 && Math.max(earlierParties.length, parties.length) > 1;
   return changesTie ? [...answers, { fact: 'tie', parties, action, isCorrection: true }] : answers;
 }
 
-/** A commitment by the event `by`. It replaces the one by the event `earlier`. Nothing secures the amount. */
+/**
+ * Builds the facts that commit a member to an amount. No part of the amount is secured.
+ * @param eventId the event that makes the commitment
+ * @param earlierEventId the event whose commitment is replaced, if there is one
+ */
 function commitmentFacts(
   ids: OfFunding,
   enterprise: EnterpriseId,
   value: Money,
-  by: EventId,
-  earlier?: EventId,
+  eventId: EventId,
+  earlierEventId?: EventId,
 ): NewFact[] {
   const factId = (event: EventId): string => `${event}/committed/${enterprise}`;
-  const factIds = { id: factId(by), ...(earlier !== undefined && { supersedes: factId(earlier) }) };
+  const factIds = { id: factId(eventId), ...(earlierEventId !== undefined && { supersedes: factId(earlierEventId) }) };
   const action = partOfAction(ids);
   const secured = money(0, value.currency);
   return [
@@ -111,10 +117,10 @@ const newCommitmentFacts = (
   ids: OfFunding,
   funding: Funding,
   amounts: ReadonlyMap<EnterpriseId, Money>,
-  by: EventId,
+  eventId: EventId,
 ): NewFact[] =>
   [...funding.contributions].flatMap(([enterprise, { boundBy }]) =>
-    commitmentFacts(ids, enterprise, amounts.get(enterprise) ?? money(0, funding.target.currency), by, boundBy),
+    commitmentFacts(ids, enterprise, amounts.get(enterprise) ?? money(0, funding.target.currency), eventId, boundBy),
   );
 
 function endedPledgeFacts(

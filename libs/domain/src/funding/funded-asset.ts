@@ -1,4 +1,6 @@
-// Tells money that paid for an asset from money that was raised for its upkeep, such as a repair.
+// A shared asset can have several fundings. Some pay for its purchase, and others for its upkeep, such as a repair.
+// No event says which is which, so this file infers it from dates and amounts. The answer decides whether a funding
+// can be cancelled while the asset is shared, and how much of a loss its givers bear. Amounts are in minor units.
 import { sumBy } from 'es-toolkit';
 import type { Instant, Money } from '@jointly/kernel';
 import { totalRaised } from './rules';
@@ -22,25 +24,29 @@ export type FundedAsset = {
 const fullPrice = ({ acquisition }: FundedAsset): number =>
   (acquisition?.price.minor ?? 0) + (acquisition?.granted?.minor ?? 0);
 
+/** Lists the joint action's other fundings that reached their target. */
 const otherFundings = ({ fundings }: FundingHistory, funding: Funding): Funding[] =>
   [...fundings.values()].filter((candidate) => candidate !== funding && candidate.isRaised);
 
-/** A funding that was opened for an asset in service is for its upkeep, unless it completed the money for its price. */
+/**
+ * Whether a funding is for the asset's upkeep. It must have been opened after the asset went into service. Even then,
+ * it is not for upkeep if a part of the price was still unfunded, and it raised enough to cover that part.
+ */
 export function isForUpkeep(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
   if (!asset.commissionedAt || funding.openedAt < asset.commissionedAt) return false;
-  // Of a funding that was called off, only what its givers bore can have paid for the asset.
+  // A cancelled funding returned all its money except `lost`, so only that amount can have paid for the asset.
   const paidByOthers = sumBy(
     otherFundings(fund, funding),
     (otherFunding) => otherFunding.lost?.minor ?? totalRaised(otherFunding),
   );
-  const unfunded = fullPrice(asset) - paidByOthers;
-  return unfunded <= 0 || totalRaised(funding) < unfunded;
+  const unfundedPrice = fullPrice(asset) - paidByOthers;
+  return unfundedPrice <= 0 || totalRaised(funding) < unfundedPrice;
 }
 
-/** A funding paid for the asset unless it is for upkeep, or the other fundings cover the price. */
+/** Whether a funding paid for the asset. It did unless it is for upkeep, or the other fundings cover the price. */
 export function paidForAsset(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
-  const holding = otherFundings(fund, funding).filter(({ outcome }) => outcome === 'REACHED');
-  return !isForUpkeep(fund, funding, asset) && sumBy(holding, totalRaised) < fullPrice(asset);
+  const fundingsWithMoney = otherFundings(fund, funding).filter(({ outcome }) => outcome === 'REACHED');
+  return !isForUpkeep(fund, funding, asset) && sumBy(fundingsWithMoney, totalRaised) < fullPrice(asset);
 }
 
 /** The most that a funding for upkeep can have paid for: the costs that were not yet due when it was opened. */

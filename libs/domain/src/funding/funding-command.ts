@@ -8,6 +8,7 @@ import { refusal } from './refusals';
 import { currentFunding } from './rules';
 import type { FundingHistory } from './state';
 
+/** A rule about a `fund`, which has all fundings of one joint action. It returns a refusal, or undefined. */
 export type FundRule<Data = unknown, Lookups = unknown> = ActionRule<FundingHistory, Data, Lookups>;
 
 /** The description of the field that names the funded joint action. */
@@ -23,6 +24,7 @@ export const {
   idDescription: whatIsFunded,
   stream: fundingStream,
   notFound: refusal('FUNDING_CLOSED'),
+  // The latest funding has an `outcome` once it has closed. Only commands with `allowedWhenClosed` are accepted then.
   isUnderway: (fund) => (currentFunding(fund).outcome ? refusal('FUNDING_CLOSED') : undefined),
 });
 

@@ -1,5 +1,5 @@
 // Officers record and withdraw grants from outside. A member or supplier can "bridge" a grant: it advances the money
-// until the grantor pays.
+// until the grantor pays. A `fund` has all fundings of one joint action. A funding has an `outcome` once it has closed.
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -49,7 +49,7 @@ export const newGrantId = defineIdKind('grant');
 /** The status of `supplier` is ABSENT if the command names none. */
 type GrantorLookups = AssociationLookups & { readonly supplier: StreamState<{ readonly status: string }> };
 
-/** A lookup needs an id. Nothing has the id "none". */
+/** Looks up the association and the supplier with this id. The default id "none" finds no supplier. */
 const withGrantor = ({ association, data }: Pick<Command, 'association' | 'data'>, id = 'none') => ({
   ...withAssociation({ association, data }),
   supplier: supplierStream(association, id),
@@ -75,14 +75,14 @@ const fields = {
 };
 type NewGrant = FieldValues<typeof fields> & { readonly actionId: string };
 
-/** A grant is due some days after the funding's deadline, or after its entry if the funding has closed. */
-function grantRecorded({ id, now, data }: Command<NewGrant>, fund: FundingHistory) {
+/** Builds a new grant's event. The days to pay count from the funding's deadline, or from now if it has closed. */
+function buildGrantEvent({ id, now, data }: Command<NewGrant>, fund: FundingHistory) {
   const { grantorId, ...grant } = omit(data, ['actionId']);
   const funding = currentFunding(fund);
   const dueAt = daysAfter(funding.outcome ? now : funding.closesAt, funding.paymentDueDays);
-  const debt = grantorId !== undefined && { party: supplierParty(grantorId) };
+  const debtorField = grantorId !== undefined && { party: supplierParty(grantorId) };
   const ids = { ...fundingIds(fund, funding), grantId: newGrantId(id) };
-  return { type: 'GrantRecorded', data: { ...grant, ...ids, ...debt, dueAt, ...returnMark(funding) } } as const;
+  return { type: 'GrantRecorded', data: { ...grant, ...ids, ...debtorField, dueAt, ...returnMark(funding) } } as const;
 }
 
 export const RecordGrant = fundingCommand({
@@ -93,7 +93,7 @@ export const RecordGrant = fundingCommand({
   lookups: (command) => withGrantor(command, command.data.grantorId),
   allowed: coordinatorsAndTreasurers,
   rules: [isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
-  decide: (command, fund) => accept(grantRecorded(command, fund)),
+  decide: (command, fund) => accept(buildGrantEvent(command, fund)),
 });
 
 const pledgesWereCalled: FundRule = (fund) => {
@@ -112,9 +112,9 @@ export const AddLateGrant = needsSecondPerson(
     rules: [pledgesWereCalled, isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
     allowedWhenClosed: true,
     decide: (command, fund) => {
-      const recorded = grantRecorded(command, fund);
-      const funding = withNewGrant(currentFunding(fund), recorded.data);
-      return accept<FundingEvent>(recorded, ...recalculationEvents(command, fund, funding));
+      const grantEvent = buildGrantEvent(command, fund);
+      const funding = withNewGrant(currentFunding(fund), grantEvent.data);
+      return accept<FundingEvent>(grantEvent, ...recalculationEvents(command, fund, funding));
     },
   }),
 );
@@ -137,7 +137,7 @@ const isStillOwed: FundRule<{ readonly grantId: string }> = (fund, { data }) => 
 };
 
 /** A grant that has been paid can't simply fail; money that came in is returned by other commands. */
-const mayStillFail: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
+const canBeWithdrawn: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
   const { grant } = findGrant(fund, data.grantId) ?? {};
   if (!grant || grant.owed.minor === 0) return noSuch('grant that is still to come', 'grantId');
   return grant.settled ? refusal('GRANT_SETTLED') : undefined;
@@ -146,7 +146,7 @@ const mayStillFail: FundRule<{ readonly grantId: string }> = (fund, { data }) =>
 /** `own` is the book's own account. */
 type OwnLookups = AssociationLookups & { readonly own: StreamState<AccountState> };
 
-/** If the grantor has no account, the book's own account shows whether money came in. */
+/** Refuses a grant that is owed on the book's own account (its grantor has none), if a payment for it came in. */
 const hasReceivedNoPayment: FundRule<{ readonly grantId: string }, OwnLookups> = (
   _fund,
   { data: { grantId } },
@@ -172,7 +172,7 @@ const withdrawGrant = fundingCommand({
     own: ownAccountStream(association, bookOf(data.actionId)),
   }),
   allowed: coordinatorsAndTreasurers,
-  rules: [mayStillFail, hasReceivedNoPayment],
+  rules: [canBeWithdrawn, hasReceivedNoPayment],
   allowedWhenClosed: true,
   decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {
     const { funding, grant } = getGrant(fund, grantId);
@@ -206,7 +206,7 @@ const findParty = (id: string | undefined, known: BridgeLookups): Party | undefi
 const isKnownParty: FundRule<{ readonly partyId?: string }, BridgeLookups> = (_fund, { data: { partyId } }, known) =>
   partyId === undefined || findParty(partyId, known) ? undefined : noSuch('member or supplier', 'partyId');
 
-/** Only a member's own delegate may make it owe money. */
+/** If a member advances the grant, its delegate must send the command. Otherwise a coordinator or treasurer must. */
 const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
   const { state: enterprise } = known.member;
   if (enterprise.status !== 'REGISTERED') return requiresRole('COORDINATOR', 'TREASURER')(command, state, known);
@@ -215,11 +215,12 @@ const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
     : refusal('NO_MANDATE', { scope: 'pledge' });
 };
 
+/** A delegate's mandate may be limited to an amount. The grant that the member advances must not exceed that limit. */
 const isWithinItsMandate: FundRule<{ readonly grantId: string }, BridgeLookups> = (fund, command, known) => {
-  const worth = () => new Decimal(getGrant(fund, command.data.grantId).grant.owed.minor);
+  const getGrantAmount = () => new Decimal(getGrant(fund, command.data.grantId).grant.owed.minor);
   const { association, member: enterprise } = known;
   if (enterprise.state.status !== 'REGISTERED') return undefined;
-  return isWithinMandate('PLEDGE', worth)(fund, command, { association, enterprise });
+  return isWithinMandate('PLEDGE', getGrantAmount)(fund, command, { association, enterprise });
 };
 
 export const BridgeGrant = fundingCommand({
@@ -242,11 +243,11 @@ export const BridgeGrant = fundingCommand({
     const { funding, grant } = getGrant(fund, grantId);
     const party = findParty(partyId, known);
     const bridge = party && { bridge: { party, itemId: newId('charge', id) } };
-    const replaces = grant.bridge && { replaces: grant.bridge };
-    const due = { amount: grant.owed, dueAt: daysAfter(now, funding.paymentDueDays) };
+    const replacesField = grant.bridge && { replaces: grant.bridge };
+    const dueFields = { amount: grant.owed, dueAt: daysAfter(now, funding.paymentDueDays) };
     return accept({
       type: 'GrantBridged',
-      data: { ...fundingIds(fund, funding), grantId, ...bridge, ...replaces, ...due, evidence },
+      data: { ...fundingIds(fund, funding), grantId, ...bridge, ...replacesField, ...dueFields, evidence },
     });
   },
 });

@@ -1,4 +1,6 @@
-// What a funding prevents in its joint action: that a share changes hands unpaid, or that the joint action ends.
+// Refusals that commands on a funded joint action use. A share can't change hands before it is paid for, and a joint
+// action can't end while its funding is open or holds unused money. A funding has an `outcome` once it has closed.
+// A contribution's `called` is the amount that the member was asked to pay.
 import type { EnterpriseId, Refusal } from '@jointly/kernel';
 import { refusal } from './refusals';
 import { currentFunding } from './rules';
@@ -23,8 +25,8 @@ export const unpaidRefusal = (state: FundingState, enterprise: EnterpriseId, fie
 
 /** The refusal if an enterprise can't get a share yet: its contribution is not paid, or its pledge is still open. */
 export function contributionRefusal(state: FundingState, enterprise: EnterpriseId, field: string): Refusal | undefined {
-  const unpaid = unpaidRefusal(state, enterprise, field);
-  if (unpaid) return unpaid;
+  const refusalIfUnpaid = unpaidRefusal(state, enterprise, field);
+  if (refusalIfUnpaid) return refusalIfUnpaid;
   const hasOpenPledge = contributionsByMember(state, enterprise).some(({ isOpen }) => isOpen);
   return hasOpenPledge ? refusal('PLEDGE_OPEN', { field }) : undefined;
 }

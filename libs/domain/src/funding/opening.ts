@@ -1,4 +1,5 @@
-// Opens a funding, and closes it once the target is reached.
+// The commands that open a funding, move its deadline, and close it once the target is reached. A funding collects
+// members' pledges and grants for a joint action. It has an `outcome` once it has closed.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -47,7 +48,7 @@ type Rule = Policy<Static<typeof input>, FundingState, Lookups>;
 const isToBeFunded: Rule = ({ actor }, _state, known) =>
   actor === systemActor || canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND');
 
-/** If a motion decides on a funding, the system opens it, so nobody else may. */
+/** A coordinator opens a funding. But where a consortium calls for capital by a motion, only the system may open it. */
 const mayOpen: Rule = (command, state, known) => {
   if (!isFundedByMotion(command.data.actionId)) return requiresRole('COORDINATOR')(command, state, known);
   return command.actor === systemActor ? undefined : refusal('DECIDED_BY_CONSORTIUM');
@@ -57,15 +58,15 @@ const mayOpen: Rule = (command, state, known) => {
  * Only one funding can be open at a time, and the next begins when the amounts of the last one are paid. A consortium
  * does not have to wait for members that do not pay.
  */
-const isNotUnderWay: Rule = (_command, state, known) => {
+const previousFundingIsFinished: Rule = (_command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
   const { outcome, contributions } = currentFunding(state);
   if (!outcome) return refusal('FUNDING_OPEN');
-  const isPaid =
+  const mayOpenNext =
     findFundableAction(known)?.kind === 'consortium' ||
     outcome !== 'REACHED' ||
     contributions.every(({ called, settled }) => !called || settled);
-  return isPaid ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
+  return mayOpenNext ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
 };
 
 const endsInTheFuture = ({ data, now }: Command<{ readonly closesAt: Instant }>) =>
@@ -84,7 +85,7 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
     ...withActions(association, data.actionId),
   }),
   input,
-  policies: [mayOpen, isNotClusterAgent, isToBeFunded, isNotUnderWay, endsInTheFuture, targetIsAnAmount],
+  policies: [mayOpen, isNotClusterAgent, isToBeFunded, previousFundingIsFinished, endsInTheFuture, targetIsAnAmount],
   decide: ({ id: commandId, data: { actionId, ...terms } }, _state, known) => {
     // The meeting that called for capital may also have dissolved the consortium.
     if (!canBeFunded(known)) return accept();
@@ -97,6 +98,7 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
 const targetIsReached: FundRule = (fund) =>
   isReached(currentFunding(fund)) ? undefined : refusal('TARGET_NOT_REACHED');
 
+/** After the target was corrected, the funding stays open for a time, so that members can withdraw their pledges. */
 const membersHadTimeToWithdraw: FundRule = (fund, { now }) => {
   const { staysOpenUntil: until = now } = currentFunding(fund);
   return now < until ? refusal('TARGET_CORRECTED', { until }) : undefined;
@@ -125,7 +127,7 @@ export const MoveFundingDeadline = fundingCommand({
   rules: [(_fund, command) => endsInTheFuture(command), leavesTimeToWithdraw],
   decide: ({ data }, fund) => {
     const funding = currentFunding(fund);
-    const moved = { ...fundingIds(fund, funding), closesAt: data.closesAt };
-    return funding.closesAt === data.closesAt ? accept() : accept({ type: 'FundingDeadlineMoved', data: moved });
+    const eventData = { ...fundingIds(fund, funding), closesAt: data.closesAt };
+    return funding.closesAt === data.closesAt ? accept() : accept({ type: 'FundingDeadlineMoved', data: eventData });
   },
 });

@@ -1,4 +1,6 @@
-// Accounts tell a funding which of its contributions and grants are paid.
+// Records in a funding which of its contributions and grants are paid. A process sends the command in this file when an
+// item on an account is settled or opened again. The command looks up that account, the "causing account", and
+// `isStillTrue` checks whether an item there has a given status at present.
 import { Type } from '@sinclair/typebox';
 import { compact } from 'es-toolkit';
 import { accept, newId, type CommandId, type EnterpriseId } from '@jointly/kernel';
@@ -23,7 +25,10 @@ interface Report {
   readonly known: CausingAccountLookups;
 }
 
-/** Returns undefined unless the item belongs to a grant whose grantor has an account. */
+/**
+ * Builds the event that marks a grant as paid or as open again. The list is empty if the grant's status is unchanged.
+ * The result is undefined unless the item belongs to a grant whose grantor has an account.
+ */
 function grantSettlementEvents(
   { fund, funding, chargeId, known }: Report,
   commandId: CommandId,
@@ -35,16 +40,19 @@ function grantSettlementEvents(
   if (!entry) return undefined;
   const [grantId, grant] = entry;
   if (!grant.party) return undefined;
-  const settled = areAllSettled(known, [grantId, ...(grant.increaseIds ?? [])]);
-  if (settled === grant.settled) return [];
+  const isSettled = areAllSettled(known, [grantId, ...(grant.increaseIds ?? [])]);
+  if (isSettled === grant.settled) return [];
   // The party that advances the grant until its grantor pays, if there is one.
   const { bridge: advancer } = grant;
   const bridge = advancer && {
     bridge: { party: advancer.party, undoes: advancer.itemId, itemId: newId('return', commandId) },
   };
-  return [{ type: 'GrantSettlementRecorded', data: { ...fundingIds(fund, funding), grantId, settled, ...bridge } }];
+  return [
+    { type: 'GrantSettlementRecorded', data: { ...fundingIds(fund, funding), grantId, settled: isSettled, ...bridge } },
+  ];
 }
 
+/** Builds the event that marks a member's contribution as paid or as open again, if its status has changed. */
 function contributionSettlementEvents(
   { fund, funding, chargeId, known }: Report,
   enterpriseId: EnterpriseId,
@@ -53,11 +61,14 @@ function contributionSettlementEvents(
   if (funding.outcome !== 'REACHED' || !contribution) return [];
   const chargeIds = compact([contribution.chargeId, ...(contribution.increaseIds ?? [])]);
   if (!chargeIds.includes(chargeId)) return [];
-  const settled = areAllSettled(known, chargeIds);
-  if (settled === contribution.settled) return [];
+  const isSettled = areAllSettled(known, chargeIds);
+  if (isSettled === contribution.settled) return [];
   const { pledgeId } = contribution;
   return [
-    { type: 'ContributionSettlementRecorded', data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled } },
+    {
+      type: 'ContributionSettlementRecorded',
+      data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled: isSettled },
+    },
   ];
 }
 

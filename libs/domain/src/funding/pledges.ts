@@ -1,4 +1,5 @@
-// Members pledge contributions, and withdraw their pledges.
+// Members pledge contributions, and withdraw their pledges. A `fund` has all fundings of one joint action.
+// When a funding closes, it gets an `outcome`. If it reached its target, members are asked to pay: this is "the call".
 import { omit } from 'es-toolkit';
 import { defineIdKind, described, Decimal, accept, money } from '@jointly/kernel';
 import { requiresMembership, type MemberLookups } from '../authority';
@@ -28,7 +29,9 @@ export const Pledge = memberFundingCommand({
   mandate: 'PLEDGE',
   // If a pledge is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  // A new pledge replaces the member's earlier papers that still wait for confirmation.
   replacesUnconfirmed: true,
+  // This amount must be within the limit of the delegate's mandate, if the mandate has one.
   worth: ({ amount }) => new Decimal(amount.minor),
   allowed: [requiresMembership],
   rules: [isAnAmount('amount'), hasRoomForPledge],
@@ -81,5 +84,6 @@ export const EndPledgeOfLeaver = leaverFundingCommand({
     const isOpen = !funding.outcome && funding.contributions.has(enterpriseId);
     return isOpen ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
   },
+  // All of the former member's papers that still wait for confirmation are rejected.
   rejects: () => true,
 });

@@ -1,5 +1,6 @@
 // Says what the approver of a correction to a funding sees. For each command, `before` gives the present values, and
-// `effects` the values that follow from it. A field that is set to undefined is hidden.
+// `effects` the values that would follow from the command. A field that is set to undefined is hidden.
+// A member's `pledged` amount is the most that it offered. Its `called` amount, or contribution, is what it has to pay.
 import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money } from '@jointly/kernel';
 import type { Values } from '../framework/changes';
 import type { ByEnterprise } from '../framework/lookups';
@@ -16,14 +17,14 @@ type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
 
 const calledAmounts = ({ contributions }: Funding): Amounts => new Map(contributions.map(({ called }) => called));
 
-/** A proposal shows only the total of the contributions, since the member whose pledge is corrected can see it. */
+/** Adds up contributions. A proposal shows only this total, since a member can read it and must not see the others. */
 const sumContributions = (amounts: Amounts, { currency }: FundingHistory): Money =>
   sumMoney(
     [...amounts.values()].flatMap((amount) => amount ?? []),
     currency,
   );
 
-/** Once the rest has gone back, contributions only say how the costs are shared. */
+/** Tells the approver if the unspent money was returned already. Contributions then only say how costs are shared. */
 const returnNote = (funding: Funding | undefined): Values =>
   funding && hasGoneBack(funding) ? { isRestReturned: true } : {};
 

@@ -3,9 +3,10 @@ import { getOrThrow } from '../framework/get-or-throw';
 import type { FundingEvent } from './events';
 import type { FundingState } from './state';
 
-/** Who contributed follows from the accounts. */
+/** What fundings add to the results of joint actions. Contributions need no entry, since the accounts report them. */
 export const fundingResults: ResultTable<FundingState, FundingEvent> = {
-  // The funders of a machine that is not bought bear what was lost on it, so the association does not.
+  // When the funding of a shared asset is cancelled, its givers bear the loss. The fact `borne` counts what the
+  // association bears, so a negative amount takes the givers' part off again.
   FundingCancelled: (_before, { data: { action, fundingId: id, lost }, occurredAt: at }, { fundings }) => {
     const { isRaised, target } = getOrThrow(fundings, id);
     if (action.kind !== 'sharedAsset' || !isRaised) return [];

@@ -17,7 +17,7 @@ import {
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
 import { updateOrThrow } from '../framework/get-or-throw';
 
-/** The most pledges and the most grants of a funding, since all of them are recorded in one append. */
+/** A funding can have this many pledges, and as many grants. Closing it writes all their events in one append. */
 export const maxContributions = 300;
 
 export const currentFunding = ({ fundings }: FundingHistory): Funding => orThrow(fundings.last(), 'the latest funding');
@@ -81,9 +81,9 @@ export const openOrRaisedFundings = (state: FundingState): readonly Funding[] =>
   state.status === 'ABSENT' ? [] : [...state.fundings.values()].filter(({ isRaised, outcome }) => isRaised || !outcome);
 
 /**
- * How a loss is shared, by the ids of pledges and grants. Those who get their money back last bear it first. If the
- * loss exceeds all contributions, the owner of the book bears the rest. Contributions to a funding that missed its
- * target bear nothing.
+ * Calculates each giver's part of a loss, by the ids of pledges and grants. The givers who are repaid last bear the
+ * loss first. If the loss exceeds all contributions, the owner of the book bears the rest. Contributions to a funding
+ * that missed its target bear nothing.
  * @param isSpent whether the money was spent for its purpose. Only then do grants that are returned first bear a part.
  */
 export function shareLoss(
@@ -92,8 +92,8 @@ export function shareLoss(
   { isSpent = false } = {},
 ): ReadonlyMap<string, Money> {
   const fundings = allFundings.filter(({ isRaised }) => isRaised);
-  const [first] = fundings;
-  if (!first) return new Map();
+  const [firstFunding] = fundings;
+  if (!firstFunding) return new Map();
   // NEVER, ALIKE and FIRST say when a grant is repaid: not at all, together with members, or before them.
   const grantsRepaid = (when: Grant['goesBack']) =>
     fundings
@@ -107,13 +107,13 @@ export function shareLoss(
   // Each rank bears as much of the loss as it gave, before the next one bears any.
   const ranks = [grantsRepaid('NEVER'), [...grantsRepaid('ALIKE'), ...members], isSpent ? grantsRepaid('FIRST') : []];
   const parts = new Map<string, Money>();
-  let rest = lost.minor;
+  let remainingLoss = lost.minor;
   for (const givers of ranks)
     // The givers of all fundings share the loss. The first funding only gives the currency, and an id for leftover
     // cents.
-    for (const [id, part] of shareInProportion(first, rest, givers)) {
+    for (const [id, part] of shareInProportion(firstFunding, remainingLoss, givers)) {
       parts.set(id, part);
-      rest -= part.minor;
+      remainingLoss -= part.minor;
     }
   return parts;
 }
@@ -125,10 +125,12 @@ export const partOfAction = ({ action, fundingId: part }: OfFunding) => ({ ...ac
 
 export const fundingIds = ({ action }: FundingHistory, { fundingId }: Funding) => ({ action, fundingId });
 
-/** The losses that the givers of cancelled fundings already cover, in minor units, without the funding `except`. */
-export function lossesAlreadyCovered(state: FundingState, except?: string): number {
+/** The losses that the givers of cancelled fundings already cover, in minor units, leaving out one funding. */
+export function lossesAlreadyCovered(state: FundingState, exceptFundingId?: string): number {
   if (state.status === 'ABSENT') return 0;
-  return sumBy([...state.fundings.values()], ({ lost, fundingId }) => (fundingId === except ? 0 : (lost?.minor ?? 0)));
+  return sumBy([...state.fundings.values()], ({ lost, fundingId }) =>
+    fundingId === exceptFundingId ? 0 : (lost?.minor ?? 0),
+  );
 }
 
 /**

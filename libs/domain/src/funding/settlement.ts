@@ -8,9 +8,11 @@ import { partOfAction, type OfFunding } from './rules';
 import type { Grant } from './state';
 
 /**
- * Connects fundings with accounts, as a table of reactions without state: members owe what is called, and grantors with
- * an account owe their grants. Returned money reduces this, and payments are reported to the funding. A `bridge` is a
- * party that advances a grant: it owes the amount until the grantor pays, and then gets back what it advanced.
+ * Turns the events of fundings into postings on accounts, and reports payments on accounts back to the funding.
+ * Members owe the contributions that they are asked to pay, and grantors owe their grants. Returning money reduces
+ * these debts. `against` names the opposite ledger account of a posting.
+ *
+ * A `bridge` is a party that advances a grant. It owes the amount until the grantor pays, and then gets it back.
  */
 export const fundingSettlementProcess = defineProcessManager<FundingEvent | AccountEvent>(
   'funding-settlement',
@@ -81,7 +83,11 @@ function reportPayments(event: RecordedEvent): Reaction[] {
   });
 }
 
-/** After a correction, a campaign that has ended shares what it spent among the givers of all its fundings again. */
+/**
+ * Builds the command that makes an ended campaign share its costs among its givers again, after a correction. There is
+ * no command for another kind of joint action, or before the unspent money was returned.
+ * @param members the ids of the members that the correction added, removed or exchanged
+ */
 const recountCampaign = ({ action, isAfterReturn }: OfFunding & { readonly isAfterReturn?: true }, members = {}) =>
   isAfterReturn && action.kind === 'campaign'
     ? [{ type: 'RecountCampaign', data: { campaignId: action.id, ...members } }]

@@ -28,6 +28,7 @@ interface Contribution {
   readonly called?: Money;
   /** Set if the pledge was added after the call. */
   readonly isLate?: true;
+  /** The id of the item that charged the contribution to the member's account. */
   readonly chargeId?: string;
   /** The charges that corrections added. */
   readonly increaseIds?: readonly string[];
@@ -58,7 +59,7 @@ export interface Funding {
   readonly target: Money;
   readonly openedAt: Instant;
   readonly closesAt: Instant;
-  /** Members that pledged for another target have until this time to withdraw. */
+  /** Set when the target is corrected. Members that had pledged before have until this time to withdraw. */
   readonly staysOpenUntil?: Instant;
   /** The days from the close of the funding to the due date. */
   readonly paymentDueDays: number;
@@ -68,7 +69,7 @@ export interface Funding {
   readonly outcome?: 'REACHED' | 'FAILED' | 'CANCELLED' | 'SPENT';
   /** Whether the target was reached, even if the funding was cancelled afterwards. */
   readonly isRaised: boolean;
-  /** After money was returned: the part that the givers bear. */
+  /** Set once the money was returned: the amount that was spent or lost, which members and grantors bear. */
   readonly lost?: Money;
 }
 
@@ -172,7 +173,8 @@ export type PledgeCorrection = Pick<
 >;
 
 /**
- * Sets a member's pledge after the call. If it was entered for another member (`inPlaceOf`), that one's becomes zero.
+ * Sets a member's pledge after the call. If the pledge was entered for the wrong member (`inPlaceOf`), the wrong
+ * member's pledge becomes zero.
  * @param boundBy the event that commits a member that had no pledge. It is empty while the correction is being decided.
  */
 export function withCorrectedPledge(
@@ -180,13 +182,13 @@ export function withCorrectedPledge(
   { pledgeId, enterpriseId, amount: pledged, inPlaceOf }: PledgeCorrection,
   boundBy = '' as EventId,
 ): Funding {
-  const earlier = funding.contributions.get(enterpriseId) ?? {
+  const contribution = funding.contributions.get(enterpriseId) ?? {
     pledgeId,
     settled: false,
     isLate: true as const,
     boundBy,
   };
-  const contributions = funding.contributions.set(enterpriseId, { ...earlier, pledged });
+  const contributions = funding.contributions.set(enterpriseId, { ...contribution, pledged });
   if (!inPlaceOf) return { ...funding, contributions };
   return {
     ...funding,
@@ -202,6 +204,7 @@ export const withNewGrant = (
   grants: funding.grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...ifSet({ party }) }),
 });
 
+/** Returns the fields that change when a correction adds a charge: the contribution or grant is unpaid again. */
 const withIncrease = ({ increaseIds = [] }: Contribution | Grant, itemId: string) => ({
   increaseIds: [...increaseIds, itemId],
   settled: false,
