@@ -1,4 +1,6 @@
-// Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails.
+// Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails. The purchase's "outlook"
+// says what would happen if it were decided now. It lists the members that stay committed (`bound`), those that are
+// `released` because the price exceeds their maximum, and the reason for a `failure`.
 import { accept, optional, orThrow, quantityFromDecimal } from '@jointly/kernel';
 import {
   bookOwnerCanAct,
@@ -39,7 +41,10 @@ const canGoAhead: PurchaseRule = (purchase) => {
   return failure && refusal(failure);
 };
 
-/** Members may have committed before the award went to a supplier with other packages. */
+/**
+ * The ordered quantity must fill whole packages of the supplier. Members may have committed before the award went to a
+ * supplier with other packages.
+ */
 const fillsWholePacks: PurchaseRule = (purchase) => {
   const packSize = supplierPack(purchase);
   const { unit } = purchase.item;
@@ -52,7 +57,7 @@ const fillsWholePacks: PurchaseRule = (purchase) => {
       });
 };
 
-/** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
+/** Every member that stays committed must have prepaid. Released members buy nothing, so they need not prepay. */
 const everybodyHasPrepaid: PurchaseRule = (purchase) => {
   const { bound } = calculatePurchaseOutlook(purchase);
   const members = unpaidMembers(purchase).filter((member) => bound.has(member)).length;
@@ -60,15 +65,20 @@ const everybodyHasPrepaid: PurchaseRule = (purchase) => {
 };
 
 /**
- * Members that did not prepay may have been left out. If this raised the price above the maximum of others, these have
- * some days to answer.
+ * Leaving out members that did not prepay can raise the price above the maximum of other members. The order then waits
+ * some days, in which those members can agree to the new price.
  */
 const everybodyKnowsThePrice: PurchaseRule = (purchase, { now }) => {
-  const until = answersUntil(purchase);
-  return until !== undefined && now < until ? refusal('PRICE_HAS_RISEN', { day: until.slice(0, 10) }) : undefined;
+  const answerDeadline = answersUntil(purchase);
+  return answerDeadline !== undefined && now < answerDeadline
+    ? refusal('PRICE_HAS_RISEN', { day: answerDeadline.slice(0, 10) })
+    : undefined;
 };
 
-/** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
+/**
+ * If a consortium buys, the order must stay within what its members allow it to spend. An association has no such
+ * limit.
+ */
 const isApprovedByOwner: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, known) =>
   spendingRefusal(known, {
     on: purchase.purchaseId,
@@ -94,8 +104,8 @@ export const ConfirmPurchase = purchaseCommand({
   decide: ({ data }, purchase) => {
     const outlook = calculatePurchaseOutlook(purchase);
     const memberEvents = contractEvents(purchase, outlook);
-    // An append has a limited size. If there are more events about members, `ContinuePurchase` records them in further
-    // appends; `parts` is their number.
+    // Each member gets an event, but one append to the log has a limited size. `ContinuePurchase` records the events
+    // that do not fit. `parts` is the number of appends.
     return accept<BulkPurchaseEvent>(
       {
         type: 'PurchaseConfirmed',

@@ -35,7 +35,7 @@ type HandOutRule = PurchaseRule<{ readonly members: Taken }>;
 
 const deliveryIsComplete: PurchaseRule = ({ accepted }) => (accepted ? undefined : refusal('DELIVERY_INCOMPLETE'));
 
-/** Only a member with a part in the order has agreed to a maximum price. */
+/** Each listed member must appear once and have a part in the order, since only such members agreed to a price. */
 const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
   const plannedParts = orThrow(purchase.accepted, 'the members’ parts of the delivery');
   const namedMembers = new Set<string>();
@@ -49,11 +49,11 @@ const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
 };
 
 const isWithinAcceptedGoods: HandOutRule = (purchase, { data: { members } }) => {
-  const most = mostToHandOut(purchase);
-  const taken = sumQuantities(afterHandOut(purchase, byMember(members)).accepted.values());
-  return taken.lte(most)
+  const maximumQuantity = mostToHandOut(purchase);
+  const takenQuantity = sumQuantities(afterHandOut(purchase, byMember(members)).accepted.values());
+  return takenQuantity.lte(maximumQuantity)
     ? undefined
-    : refusal('ABOVE_ACCEPTED', { most: quantityFromDecimal(most, purchase.item.unit) });
+    : refusal('ABOVE_ACCEPTED', { most: quantityFromDecimal(maximumQuantity, purchase.item.unit) });
 };
 
 const changesSomething: HandOutRule = (purchase, { data: { members } }) =>
@@ -103,9 +103,13 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
       'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference. It takes two people.',
     rules: [everyMemberIsRecorded, isNotOwnQuantity],
     decide: ({ data }, purchase) => {
-      const after = afterHandOut(purchase, requireRecordedHandOut(purchase).taken);
-      const memberEvents = deliveryEvents(after, totalAccepted(purchase));
-      const totals = { accepted: after.handOut.of, surplus: after.surplus, members: memberEvents.length };
+      const purchaseAfter = afterHandOut(purchase, requireRecordedHandOut(purchase).taken);
+      const memberEvents = deliveryEvents(purchaseAfter, totalAccepted(purchase));
+      const totals = {
+        accepted: purchaseAfter.handOut.of,
+        surplus: purchaseAfter.surplus,
+        members: memberEvents.length,
+      };
       // `ContinuePurchase` records the members' events that do not fit in this append.
       return accept<BulkPurchaseEvent>(
         { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(memberEvents) } },

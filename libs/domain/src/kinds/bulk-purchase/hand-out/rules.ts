@@ -28,32 +28,35 @@ export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quanti
 /** The members whose quantity the hand-out changes. These include members that go back to their planned part. */
 export const membersChangedBy = (purchase: Purchase, taken: Map<EnterpriseId, Quantity>): EnterpriseId[] => {
   const newQuantities = afterHandOut(purchase, taken).accepted;
-  const changed = newQuantities.filter(({ value }, member) => value !== purchase.accepted?.get(member)?.value);
-  return [...changed.keys()];
+  const changedQuantities = newQuantities.filter(
+    ({ value }, member) => value !== purchase.accepted?.get(member)?.value,
+  );
+  return [...changedQuantities.keys()];
 };
 
 /** The most that members can take together. Scales differ, so goods that are weighed may add up to 5 % more. */
 export function mostToHandOut(purchase: Purchase): Decimal {
   const { unitDecimals } = purchase.item;
   const isWeighed = unitDecimals > 0;
-  const most = totalAccepted(purchase).times(isWeighed ? '1.05' : 1);
-  return most.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
+  const maximumQuantity = totalAccepted(purchase).times(isWeighed ? '1.05' : 1);
+  return maximumQuantity.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
 }
 
-/** A correction has the rate of tax of the bill that it corrects. */
+/** Returns the rate of tax with which an invoice was billed to members. A correction uses the same rate. */
 function billedTaxRate({ allocations, invoices }: Purchase, invoiceId: string): string | undefined {
   const allocationId = orThrow(getOrThrow(invoices, invoiceId).allocationId, 'the allocation of a shared invoice');
   return getOrThrow(allocations, allocationId).taxRate;
 }
 
 /**
- * The invoices to share again, and with them the voided ones that are not reversed yet. A voided credit note may still
- * wait for a decision on the excess, and members must not keep it by their old quantities.
+ * Lists the invoices that have to be shared again by new quantities. If there are any, it adds the voided invoices
+ * whose costs are not reversed yet. Otherwise members would keep a voided credit note by their old quantities, while
+ * its reversal waits for a decision on the cost above their maximum prices.
  */
 function invoicesToCorrect(purchase: Purchase): string[] {
-  const sharedAgain = invoicesToShareAgain(purchase);
-  const voided = unallocatedInvoices(purchase).filter((id) => getOrThrow(purchase.invoices, id).voided);
-  return sharedAgain.length > 0 ? [...sharedAgain, ...voided] : [];
+  const idsToShareAgain = invoicesToShareAgain(purchase);
+  const voidedIds = unallocatedInvoices(purchase).filter((id) => getOrThrow(purchase.invoices, id).voided);
+  return idsToShareAgain.length > 0 ? [...idsToShareAgain, ...voidedIds] : [];
 }
 
 /**
@@ -62,7 +65,10 @@ function invoicesToCorrect(purchase: Purchase): string[] {
  */
 export function sharingAgainEvents(
   purchase: Purchase,
-  allocating: Pick<AssociationRules, 'paymentDueDays'> & { readonly allocationId: string; readonly now: Instant },
+  allocationOptions: Pick<AssociationRules, 'paymentDueDays'> & {
+    readonly allocationId: string;
+    readonly now: Instant;
+  },
 ): BulkPurchaseEvent[] {
   const waitingIds = purchase.accepted ? invoicesToCorrect(purchase) : [];
   if (waitingIds.length === 0) return [];
@@ -72,26 +78,31 @@ export function sharingAgainEvents(
   const invoiceIds = waitingIds.filter((_, index) => index === 0 || fits(index + 1));
   const lastInvoiceId = orThrow(invoiceIds.at(-1), 'the last invoice to share again');
   const salesTax = billedTaxRate(purchase, lastInvoiceId) ?? '0';
-  return costAllocationEvents(purchase, invoiceIds, { ...allocating, salesTax });
+  return costAllocationEvents(purchase, invoiceIds, { ...allocationOptions, salesTax });
 }
 
+/** Lists the members that the approver sees: those that the hand-out names, and those whose quantity it changes. */
 const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
   uniq([...members.map((member) => member.enterpriseId), ...membersChangedBy(purchase, byMember(members))]).sort();
 
-/** Shows the approver the new quantities, how each bill changes without tax, and what the association bears. */
+/**
+ * Returns what the approver is shown: the new quantities, how each bill changes without tax, and what the association
+ * bears. These can't be calculated before the delivery is complete (`accepted`), or while members' events of an earlier
+ * decision are still being recorded (`sharing`).
+ */
 export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {
   if (!purchase.accepted || purchase.sharing) return { members };
-  const after = afterHandOut(purchase, byMember(members));
-  const invoiceIds = invoicesToCorrect(after);
-  const costs = allocateInvoices(after, invoiceIds);
+  const purchaseAfter = afterHandOut(purchase, byMember(members));
+  const invoiceIds = invoicesToCorrect(purchaseAfter);
+  const costs = allocateInvoices(purchaseAfter, invoiceIds);
   const differences = Map(costs.members.map(({ enterpriseId, amount }) => [enterpriseId, amount]));
   const rows = shownMembers(purchase, members).map((enterpriseId) => ({
     enterpriseId,
-    quantity: after.accepted.get(enterpriseId),
+    quantity: purchaseAfter.accepted.get(enterpriseId),
     difference: differences.get(enterpriseId),
   }));
-  const borne = invoiceIds.length > 0 && { borneByAssociation: costs.borneByAssociation };
-  return { members: rows, surplus: after.surplus, ...borne };
+  const associationPartField = invoiceIds.length > 0 && { borneByAssociation: costs.borneByAssociation };
+  return { members: rows, surplus: purchaseAfter.surplus, ...associationPartField };
 }
 
 /** The quantities that the hand-out replaces. */

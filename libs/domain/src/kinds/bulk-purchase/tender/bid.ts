@@ -13,8 +13,8 @@ export function lateBidRefusal({ status }: Purchase, tender: Tender, now: Instan
 }
 
 /**
- * Returns the bid as it would be recorded, at the rate that the invitation fixed for its currency. For an invalid bid,
- * it returns the refusals.
+ * Checks what a supplier sent, and returns either the bid as it would be recorded or the refusals. A bid in a foreign
+ * currency gets the exchange rate that the invitation fixed for that currency.
  */
 export function checkedBid(purchase: Purchase, tender: Tender, sent: JsonObject): Bid | readonly Refusal[] {
   // `exchange` is the rate of the bid's currency. It comes from the invitation, and never from the supplier.
@@ -27,6 +27,6 @@ export function checkedBid(purchase: Purchase, tender: Tender, sent: JsonObject)
   const invalidFields = inputRefusals(bidSchema, bid);
   if (invalidFields.length > 0) return invalidFields;
   // The offer has to be valid when the bids are opened, which is after the deadline.
-  const refused = isAnOffer(purchase, { data: bid, now: tender.closesAt } as unknown as Command<Bid>, undefined);
-  return refused ? [refused] : (bid as unknown as Bid);
+  const offerRefusal = isAnOffer(purchase, { data: bid, now: tender.closesAt } as unknown as Command<Bid>, undefined);
+  return offerRefusal ? [offerRefusal] : (bid as unknown as Bid);
 }

@@ -115,13 +115,16 @@ export function listSuppliersToRemind(tender: Tender | undefined, now: Instant):
 export const linkHolders = ({ preparedBy, approvedById }: Tender): PersonId[] =>
   approvedById ? [preparedBy, approvedById] : [];
 
-/** Who has not sent the suppliers their half of the links with the present deadline. */
+/** Lists the link holders who have not sent their halves since the deadline was last set. */
 function listLinkSenders(tender: Tender | undefined, now: Instant): PersonId[] {
   if (!tender || !takesBids(tender, now)) return [];
   return linkHolders(tender).filter((person) => !tender.linksSentByIds.includes(person));
 }
 
-/** Who still has to send the suppliers their half of the links, so that they can bid. */
+/**
+ * Lists the link holders for whom suppliers still wait. Nobody is awaited if both halves went out before the deadline
+ * was moved, since the links stay valid.
+ */
 export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): PersonId[] =>
   tender?.move?.wereLinksSent ? [] : listLinkSenders(tender, now);
 
@@ -185,6 +188,7 @@ export const AnswerBidder = purchaseCommand({
   decide: recordForTender('BidderAnswered'),
 });
 
+/** The person who agreed first to open the bids can't also give the second agreement. */
 const isSecondPerson: PurchaseRule = (purchase, { actor }) => {
   const { openedByIds } = requireTender(purchase);
   return openedByIds.length === 1 && openedByIds[0] === actor ? refusal('SAME_PERSON') : undefined;
@@ -251,7 +255,7 @@ export type OpenedBid = Static<typeof openedBid>;
 /** What a supplier sent last, as it is kept until the opening. */
 export type SentBid = Omit<OpenedBid, 'supplierId'>;
 
-/** Only the opening itself sends this: the API takes no bids from officers. */
+/** The server sends this command when it opens the bids. The API does not offer it, so officers can't supply bids. */
 export const RecordBids = purchaseCommand({
   type: 'RecordBids',
   description: 'The bids are recorded, after two people agreed to open them. It takes two people.',

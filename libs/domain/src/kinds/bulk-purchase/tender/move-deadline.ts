@@ -19,7 +19,10 @@ type Move = Command<{ readonly closesAt: string }>;
 
 const leastDaysLeft = 3;
 
-/** Suppliers rely on the time that they were given. A sudden end would shut out those that have not bid yet. */
+/**
+ * A later deadline is always allowed. An earlier deadline must be at least `leastDaysLeft` days away, since a sudden
+ * end would shut out the suppliers that have not bid yet.
+ */
 function leavesTimeToBid({ tender }: Purchase, { data: { closesAt }, now }: Move) {
   if (!tender || closesAt > tender.closesAt) return undefined;
   if (closesAt === tender.closesAt) return inputRefusal('closesAt', 'must differ from the present one');
@@ -41,13 +44,15 @@ export const MoveBidDeadline = needsSecondPerson(
   // Every move needs a second person. The next function says who may approve or reject it.
   () => true,
   (command, state, known) => {
-    const refused = officers(command, state, known);
-    if (refused || state.status === 'ABSENT') return refused;
-    // The rules are checked for the time of the proposal. But an approval must neither open the bids again nor end them
-    // suddenly, so two of them are also checked for the present time.
+    const roleRefusal = officers(command, state, known);
+    if (roleRefusal || state.status === 'ABSENT') return roleRefusal;
+    // The command's rules are checked for the time of the proposal. A late approval must neither reopen the bidding nor
+    // end it suddenly, so the two rules about time are checked again for the time of the approval.
     const isApproval = command.type === 'ApproveMoveBidDeadline';
-    const lateness = isApproval ? (isBeforeDeadline(state, command) ?? leavesTimeToBid(state, command)) : undefined;
-    return hasNoConflict(state, command, known) ?? lateness;
+    const timingRefusal = isApproval
+      ? (isBeforeDeadline(state, command) ?? leavesTimeToBid(state, command))
+      : undefined;
+    return hasNoConflict(state, command, known) ?? timingRefusal;
   },
 );
 

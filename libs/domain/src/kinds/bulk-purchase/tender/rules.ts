@@ -16,8 +16,8 @@ export const bidsAreNotSealed: PurchaseRule = ({ tender }) =>
   areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;
 
 /**
- * A supplier who knows an opened bid could undercut it. So no new offer is accepted while such a bid is valid. Only
- * bids that were sealed have `receivedAt`.
+ * Refuses while an opened bid is still valid, since a supplier who knows that bid could undercut it. Only offers that
+ * were sealed bids have `receivedAt`.
  */
 export const noOpenedBids: PurchaseRule = (purchase) =>
   openOffers(purchase).some(({ receivedAt }) => receivedAt) ? refusal('BIDS_WERE_OPENED') : undefined;
@@ -30,8 +30,8 @@ export const canBeOpened: PurchaseRule = ({ tender }, { now }) => {
 };
 
 /**
- * No offer can undercut a bid that is known. While bids are sealed, only bids of invited suppliers on paper are
- * accepted, and only after the deadline, when their envelopes are opened.
+ * Refuses an offer that could undercut a bid. While bids are sealed, an officer may enter only an invited supplier's
+ * bid on paper. That is possible only after the deadline, when the envelopes are opened.
  */
 export const undercutsNoKnownBid: PurchaseRule<{ readonly supplierId: string }> = (purchase, command, known) => {
   const { tender } = purchase;

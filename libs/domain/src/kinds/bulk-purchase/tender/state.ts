@@ -17,7 +17,10 @@ const withTenderChange = (purchase: Purchase, change: (tender: Tender) => Partia
 export const withBidOnRecord = (purchase: Purchase, supplierId: string): Purchase =>
   withTenderChange(purchase, ({ opened }) => ({ opened: [...opened, supplierId] }));
 
-/** Reminders and links name the deadline too, so suppliers that got them since the move are not told again. */
+/**
+ * Removes these suppliers from those that have not been told of a moved deadline (`move.untold`). Reminders and links
+ * name the deadline too, so they count as telling.
+ */
 const markTold = ({ move }: Tender, supplierIds: readonly string[]): Partial<Tender> =>
   move ? { move: { ...move, untold: difference(move.untold, supplierIds) } } : {};
 

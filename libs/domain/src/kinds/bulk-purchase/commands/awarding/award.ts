@@ -1,5 +1,5 @@
 // The award is the choice of one supplier's offer. A coordinator proposes it, and other people approve or reject it.
-// This file also has the rules that make an offer valid.
+// This file also has the rules that make an offer valid. A rule returns a refusal, or undefined if it has no objection.
 import { accept, defineIdKind, optional, described, type Money, type Refusal } from '@jointly/kernel';
 import {
   isNotClusterAgent,
@@ -40,7 +40,9 @@ export const demandIsClosed: PurchaseRule = ({ demandClosed }) =>
 export const baselineIsVerified: PurchaseRule = ({ baselines }) =>
   baselines.some(({ status }) => status === 'VERIFIED') ? undefined : refusal('NO_BASELINE');
 
-/** An award does not count if its offer expired before everybody needed had approved it. */
+/**
+ * Refuses if an award is proposed or approved. An award whose offer expired before the last approval does not count.
+ */
 export const nothingAwarded: PurchaseRule = ({ award, offers }) => {
   if (!award) return undefined;
   const hasLapsed = award.approvalsOutstanding > 0 && getOrThrow(offers, award.offerId).expired;
@@ -48,8 +50,8 @@ export const nothingAwarded: PurchaseRule = ({ award, offers }) => {
 };
 
 /**
- * Prices are checked in the supplier's currency. Their total is checked in the purchase's currency: it has an upper
- * limit, so that all sums stay exact.
+ * Checks the prices, quantities and expiry date of an offer. Prices are checked in the supplier's currency. The total
+ * is checked in the purchase's currency, against an upper limit that keeps all sums exact.
  */
 export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => {
   const inSupplierCurrency = { ...purchase, currency: offerCurrency(data, purchase) };
@@ -71,15 +73,22 @@ const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field:
 const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
   offerRefusal(purchase, data.offerId);
 
-/** An offer can be corrected until the order, unless another one has the approved award. */
+/**
+ * Returns the refusal if the offer with the id `corrects` can't be corrected. A valid offer can be corrected until the
+ * goods are ordered, unless another offer has the approved award.
+ */
 export function correctionRefusal(purchase: Purchase, corrects: string): Refusal | undefined {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
   const awarded = awardedOffer(purchase);
   if (awarded && awarded.offerId !== corrects) return refusal('ALREADY_AWARDED');
-  const refused = offerRefusal(purchase, corrects);
-  return refused && { ...refused, field: 'corrects' };
+  const invalidOfferRefusal = offerRefusal(purchase, corrects);
+  return invalidOfferRefusal && { ...invalidOfferRefusal, field: 'corrects' };
 }
 
+/**
+ * Returns the refusal if the offer is unknown, has expired, or was made under terms that do not count any more.
+ * `answersCountFrom` is the oldest version of the terms under which offers still count.
+ */
 function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): Refusal | undefined {
   const offer = offers.get(offerId);
   if (!offer) return noSuch('offer', 'offerId');
@@ -93,7 +102,10 @@ export function calculateAwardValue(purchase: Purchase, offerId: string): Money 
   return toMoney(landedTotal(offer, purchase, demandPool(purchase).quantity), purchase);
 }
 
-/** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
+/**
+ * If a consortium buys, the award must stay within what its members allow it to spend. An association has no such
+ * limit.
+ */
 const isApprovedByOwner: PurchaseRule<{ readonly offerId: string }, AssociationLookups> = (purchase, { data }, known) =>
   spendingRefusal(known, { on: purchase.purchaseId, total: calculateAwardValue(purchase, data.offerId) });
 
@@ -127,7 +139,11 @@ export const AwardDirectly = purchaseCommand({
     accept(awardProposedEvent(purchase, offerId, known, reason)),
 });
 
-/** The event that proposes an award to the people who approve it. */
+/**
+ * Builds the event that proposes an award, with the number of approvals that it needs. A small award, up to the
+ * association's `directAwardLimit`, needs only one. The event then records that limit, and the order must not exceed
+ * it.
+ */
 export function awardProposedEvent(
   purchase: Purchase,
   offerId: string,

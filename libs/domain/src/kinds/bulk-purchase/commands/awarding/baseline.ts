@@ -52,21 +52,24 @@ type Declaration = FieldValues<typeof declaration>;
 const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
 
 /**
- * The id of the verified baseline that a declaration corrects. The declaration names either that baseline or an earlier
- * correction of it that still waits.
+ * Returns the id of the verified baseline that a declaration corrects. `namedId` is the id in the declaration's
+ * `corrects`. It names either the verified baseline itself, or an earlier correction that still waits for a verifier.
  */
 function findVerifiedBaselineId({ baselines }: Purchase, namedId = ''): string | undefined {
   const baseline = baselines.get(namedId);
   return baseline?.status === 'VERIFIED' ? namedId : baseline?.corrects;
 }
 
-/** The correction of a verified baseline is possible at any time, but it keeps the basis. */
+/**
+ * A new baseline must be declared before the first offer. A verified baseline can be corrected at any time, but the
+ * correction must have the same basis.
+ */
 const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects !== undefined && !purchase.baselines.has(corrects)) return noSuch('baseline', 'corrects');
-  const verified = purchase.baselines.get(findVerifiedBaselineId(purchase, corrects) ?? '');
-  if (!verified) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
-  return verified.basis === command.data.basis
+  const verifiedBaseline = purchase.baselines.get(findVerifiedBaselineId(purchase, corrects) ?? '');
+  if (!verifiedBaseline) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
+  return verifiedBaseline.basis === command.data.basis
     ? undefined
     : inputRefusal('basis', 'must be that of the corrected baseline');
 };
@@ -120,7 +123,10 @@ export const DeclareBaseline = purchaseCommand({
   },
 });
 
-/** Ends the waiting baselines that a new one replaces: the one that it names, and any of its basis. */
+/**
+ * Builds the events that reject the unverified baselines which a new declaration replaces. These are the baseline that
+ * the declaration names in `corrects`, and any baseline with the same basis.
+ */
 const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, namedId?: string): BulkPurchaseEvent[] =>
   [...baselines]
     .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === namedId || basis === newBasis))
@@ -162,11 +168,12 @@ export const VerifyBaseline = purchaseCommand({
   },
 });
 
-/** A baseline that waits can always be rejected. A verified one can be, until an offer is recorded. */
+/** An unverified baseline can always be rejected. A verified baseline can be rejected until an offer is recorded. */
 const canBeRejected: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) => {
   const isWaiting = purchase.baselines.get(command.data.baselineId)?.status === 'DECLARED';
   const tooLateRefusal = isWaiting ? undefined : noOfferYet(purchase, command, known);
-  // No baseline is refused for being verified already, since a verification can be withdrawn.
+  // The argument tells the rule which baselines to refuse as verified already. Here it refuses none, since a
+  // verification can be withdrawn.
   const isDeclaredByAnotherPerson = isDeclaredByAnother(() => false);
   return tooLateRefusal ?? isDeclaredByAnotherPerson(purchase, command, known);
 };

@@ -1,4 +1,6 @@
-// Records a supplier's offer, or corrects one.
+// Records a supplier's offer, or corrects one. Where suppliers were invited to sealed bids, a supplier may hand in a
+// "bid on paper". An officer enters it with the same command, and it becomes an offer once another person has confirmed
+// it.
 import { accept, optional, described, firstRefusal, type PersonId } from '@jointly/kernel';
 import {
   requiresRole,
@@ -50,8 +52,8 @@ const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects === undefined) return nothingAwarded(purchase, command, known);
   const isOnPaper = findCorrectedBid(purchase, command.data) !== undefined;
-  const refused = correctionRefusal(purchase, corrects);
-  if (refused) return refused;
+  const uncorrectableRefusal = correctionRefusal(purchase, corrects);
+  if (uncorrectableRefusal) return uncorrectableRefusal;
   return isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known);
 };
 
@@ -61,16 +63,19 @@ const mayEndAward: PurchaseRule<Correcting, AssociationLookups> = (purchase, com
     ? firstRefusal(coordinatorsOnly, command, purchase, known)
     : undefined;
 
-/** A corrected offer is proposed again if its award would need no new reason. */
+/**
+ * Correcting the awarded offer ends its award. This returns the event that proposes the corrected offer for a new
+ * award. It returns no event if another offer is cheaper, or if the total exceeds what the buyer may spend.
+ */
 function proposedAgainEvents(purchase: Purchase, offerId: string, proposedBy: PersonId, known: AssociationLookups) {
   const total = calculateAwardValue(purchase, offerId);
-  const refused = spendingRefusal(known, { on: purchase.purchaseId, total });
-  if (refused || !isBestOffer(purchase, offerId)) return [];
-  const proposed = awardProposedEvent(purchase, offerId, known);
-  return [{ ...proposed, data: { ...proposed.data, proposedBy } }];
+  const overspendingRefusal = spendingRefusal(known, { on: purchase.purchaseId, total });
+  if (overspendingRefusal || !isBestOffer(purchase, offerId)) return [];
+  const proposalEvent = awardProposedEvent(purchase, offerId, known);
+  return [{ ...proposalEvent, data: { ...proposalEvent.data, proposedBy } }];
 }
 
-/** Rejects the supplier's bids on paper that still wait for confirmation. */
+/** Rejects the supplier's bids on paper that wait for confirmation. Only such bids have `enteredBy`. */
 const rejectWaitingPaperBids = ({ purchaseId, offers }: Purchase, supplierId: string): BulkPurchaseEvent[] =>
   [...offers.values()]
     .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
@@ -123,8 +128,8 @@ const recordOffer = purchaseCommand({
 });
 
 /**
- * The correction of the awarded offer needs a second person. A bid on paper is left out here, since its correction
- * waits for a confirmation anyway.
+ * `undoneByTwo` makes the command wait for a second person's approval if it corrects the awarded offer. A bid on paper
+ * is exempt, since its correction waits for a confirmation anyway.
  */
 export const RecordOffer = undoneByTwo(
   recordOffer,

@@ -15,6 +15,7 @@ import { awardProposedEvent, calculateAwardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, undoneByTwo } from '../../../../authority';
 
+/** An award must be approved, and the goods must not be ordered yet. `confirmation` is the placed order. */
 const isNotOrdered: PurchaseRule = (purchase) => {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
   return awardedOffer(purchase) ? undefined : refusal('NOT_AWARDED');
@@ -42,15 +43,15 @@ const withdrawAward = purchaseCommand({
   decide: ({ data, now, actor: proposedBy }, purchase, known) => {
     const { offerId, supplierId } = requireAwardedOffer(purchase);
     const withoutOffer = { ...purchase, offers: purchase.offers.delete(offerId) };
-    const nextBest = findNextBestOffer(withoutOffer, now, known);
-    const proposed =
-      nextBest && awardProposedEvent(withoutOffer, nextBest.offerId, known, 'It is the next best offer.');
+    const nextBestOffer = findNextBestOffer(withoutOffer, now, known);
+    const proposalEvent =
+      nextBestOffer && awardProposedEvent(withoutOffer, nextBestOffer.offerId, known, 'It is the next best offer.');
     return accept<BulkPurchaseEvent>(
       { type: 'AwardWithdrawn', data: { ...data, offerId, supplierId } },
-      ...(proposed ? [{ ...proposed, data: { ...proposed.data, proposedBy } }] : []),
+      ...(proposalEvent ? [{ ...proposalEvent, data: { ...proposalEvent.data, proposedBy } }] : []),
     );
   },
 });
 
-/** The withdrawal of an award always needs a second person. */
+/** `undoneByTwo` makes the command wait for a second person's approval. The condition `() => true` means always. */
 export const WithdrawAward = undoneByTwo(withdrawAward, () => true);

@@ -24,7 +24,11 @@ function tightensPrepayment({ prepayment: before }: Terms, { prepayment: after }
   return endsWaiver || new Decimal(after.share).gt(before.share) || after.dueAt < before.dueAt;
 }
 
-/** Deadlines are no disadvantage, since a demand binds nobody. A change of any term that is not named here is one. */
+/**
+ * Whether the new terms are worse for members. They are worse with a higher minimum, a stricter prepayment or more days
+ * for the confirmation. Moving the deadlines for demand and commitments is harmless. A change of any other term counts
+ * as a disadvantage.
+ */
 function isToDisadvantage(before: Terms, after: Terms): boolean {
   const otherTerms = (terms: Terms) =>
     omit(terms, [...minimums, 'prepayment', 'confirmationDays', 'demandClosesAt', 'commitmentsCloseAt']);
@@ -46,7 +50,11 @@ const onlyLowersMinimum = (before: Terms, after: Terms): boolean =>
 const changesLatestVersion: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion }, { data }) =>
   data.termsVersion === termsVersion ? undefined : refusal('STALE_TERMS', { version: termsVersion });
 
-/** Once others build on the terms, only the minimum can fall. Members' maximum prices still protect them. */
+/**
+ * All terms can change until sealed bids, an award or commitments rely on the demand (`isDemandFixed`). After that, the
+ * minimum quantity and number of members can only be lowered. Members' maximum prices still protect them. Nothing can
+ * change once commitments are closed.
+ */
 const areChangeable: PurchaseRule<{ readonly terms: Terms }> = (purchase, command, known) => {
   const { award, commitments, item, thresholdMet } = purchase;
   const areCommitmentsClosed = thresholdMet !== undefined;

@@ -33,8 +33,8 @@ const hasRightUnits: PurchaseRule<CommitmentInput> = (purchase, { data }) =>
   currencyRefusal(purchase, data.maximumLandedUnitPrice, 'maximumLandedUnitPrice');
 
 /**
- * After commitments are closed, others rely on the quantity. A member can then only agree to a higher price.
- * `thresholdMet` is present once they are closed.
+ * After commitments are closed, a member can only agree to a higher price, since the others rely on its quantity.
+ * `thresholdMet` is undefined until commitments are closed.
  */
 const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitments }, { data }) =>
   thresholdMet === undefined || commitments.get(data.enterpriseId)?.quantity.value === data.quantity.value
@@ -42,23 +42,24 @@ const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitm
     : refusal('COMMITMENTS_CLOSED');
 
 /**
- * All later amounts and indicators of this commitment must stay exact, even if every invited member committed to the
- * same quantity. The limit does not depend on what others take, so that a refusal reveals nothing about them.
+ * Refuses a commitment whose amounts would be too large to calculate with exactly. The check assumes that every invited
+ * member commits to the same quantity. It ignores what the others really take, so that a refusal reveals nothing about
+ * them.
  */
 const isWithinBounds: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
-  const wanted = quantityToDecimal(data.quantity);
-  const largestPool = wanted.times(purchase.invitations.size);
+  const wantedQuantity = quantityToDecimal(data.quantity);
+  const largestPool = wantedQuantity.times(purchase.invitations.size);
   return (
     amountRefusal(exactAmount(data.maximumLandedUnitPrice, data.quantity), 'maximumLandedUnitPrice') ??
     amountRefusal(highestTotal(requireAwardedOffer(purchase), purchase, largestPool), 'quantity') ??
-    amountRefusal(highestCostAlone(purchase, wanted), 'quantity')
+    amountRefusal(highestCostAlone(purchase, wantedQuantity), 'quantity')
   );
 };
 
 /**
- * One approval is enough for a small purchase only, so its total is limited. Here only the member's own quantity is
- * compared with the limit, since a refusal based on the total would reveal what others take. The total is checked when
- * the purchase is confirmed.
+ * An award has a `limit` if it was small enough to need only one approval. The cost of the member's own quantity must
+ * not exceed that limit. The total of all members is checked only at the confirmation, since a refusal here would
+ * reveal what the others take.
  */
 const isWithinAwardLimit: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
   const { limit } = requireAward(purchase);
@@ -103,7 +104,7 @@ export const MakeCommitment = memberPurchaseCommand({
   ],
   decide: ({ id, now, data }, purchase, known) => {
     const { purchaseId, enterpriseId, quantity, consent } = data;
-    const replaced = { purchaseId, enterpriseId, consent, reason: 'Replaced by another commitment.' };
+    const withdrawalOfEarlier = { purchaseId, enterpriseId, consent, reason: 'Replaced by another commitment.' };
     const cost = estimatedCost(purchase, enterpriseId, quantity);
     const commitment = {
       ...data,
@@ -112,7 +113,7 @@ export const MakeCommitment = memberPurchaseCommand({
       ...(mayWaivePrepayment(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
     const events: BulkPurchaseEvent[] = [];
-    if (purchase.commitments.has(enterpriseId)) events.push({ type: 'CommitmentWithdrawn', data: replaced });
+    if (purchase.commitments.has(enterpriseId)) events.push({ type: 'CommitmentWithdrawn', data: withdrawalOfEarlier });
     events.push({ type: 'CommitmentMade', data: commitment });
     // Once commitments are closed, a member that agrees to a higher price pays the difference with its bill.
     if (purchase.thresholdMet === undefined)

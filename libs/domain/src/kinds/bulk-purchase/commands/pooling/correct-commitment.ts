@@ -1,4 +1,5 @@
-// Corrects a member's quantity once the member can no longer change it. The order, the parts and the bills follow.
+// Corrects a member's quantity after commitments have closed, when the member can't change it itself. The order with
+// the supplier, all members' parts of the goods and their bills are then calculated again.
 import { accept, described, inputRefusal, money, quantitySchema, quantityToDecimal } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
@@ -31,65 +32,85 @@ const hasFixedCommitment: CorrectionRule = (purchase, { data: { enterpriseId, qu
   return purchase.thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
 };
 
-/** A hand-out says who took the goods, whatever was ordered. */
+/**
+ * A hand-out records what members really took, and bills then follow it instead of the orders. So a commitment can't be
+ * corrected while a hand-out is in force (`handOut`) or waits for approval (`recordedHandOut`).
+ */
 const isNotHandedOut: CorrectionRule = ({ handOut, recordedHandOut }) => {
   if (recordedHandOut) return refusal('HAND_OUT_WAITS');
   return handOut && !handOut.taken.isEmpty() ? refusal('GOODS_HANDED_OUT') : undefined;
 };
 
-/** The quantity must change, within the limits of a new commitment. The only order can't be corrected to zero. */
+/**
+ * The new quantity must differ from the present one, and pass the same checks as that of a new commitment. Zero is
+ * allowed unless this member is the only buyer.
+ */
 const isValidNewQuantity: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
   const offer = awardedOffer(purchase);
   const commitment = getOrThrow(purchase.commitments, enterpriseId);
   if (!offer) return refusal('NOT_AWARDED');
-  const wanted = quantityToDecimal(quantity);
-  if (wanted.isZero())
+  const newQuantity = quantityToDecimal(quantity);
+  if (newQuantity.isZero())
     return (
       quantityRefusal(purchase, quantity, 'quantity', { zero: true }) ??
       (committedPool(purchase).members === 1 ? refusal('LAST_ORDER') : undefined)
     );
   return (
     memberQuantityRefusal(purchase, quantity, 'quantity') ??
-    (wanted.eq(commitment.quantity.value) ? inputRefusal('quantity', 'must differ from the present one') : undefined) ??
+    (newQuantity.eq(commitment.quantity.value)
+      ? inputRefusal('quantity', 'must differ from the present one')
+      : undefined) ??
     amountRefusal(exactAmount(commitment.maximumLandedUnitPrice, quantity), 'quantity') ??
-    amountRefusal(highestTotal(offer, purchase, wanted.times(purchase.invitations.size)), 'quantity') ??
-    amountRefusal(highestCostAlone(purchase, wanted), 'quantity')
+    amountRefusal(highestTotal(offer, purchase, newQuantity.times(purchase.invitations.size)), 'quantity') ??
+    amountRefusal(highestCostAlone(purchase, newQuantity), 'quantity')
   );
 };
 
-/** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
-export function awardLimitRefusal(changed: Purchase, known: MemberLookups) {
-  const total = recalculatePurchaseOrder(changed)?.landedCost;
-  const orderedTotal = changed.confirmation?.landedCost.minor ?? 0;
+/**
+ * Returns the refusal if changed commitments raise the cost of the placed order above the award's limit, or above what
+ * the buyer may spend. Before the order is placed, `ConfirmPurchase` checks these limits.
+ */
+export function awardLimitRefusal(changedPurchase: Purchase, known: MemberLookups) {
+  const total = recalculatePurchaseOrder(changedPurchase)?.landedCost;
+  const orderedTotal = changedPurchase.confirmation?.landedCost.minor ?? 0;
   if (!total || total.minor <= orderedTotal) return undefined;
-  const limit = changed.award?.limit;
+  const limit = changedPurchase.award?.limit;
   if (limit && total.minor > limit.minor) return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
-  return spendingRefusal(known, { on: changed.purchaseId, total });
+  return spendingRefusal(known, { on: changedPurchase.purchaseId, total });
 }
 
 const isWithinAward: CorrectionRule = (purchase, { data }, known) =>
   awardLimitRefusal(withQuantity(purchase, data), known);
 
-/** Shares the goods again if the delivery was complete, or is complete with the smaller order. */
-function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
-  if (corrected.accepted) return deliveryCompletedEvents(corrected, 'COORDINATOR', { correctsQuantity: true });
-  return isAllInspected(corrected) ? deliveryCompletedEvents(corrected, 'LAST_INSPECTION') : [];
+/**
+ * Builds the events that share the goods among the members again. They are needed if the delivery was complete already
+ * (`accepted` is set), or if a smaller order makes it complete.
+ */
+function sharingEvents(correctedPurchase: Purchase): BulkPurchaseEvent[] {
+  if (correctedPurchase.accepted)
+    return deliveryCompletedEvents(correctedPurchase, 'COORDINATOR', { correctsQuantity: true });
+  return isAllInspected(correctedPurchase) ? deliveryCompletedEvents(correctedPurchase, 'LAST_INSPECTION') : [];
 }
 
 /** The events that adjust the order and the members' parts to changed commitments. There are none before the order. */
-export function followingEvents(changed: Purchase): BulkPurchaseEvent[] {
-  const order = recalculatePurchaseOrder(changed);
-  return order ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changed))] : [];
+export function followingEvents(changedPurchase: Purchase): BulkPurchaseEvent[] {
+  const order = recalculatePurchaseOrder(changedPurchase);
+  return order
+    ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changedPurchase))]
+    : [];
 }
 
-/** A member that has paid too much ahead gets it back. One that has paid too little pays the rest with its bill. */
+/**
+ * Builds the event that corrects the commitment, and one that lowers the member's prepayment if that is too high for
+ * the new quantity. A prepayment is never raised here: the member pays the rest with its bill.
+ */
 export function correctedQuantityEvents(
   purchase: Purchase,
   commandId: string,
   data: CorrectedQuantity & { readonly purchaseId: string; readonly consent: Consent },
 ): BulkPurchaseEvent[] {
   const { enterpriseId: member, quantity } = data;
-  const { quantity: was, baselines } = getOrThrow(purchase.commitments, member);
+  const { quantity: previousQuantity, baselines } = getOrThrow(purchase.commitments, member);
   const figures = quantityToDecimal(quantity).isZero()
     ? { estimatedCost: money(0, purchase.currency), baselines: [...baselines] }
     : {
@@ -98,7 +119,7 @@ export function correctedQuantityEvents(
       };
   const paysLessAhead = calculatePurchasePrepayment(purchase, figures) < purchase.prepayments.get(member, 0);
   return [
-    { type: 'CommitmentCorrected', data: { ...data, was, ...figures } },
+    { type: 'CommitmentCorrected', data: { ...data, was: previousQuantity, ...figures } },
     ...(paysLessAhead ? prepaymentRequestEvents(purchase, commandId, member, figures) : []),
   ];
 }
@@ -114,8 +135,11 @@ export const CorrectCommitment = memberPurchaseCommand({
     ),
   },
   mandate: 'COMMIT',
+  // The correction is recorded from a signed paper, and waits until a second person confirms it.
   binds: true,
+  // Only a person with one of these roles, who does not act for the member, can record it.
   witnesses: ['COORDINATOR', 'TREASURER'],
+  // An earlier correction for this member that still waits for confirmation is rejected.
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [
     notInOwnMatter,

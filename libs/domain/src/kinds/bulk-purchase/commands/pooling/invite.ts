@@ -74,7 +74,10 @@ export const InviteEnterprises = purchaseCommand({
     ),
 });
 
-/** Once an offer is awarded, demands bind nobody, and a member can decline that offer. */
+/**
+ * A member can't decline while it has a commitment, or a demand before the award. After the award, a member with only a
+ * demand may decline the awarded offer.
+ */
 const takesNoPart: PurchaseRule<ByEnterprise> = (purchase, { data }) => {
   const { demands, commitments } = purchase;
   const hasOpenDemand = demands.has(data.enterpriseId) && !awardedOffer(purchase);
@@ -87,6 +90,7 @@ export const DeclineInvitation = memberPurchaseCommand({
     'An invited member declines, with a reason. After the award, a member that is not committed can decline too, and its demand no longer counts. One person is enough: it is the member’s own affair.',
   fields: { reason: described(declineReasonSchema, 'Why the member does not take part, chosen from a fixed list.') },
   mandate: 'COMMIT',
+  // Any earlier answer that was recorded from the member's signed paper and still waits for confirmation is rejected.
   replacesUnconfirmed: true,
   rules: [isInvited, canStillJoin, takesNoPart],
   decide: ({ data }, { demands }) => {

@@ -14,8 +14,9 @@ import { areBidsSealed } from '../../tender/tender';
 type Dates = FieldValues<typeof movedDates>;
 
 /**
- * Members prepay after commitments close. If that deadline moves past the due date of the prepayment, the due date
- * moves too and keeps its distance. Returns undefined if it stays.
+ * Returns the new due date of the prepayment, or undefined if that date stays. Members prepay after commitments close.
+ * If the new deadline for commitments (`closesAt`) is later than the due date, the due date moves by as much as the
+ * deadline does.
  */
 function calculateMovedDueDate({ terms }: Purchase, closesAt: Instant | undefined): Instant | undefined {
   const { prepayment, commitmentsCloseAt } = terms;
@@ -23,11 +24,12 @@ function calculateMovedDueDate({ terms }: Purchase, closesAt: Instant | undefine
   return later(closesAt, millisecondsBetween(commitmentsCloseAt, prepayment.dueAt));
 }
 
-/** The dates that differ from the present ones. */
+/** Returns only the dates that the command really changes. */
 function findMovedDates(purchase: Purchase, dates: Dates) {
-  const ifChanged = (date: Instant | undefined, present: Instant | undefined) => (date === present ? undefined : date);
+  const ifChanged = (date: Instant | undefined, presentDate: Instant | undefined) =>
+    date === presentDate ? undefined : date;
   const commitmentsCloseAt = ifChanged(dates.commitmentsCloseAt, purchase.terms.commitmentsCloseAt);
-  // Demand that was closed early opens again, also until the same day.
+  // Naming a deadline reopens a demand that was closed early. So that deadline counts as moved even if it is the same.
   const opensAgain = purchase.demandClosed && !isDemandFixed(purchase);
   return ifSet({
     demandClosesAt: opensAgain ? dates.demandClosesAt : ifChanged(dates.demandClosesAt, purchase.terms.demandClosesAt),
@@ -37,8 +39,13 @@ function findMovedDates(purchase: Purchase, dates: Dates) {
   });
 }
 
+/** `accepted` has each member's part of the goods. It is set once the delivery is complete. */
 const isNotDelivered: PurchaseRule = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
 
+/**
+ * Deadlines can move only until the goods are ordered (`confirmation`), and the day of delivery only afterwards. The
+ * deadline for demand can't move once bids, an award or commitments rely on the demand.
+ */
 const datesCanMove: PurchaseRule<Dates> = (purchase, { data }) => {
   const { demandClosesAt, commitmentsCloseAt, deliveryAt } = findMovedDates(purchase, data);
   const movesDeadline = demandClosesAt !== undefined || commitmentsCloseAt !== undefined;
@@ -54,12 +61,16 @@ const datesAreAhead: PurchaseRule<Dates> = (purchase, { data, now }) => {
   return undefined;
 };
 
-/** Committed members get a day to withdraw. It can be less if the deadline was sooner, since they expected that. */
+/**
+ * A new deadline for commitments must leave committed members one day to withdraw. If the present deadline is less than
+ * a day away, the new one must only not be earlier than that.
+ */
 const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
-  const { commitmentsCloseAt: moved } = findMovedDates(purchase, data);
-  const { commitmentsCloseAt: present } = purchase.terms;
-  const earliestAllowed = present > now ? earliest(daysAfter(now, 1), present) : daysAfter(now, 1);
-  return moved && moved < earliestAllowed && !purchase.commitments.isEmpty()
+  const { commitmentsCloseAt: newDeadline } = findMovedDates(purchase, data);
+  const { commitmentsCloseAt: presentDeadline } = purchase.terms;
+  const inOneDay = daysAfter(now, 1);
+  const earliestAllowed = presentDeadline > now ? earliest(inOneDay, presentDeadline) : inOneDay;
+  return newDeadline && newDeadline < earliestAllowed && !purchase.commitments.isEmpty()
     ? refusal('NO_TIME_TO_WITHDRAW', { earliest: earliestAllowed, field: 'commitmentsCloseAt' })
     : undefined;
 };
@@ -67,14 +78,14 @@ const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
 /** Members state their demand, suppliers bid, members commit, and then they pay. */
 const deadlinesStayInOrder: PurchaseRule<Dates> = (purchase, { data }) => {
   const { tender } = purchase;
-  const moved = findMovedDates(purchase, data);
-  const terms = termsWithDates(purchase.terms, moved);
+  const changedDates = findMovedDates(purchase, data);
+  const terms = termsWithDates(purchase.terms, changedDates);
 
   const earlierDeadlines = [terms.demandClosesAt, areBidsSealed(tender) && tender.closesAt];
   if (earlierDeadlines.some((deadline) => deadline && deadline >= terms.commitmentsCloseAt))
     return refusal('DEADLINES_OUT_OF_ORDER', { field: 'commitmentsCloseAt' });
-  const refused = prepaymentRefusal(terms);
-  return refused && { ...refused, field: 'commitmentsCloseAt' };
+  const dueDateRefusal = prepaymentRefusal(terms);
+  return dueDateRefusal && { ...dueDateRefusal, field: 'commitmentsCloseAt' };
 };
 
 export const MovePurchaseDates = purchaseCommand({
@@ -85,8 +96,8 @@ export const MovePurchaseDates = purchaseCommand({
   allowed: [requiresRole('COORDINATOR')],
   rules: [isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
   decide: ({ data }, purchase) => {
-    const moved = findMovedDates(purchase, data);
-    if (Object.keys(moved).length === 0) return accept();
-    return accept({ type: 'PurchaseDatesMoved', data: { purchaseId: data.purchaseId, ...moved } });
+    const changedDates = findMovedDates(purchase, data);
+    if (Object.keys(changedDates).length === 0) return accept();
+    return accept({ type: 'PurchaseDatesMoved', data: { purchaseId: data.purchaseId, ...changedDates } });
   },
 });

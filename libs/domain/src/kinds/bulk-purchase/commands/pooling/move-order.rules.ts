@@ -17,7 +17,7 @@ import { findOrder } from '../../state/evolve/commitment';
 
 type MoveRule = PurchaseRule<Move>;
 
-/** A demand counts only until commitments close. */
+/** The wrong member must have an order or a demand. A demand counts only until commitments close. */
 const hasPartToMove: MoveRule = (purchase, { data: { fromEnterpriseId } }) => {
   if (findOrder(purchase, fromEnterpriseId)) return undefined;
   const areCommitmentsOpen = purchase.thresholdMet === undefined;
@@ -25,6 +25,10 @@ const hasPartToMove: MoveRule = (purchase, { data: { fromEnterpriseId } }) => {
   return noSuch('order or demand of this member', 'fromEnterpriseId');
 };
 
+/**
+ * The right member must have no order of its own, and no demand if only a demand is moved. If it is not invited yet,
+ * the purchase must have room for one more member.
+ */
 const rightMemberHasNone: MoveRule = (purchase, { data: { fromEnterpriseId, enterpriseId } }) => {
   const { demands, invitations } = purchase;
   const hasSecondDemand = !findOrder(purchase, fromEnterpriseId) && demands.has(enterpriseId);
@@ -36,44 +40,53 @@ const rightMemberHasNone: MoveRule = (purchase, { data: { fromEnterpriseId, ente
 
 const noHandOutWaits: MoveRule = ({ recordedHandOut }) => recordedHandOut && refusal('HAND_OUT_WAITS');
 
-/** Until the goods are ordered, both members can still commit to what they want. So only the whole is moved. */
+/**
+ * The moved quantity must not exceed the wrong member's quantity. A part of it can be moved only after the goods are
+ * ordered (`confirmation`). Until then, both members can still commit to what they want.
+ */
 const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity } }) => {
   if (purchase.confirmation && !awardedOffer(purchase)) return refusal('NOT_AWARDED');
-  const whole = (findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId))?.quantity;
-  if (!quantity || !whole) return undefined;
-  const excess = new Decimal(quantity.value).minus(whole.value);
+  const wholeQuantity = (findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId))?.quantity;
+  if (!quantity || !wholeQuantity) return undefined;
+  const excess = new Decimal(quantity.value).minus(wholeQuantity.value);
   const invalidQuantity = memberQuantityRefusal(purchase, quantity, 'quantity');
   if (invalidQuantity) return invalidQuantity;
-  if (excess.gt(0)) return refusal('MORE_THAN_ORDERED', { most: whole });
+  if (excess.gt(0)) return refusal('MORE_THAN_ORDERED', { most: wholeQuantity });
   return excess.lt(0) && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined;
 };
 
 /**
- * The right member's maximum price must cover the cost of the order, or it would have been released. If the cost has
- * risen above the wrong member's maximum since, that maximum is enough.
+ * To take over an order, the right member must name a maximum price that covers the order's cost. If that cost has
+ * risen above the wrong member's maximum, it is enough to match the wrong member's maximum.
  */
 const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLandedUnitPrice: maximum } }) => {
   const field = 'maximumLandedUnitPrice';
   const order = findOrder(purchase, fromEnterpriseId);
   if (!order) return maximum && inputRefusal(field, 'must be left out, since a demand binds nobody');
   if (!maximum) return inputRefusal(field, 'must be given for an order');
-  const refused =
+  const invalidPriceRefusal =
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, order.quantity), field);
   const cost = purchase.confirmation?.shares.get(fromEnterpriseId)?.cost;
-  if (refused || !cost) return refused;
+  if (invalidPriceRefusal || !cost) return invalidPriceRefusal;
   const costToCover = Decimal.min(cost.minor, amountRoundedDown(order.maximumLandedUnitPrice, order.quantity));
   return amountRoundedDown(maximum, order.quantity).lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
 };
 
-/** If only a part is moved, a hand-out may still state that the other member took these goods. */
+/**
+ * After the move, members together must not take more goods than can be handed out. A hand-out records what members
+ * really took. If only a part of an order is moved, the hand-out may still list these goods for the wrong member, so
+ * that they would count twice.
+ */
 const fitsHandOut: MoveRule = (purchase, { data }) => {
   if (!purchase.accepted || !purchase.handOut) return undefined;
-  const after = withFollowingOrder(withMovedOrder(purchase, data));
-  const taken = sumQuantities(calculateMemberQuantities(after, totalAccepted(after)).map(([, quantity]) => quantity));
-  const most = mostToHandOut(purchase);
-  return taken.lte(most)
+  const purchaseAfterMove = withFollowingOrder(withMovedOrder(purchase, data));
+  const takenQuantity = sumQuantities(
+    calculateMemberQuantities(purchaseAfterMove, totalAccepted(purchaseAfterMove)).map(([, quantity]) => quantity),
+  );
+  const maximumQuantity = mostToHandOut(purchase);
+  return takenQuantity.lte(maximumQuantity)
     ? undefined
-    : refusal('HANDED_OUT_TO_OTHERS', { most: quantityFromDecimal(most, purchase.item.unit) });
+    : refusal('HANDED_OUT_TO_OTHERS', { most: quantityFromDecimal(maximumQuantity, purchase.item.unit) });
 };
 
 export const canBeMoved = [hasPartToMove, rightMemberHasNone, noHandOutWaits, isWithinOrder, coversPrice, fitsHandOut];

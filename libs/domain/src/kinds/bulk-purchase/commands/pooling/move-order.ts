@@ -1,4 +1,7 @@
-// Moves an order that was entered for the wrong member. One member's part ends, and the other's is recorded as usual.
+// Moves an order or a demand that was entered for the wrong member (`fromEnterpriseId`) to the right member
+// (`enterpriseId`). The wrong member's quantity is ended or lowered. The right member gets the same events as for a new
+// demand or commitment. The command is decided twice: first it is only recorded, and after a second person has
+// confirmed it, it is carried out.
 import { omit } from 'es-toolkit';
 import { accept, daysAfter, optional, quantitySchema, lookUpFurther, type Command } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
@@ -32,7 +35,10 @@ const fields = {
 /** A move that a second person has confirmed, so that it has the right member's consent. */
 type ConfirmedMove = Move & { readonly purchaseId: string; readonly termsVersion: number; readonly consent: Consent };
 
-/** The right member's own record decides what it need not pay ahead. */
+/**
+ * Looks up the right member's account, since a good record of payments can waive a part of its prepayment. Returns no
+ * lookups if the terms allow no waiver, or if billing has begun.
+ */
 function lookUpAccount({ association, data }: Command<ConfirmedMove>, purchase: Purchase, known: MemberLookups) {
   if (!purchase.terms.prepayment?.waivedForGoodRecord || isBilledAlready(purchase)) return {};
   const streams = withAccount(association, data.purchaseId, { enterpriseId: data.enterpriseId });
@@ -44,9 +50,9 @@ function endingEvents({ id, data }: Command<ConfirmedMove>, purchase: Purchase):
   const { purchaseId, fromEnterpriseId: enterpriseId, consent } = data;
   const wrongMemberFields = { purchaseId, enterpriseId, consent };
   const split = splitOrder(purchase, data);
-  const withdrawn = { ...wrongMemberFields, reason: 'It was entered for the wrong member.' };
+  const withdrawal = { ...wrongMemberFields, reason: 'It was entered for the wrong member.' };
   return [
-    ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawn }] : []),
+    ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawal }] : []),
     ...(split ? correctedQuantityEvents(purchase, id, { ...wrongMemberFields, quantity: split.rest }) : []),
   ];
 }
@@ -64,12 +70,12 @@ function demandEvents(move: ConfirmedMove, purchase: Purchase): BulkPurchaseEven
 function commitmentEvents(
   command: Command<ConfirmedMove>,
   purchase: Purchase,
-  moved: Commitment,
+  movedCommitment: Commitment,
   known: MemberLookups,
 ) {
   const { id, now, data } = command;
   const { purchaseId, enterpriseId, termsVersion, consent } = data;
-  const { quantity, maximumLandedUnitPrice, estimatedCost } = moved;
+  const { quantity, maximumLandedUnitPrice, estimatedCost } = movedCommitment;
   const commitment = {
     purchaseId,
     enterpriseId,
@@ -93,15 +99,15 @@ function commitmentEvents(
 
 function carryOutMove(command: Command<ConfirmedMove>, purchase: Purchase, known: MemberLookups) {
   const { purchaseId, enterpriseId, fromEnterpriseId, consent } = command.data;
-  const moved = splitOrder(purchase, command.data)?.moved;
-  const { quantity } = moved ?? getOrThrow(purchase.demands, fromEnterpriseId);
+  const movedCommitment = splitOrder(purchase, command.data)?.moved;
+  const { quantity } = movedCommitment ?? getOrThrow(purchase.demands, fromEnterpriseId);
   const invitation = { type: 'EnterpriseInvited' as const, data: { purchaseId, enterpriseId } };
   return accept<BulkPurchaseEvent>(
     ...(purchase.invitations.has(enterpriseId) ? [] : [invitation]),
     ...endingEvents(command, purchase),
     { type: 'PurchasePartMoved', data: { purchaseId, enterpriseId, fromEnterpriseId, quantity, consent } },
     ...demandEvents(command.data, purchase),
-    ...(moved ? commitmentEvents(command, purchase, moved, known) : []),
+    ...(movedCommitment ? commitmentEvents(command, purchase, movedCommitment, known) : []),
   );
 }
 

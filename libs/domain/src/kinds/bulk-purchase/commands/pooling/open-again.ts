@@ -1,4 +1,5 @@
-// Opens a purchase like an earlier one.
+// Opens a new purchase with the item and the terms of an earlier one. The deadlines keep the intervals that they had
+// last time.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -48,7 +49,10 @@ function repeatedTerms({ terms, openedAt }: Purchase, repetition: Repetition, no
   return { ...terms, demandClosesAt, commitmentsCloseAt: shiftDeadline(terms.commitmentsCloseAt), ...prepayment };
 }
 
-/** The purchase belongs where the earlier one did, so roles that are limited to its cluster apply. */
+/**
+ * The sender must be a coordinator for the cluster of the earlier purchase. The input names no cluster, so the role is
+ * checked with the earlier purchase's `clusterId`.
+ */
 const coordinatesItsCluster: Policy<Repetition, unknown, Lookups> = (command, state, known) => {
   const { clusterId } = known.previous.state as Partial<Purchase>;
   return requiresRole('COORDINATOR')({ ...command, data: { clusterId } }, state, known);
@@ -57,8 +61,8 @@ const coordinatesItsCluster: Policy<Repetition, unknown, Lookups> = (command, st
 const hasValidTerms: Policy<Repetition, unknown, Lookups> = ({ data, now }, _state, { previous: { state } }) => {
   if (state.status === 'ABSENT') return noSuch('purchase', 'previousPurchaseId');
   const terms = repeatedTerms(state, data, now);
-  const refused = termsRefusal(state.item, terms, now);
-  if (refused) return { ...refused, field: 'demandClosesAt' };
+  const invalidTermsRefusal = termsRefusal(state.item, terms, now);
+  if (invalidTermsRefusal) return { ...invalidTermsRefusal, field: 'demandClosesAt' };
   const isInRange = [terms.commitmentsCloseAt, terms.prepayment?.dueAt ?? now].every(isInstant);
   return isInRange ? undefined : inputRefusal('demandClosesAt', 'must leave time for the later deadlines before 2201');
 };
@@ -76,6 +80,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Repetition, BulkPurchaseState
   }),
   policies: [coordinatesItsCluster, bookOwnerCanAct, hasValidTerms],
   decide: ({ id, now, data }, { status }, known) => {
+    // The id is derived from the command, so an existing purchase with this id was opened by this very command.
     if (status !== 'ABSENT') return accept();
     const previous = requireExisting(known.previous.state);
     const { previousPurchaseId, title = previous.title } = data;
@@ -88,7 +93,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Repetition, BulkPurchaseState
       terms: repeatedTerms(previous, data, now),
     };
     const event = openedEvent(id, { ...opening, ...(book !== associationBook && { book }) }, known);
-    const repeated = { previousPurchaseId, ...ifSet({ previousSupplierId: supplierId }) };
-    return accept({ ...event, data: { ...event.data, ...repeated } });
+    const repetitionFields = { previousPurchaseId, ...ifSet({ previousSupplierId: supplierId }) };
+    return accept({ ...event, data: { ...event.data, ...repetitionFields } });
   },
 });

@@ -1,4 +1,5 @@
-// Opens a purchase.
+// Opens a bulk purchase, and checks its terms. A purchase is kept in a "book": the accounts of the association or, if
+// the input names a `book`, those of a consortium.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -62,7 +63,11 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
   return { type: 'BulkPurchaseOpened' as const, data: purchase };
 }
 
-/** Members pay after commitments close. If some do not and the price rises, the others need time to answer. */
+/**
+ * Returns the refusal if the prepayment is due too early or too late. Members pay after commitments close. If some
+ * don't pay and the price rises, the others need `daysToAnswer` days to answer before the time for the confirmation
+ * ends.
+ */
 export function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
   if (!prepayment) return undefined;
   const latestDueAt = daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);

@@ -1,3 +1,5 @@
+// A member leaves a purchase: it withdraws its demand or its commitment, or it has left the association. `thresholdMet`
+// is undefined until commitments close, and `confirmation` until the goods are ordered.
 import { accept, described, optional } from '@jointly/kernel';
 import type { OnBehalf } from '../../../../authority';
 import { isWithdrawal } from '../../../../authority/unconfirmed-commands';
@@ -20,13 +22,14 @@ const hasSomethingToWithdraw: PurchaseRule<Withdrawing> = (purchase, command, kn
   if (!commitments.has(enterpriseId)) return refusal('NOT_COMMITTED');
   // A member can also withdraw while a corrected or another offer waits for its award.
   if (!confirmation && purchase.thresholdMet === undefined) return undefined;
-  // What was recorded from a signed paper in time can be confirmed until the goods are ordered.
+  // `confirmed` is set when a second person confirms a withdrawal that was recorded in time from a signed paper. That
+  // is possible until the goods are ordered.
   return confirmed && !confirmation ? undefined : commitmentsAreOpen(purchase, command, known);
 };
 
 /**
- * A member can't commit before demand is closed, and its demand has no effect after that. So there is always only one
- * of them to withdraw.
+ * Withdraws the member's demand while demand is open, and its commitment afterwards. A member can't commit before
+ * demand is closed, and its demand has no effect after that.
  */
 export const WithdrawFromPurchase = memberPurchaseCommand({
   type: 'WithdrawFromPurchase',
@@ -44,9 +47,9 @@ export const WithdrawFromPurchase = memberPurchaseCommand({
   decide: ({ id, data: { declines, ...data } }, purchase) => {
     const { purchaseId, enterpriseId, consent } = data;
     // The reason is not kept with a withdrawal that waits for another person, since free text may name a person.
-    const withdrawn = { ...data, reason: data.reason ?? 'The member withdrew on a signed paper.' };
+    const withdrawal = { ...data, reason: data.reason ?? 'The member withdrew on a signed paper.' };
     const events: BulkPurchaseEvent[] = [
-      { type: purchase.demandClosed ? 'CommitmentWithdrawn' : 'DemandWithdrawn', data: withdrawn },
+      { type: purchase.demandClosed ? 'CommitmentWithdrawn' : 'DemandWithdrawn', data: withdrawal },
     ];
     if (declines)
       events.push({ type: 'InvitationDeclined', data: { purchaseId, enterpriseId, consent, reason: declines } });
@@ -54,7 +57,7 @@ export const WithdrawFromPurchase = memberPurchaseCommand({
   },
 });
 
-/** Until commitments close, every member could still withdraw. */
+/** Whether every member could still withdraw, which is so until commitments close. */
 const bindsNobody = ({ status, thresholdMet }: Purchase): boolean =>
   status === 'UNDERWAY' && thresholdMet === undefined;
 
@@ -67,8 +70,8 @@ export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
     const isStillInvited = invitation !== undefined && invitation.response !== 'DECLINED';
     const takesPart = isStillInvited || demands.has(enterpriseId) || commitments.has(enterpriseId);
     if (!bindsNobody(purchase) || !takesPart) return [];
-    const lapsed: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
-    return [lapsed, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
+    const lapseEvent: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
+    return [lapseEvent, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
   },
   // The leaver's unconfirmed papers are rejected. Only a withdrawal can still be confirmed once commitments are closed.
   rejects: (paper, purchase) => bindsNobody(purchase) || !isWithdrawal(paper),

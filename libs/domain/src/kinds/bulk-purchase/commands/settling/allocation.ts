@@ -1,4 +1,6 @@
-// The association bears costs that members' maximum prices don't cover.
+// Suppliers' invoices are shared among the members, but no member pays more than the maximum price that it agreed to.
+// The cost above these maximums is the "excess". With the command in this file, the association pays the excess from
+// its reserve or books it as a loss, and the members are billed for the rest.
 import { Type } from '@sinclair/typebox';
 import { accept, money, defineIdKind, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../../accounts/state/balances';
@@ -22,13 +24,14 @@ export const newAllocationId = defineIdKind('allocation');
 const isDelivered: PurchaseRule = ({ accepted, status }) =>
   accepted || status === 'CANCELLED' ? undefined : refusal('DELIVERY_INCOMPLETE');
 
+/** The first bills wait while a hand-out, the record of what members really took, awaits approval. */
 const waitsForNoHandOut: PurchaseRule = (purchase) =>
   waitsForHandOut(purchase) ? refusal('HAND_OUT_WAITS') : undefined;
 
 const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, { association }) => {
-  const toAllocate = listInvoicesToShare(purchase);
-  if (toAllocate.length === 0) return refusal('NOTHING_TO_ALLOCATE');
-  return isAsAgreed(purchase, toAllocate, getRules(association).invoiceTolerance)
+  const invoiceIds = listInvoicesToShare(purchase);
+  if (invoiceIds.length === 0) return refusal('NOTHING_TO_ALLOCATE');
+  return isAsAgreed(purchase, invoiceIds, getRules(association).invoiceTolerance)
     ? undefined
     : refusal('ABOVE_CONTRACT');
 };
@@ -78,7 +81,12 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
   allowedWhenClosed: true,
   decide: ({ id, now }, purchase, known) => {
     const rules = getRules(known.association);
-    const allocating = { allocationId: newAllocationId(id), now, ...rules, reserve: reserveFor(purchase, known) };
-    return accept(...costAllocationEvents(purchase, listInvoicesToShare(purchase), allocating));
+    const allocationOptions = {
+      allocationId: newAllocationId(id),
+      now,
+      ...rules,
+      reserve: reserveFor(purchase, known),
+    };
+    return accept(...costAllocationEvents(purchase, listInvoicesToShare(purchase), allocationOptions));
   },
 });

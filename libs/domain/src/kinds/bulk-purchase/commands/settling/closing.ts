@@ -67,7 +67,8 @@ const cancelBulkPurchase = purchaseCommand({
   },
 });
 
-/** Commitments also show that there was an award, since members stay committed while it is replaced. */
+/** Whether an award was approved. Commitments prove this too, since they stay while an award is being replaced. */
 const wasAwarded = (purchase: Purchase): boolean => Boolean(awardedOffer(purchase)) || !purchase.commitments.isEmpty();
 
+/** `undoneByTwo` makes the cancellation wait for a second person's approval if `wasAwarded` is true. */
 export const CancelBulkPurchase = undoneByTwo(cancelBulkPurchase, wasAwarded);

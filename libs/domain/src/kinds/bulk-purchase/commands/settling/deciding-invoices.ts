@@ -35,7 +35,10 @@ const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
   return invoice.voided ? refusal('INVOICE_VOIDED') : undefined;
 };
 
-/** An invoice is decided on with its correction, and a credit note with the invoice that it waits for. */
+/**
+ * Refuses an approval that belongs to another paper. If a correction of this invoice waits, the correction has to be
+ * decided on. A credit note for a waiting invoice is approved together with that invoice.
+ */
 const waitsForNoOther: PurchaseRule<OnInvoice> = (purchase, { data: { invoiceId } }) => {
   if (findWaitingCorrection(purchase, invoiceId)) return refusal('CORRECTION_WAITS');
   const { credits = '' } = getOrThrow(purchase.invoices, invoiceId);
@@ -48,27 +51,38 @@ const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, dat
 };
 
 /**
- * In the book of a consortium, its members decide how much the purchase may cost. This counts the order, or the awarded
- * supplier's invoices if they are higher, and all invoices of other suppliers.
+ * If a consortium buys, the total cost with this invoice must stay within what its members allow it to spend. The total
+ * is the order or, if they are higher, the awarded supplier's invoices, plus all invoices of other suppliers.
  */
 const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
   const { purchaseId, currency, invoices } = withApproved(purchase, data.invoiceId);
   const order = requireConfirmation(purchase);
-  const approved = [...invoices.values()].filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
-  const fromAwarded = approved.filter(({ supplierId }) => supplierId === order.supplierId);
-  const fromOthers = approved.filter(({ supplierId }) => supplierId !== order.supplierId);
-  const sumNet = (summed: typeof approved): number => {
+  const countingInvoices = [...invoices.values()].filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
+  const awardedSupplierInvoices = countingInvoices.filter(({ supplierId }) => supplierId === order.supplierId);
+  const otherSupplierInvoices = countingInvoices.filter(({ supplierId }) => supplierId !== order.supplierId);
+  const sumNet = (summed: typeof countingInvoices): number => {
     const lines = summed.flatMap((invoice) => invoice.lines);
     return sumNetOfLines(lines, currency).minor;
   };
-  const total = money(Math.max(sumNet(fromAwarded), order.landedCost.minor) + sumNet(fromOthers), currency);
+  const total = money(
+    Math.max(sumNet(awardedSupplierInvoices), order.landedCost.minor) + sumNet(otherSupplierInvoices),
+    currency,
+  );
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
 function invoiceApprovedEvent({ invoices }: Purchase, data: OnInvoice & { readonly purchaseId: string }) {
   const invoice = getOrThrow(invoices, data.invoiceId);
-  const owed = pick(invoice, ['supplierId', 'number', 'total', 'foreignAmount', 'recovered', 'invoicedAt', 'dueAt']);
-  return { type: 'InvoiceApproved' as const, data: { ...data, ...owed, ...pick(invoice, ['credits']) } };
+  const debtFields = pick(invoice, [
+    'supplierId',
+    'number',
+    'total',
+    'foreignAmount',
+    'recovered',
+    'invoicedAt',
+    'dueAt',
+  ]);
+  return { type: 'InvoiceApproved' as const, data: { ...data, ...debtFields, ...pick(invoice, ['credits']) } };
 }
 
 export const ApproveInvoice = purchaseCommand({
@@ -84,10 +98,10 @@ export const ApproveInvoice = purchaseCommand({
   rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, purchase) => {
-    const original = findStandingOriginal(purchase, data.invoiceId);
+    const correctedInvoiceId = findStandingOriginal(purchase, data.invoiceId);
     const creditNoteIds = listWaitingCreditNotes(purchase, data.invoiceId);
     return accept<BulkPurchaseEvent>(
-      ...(original === undefined ? [] : [invoiceVoidedEvent(purchase, original, replacedReason)]),
+      ...(correctedInvoiceId === undefined ? [] : [invoiceVoidedEvent(purchase, correctedInvoiceId, replacedReason)]),
       invoiceApprovedEvent(purchase, data),
       ...creditNoteIds.map((invoiceId) => invoiceApprovedEvent(purchase, { purchaseId: data.purchaseId, invoiceId })),
     );
@@ -102,11 +116,12 @@ export const canBeVoided: PurchaseRule<OnInvoice> = (purchase, command, known) =
   isNotCredited(purchase, command, known) ??
   everyMemberIsRecorded(purchase, command, known);
 
-/** The credit notes that wait with an invoice are voided with it. */
+/** Lists the credit notes that are voided with this invoice. Only a waiting invoice takes its waiting notes along. */
 function listNotesVoidedWith(purchase: Purchase, invoiceId: string): string[] {
   return isWaiting(purchase.invoices.get(invoiceId)) ? listWaitingCreditNotes(purchase, invoiceId) : [];
 }
 
+/** An invoice with credit notes can't be voided. This check ignores the notes that are voided together with it. */
 const canBeVoidedWithNotes: PurchaseRule<OnInvoice> = (purchase, command, known) => {
   const invoices = purchase.invoices.deleteAll(listNotesVoidedWith(purchase, command.data.invoiceId));
   return canBeVoided({ ...purchase, invoices }, command, known);
@@ -121,8 +136,8 @@ const voidInvoice = purchaseCommand({
   rules: [canBeVoidedWithNotes],
   allowedWhenClosed: true,
   decide: ({ data: { invoiceId, reason } }, purchase) => {
-    const voided = [invoiceId, ...listNotesVoidedWith(purchase, invoiceId)];
-    return accept(...voided.map((id) => invoiceVoidedEvent(purchase, id, reason)));
+    const voidedIds = [invoiceId, ...listNotesVoidedWith(purchase, invoiceId)];
+    return accept(...voidedIds.map((id) => invoiceVoidedEvent(purchase, id, reason)));
   },
 });
 
@@ -137,14 +152,15 @@ export function isUndoneByTwo({ invoices }: Purchase, invoiceId: string): boolea
   return tookTwoPeople(invoice) || tookTwoPeople(creditedInvoice);
 }
 
+/** `undoneByTwo` makes the command wait for a second person's approval if its condition is true. */
 export const VoidInvoice = undoneByTwo(voidInvoice, (purchase: Purchase, { invoiceId }) =>
   isUndoneByTwo(purchase, invoiceId),
 );
 
 export function invoiceVoidedEvent({ purchaseId, invoices }: Purchase, invoiceId: string, reason: string) {
   const invoice = getOrThrow(invoices, invoiceId);
-  const owed = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
+  const debtFields = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
   // An invoice that nobody had approved was never owed to the supplier.
-  const neverOwed = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
-  return { type: 'InvoiceVoided' as const, data: { purchaseId, invoiceId, reason, ...owed, ...neverOwed } };
+  const neverOwedField = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
+  return { type: 'InvoiceVoided' as const, data: { purchaseId, invoiceId, reason, ...debtFields, ...neverOwedField } };
 }

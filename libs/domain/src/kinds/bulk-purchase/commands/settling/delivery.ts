@@ -1,4 +1,5 @@
-// Goods arrive and, once they are inspected, are shared among the members.
+// Records deliveries of the ordered goods. Once all goods have arrived and are inspected, the delivery is complete, and
+// the accepted goods are shared among the members. `purchase.accepted` then has each member's quantity.
 import {
   accept,
   Decimal,
@@ -44,26 +45,33 @@ type DeliveryInput = Correcting & { readonly quantity: Quantity };
 /** An inspection still holds after a correction if the quantity stays the same, or becomes the inspected quantity. */
 function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity): boolean {
   if (!inspection) return false;
-  const inspected = sumQuantities([inspection.accepted, inspection.rejected]);
-  return value === quantity.value || (inspected.gt(0) && inspected.eq(value));
+  const inspectedQuantity = sumQuantities([inspection.accepted, inspection.rejected]);
+  return value === quantity.value || (inspectedQuantity.gt(0) && inspectedQuantity.eq(value));
 }
 
-/** Rejected goods can be replaced, so they do not count against the ordered quantity. */
+/**
+ * All deliveries together must not exceed the order plus its tolerance. Rejected goods can be replaced, so they do not
+ * count.
+ */
 const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
   if (invalidQuantity) return invalidQuantity;
-  const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
-  const maximum = ordered.times(new Decimal(1).plus(purchase.terms.deliveryTolerance));
+  const orderedQuantity = quantityToDecimal(requireConfirmation(purchase).quantity);
+  const maximum = orderedQuantity.times(new Decimal(1).plus(purchase.terms.deliveryTolerance));
   // An inspected delivery counts with its accepted quantity, and any other with its whole quantity.
   const otherDeliveries = [...purchase.deliveries.delete(data.corrects ?? '').values()];
   const otherQuantities = otherDeliveries.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
-  const corrected = purchase.deliveries.get(data.corrects ?? '');
-  const keptInspection = corrected && inspectionHolds(corrected, data.quantity) ? corrected.inspection : undefined;
+  const correctedDelivery = purchase.deliveries.get(data.corrects ?? '');
+  const keptInspection =
+    correctedDelivery && inspectionHolds(correctedDelivery, data.quantity) ? correctedDelivery.inspection : undefined;
   const total = sumQuantities([...otherQuantities, keptInspection?.accepted ?? data.quantity]);
   return total.lte(maximum) ? undefined : refusal('ABOVE_TOLERANCE');
 };
 
-/** One person alone can't make accepted goods disappear. */
+/**
+ * A correction must name an existing delivery. It can't set the quantity to zero if goods were accepted, since one
+ * person alone could then make them disappear.
+ */
 const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) => {
   const corrects = correctedId(data);
   if (corrects === undefined) return undefined;
@@ -72,10 +80,13 @@ const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) =
   return data.quantity.value === '0' && hasAcceptedGoods(delivery) ? refusal('DELIVERY_ACCEPTED') : undefined;
 };
 
-/** What a correction keeps: the time unless it names one, and the inspection if that still holds. */
-const keptFields = (corrected: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) => ({
-  ...(occurredAt === now && { arrivedAt: corrected.arrivedAt }),
-  ...(inspectionHolds(corrected, data.quantity) && { keepsInspection: true as const }),
+/**
+ * Returns what a correction keeps of the corrected delivery. The time of arrival stays unless the command names one;
+ * `occurredAt` equals `now` if it names none. The inspection stays if it still holds.
+ */
+const keptFields = (correctedDelivery: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) => ({
+  ...(occurredAt === now && { arrivedAt: correctedDelivery.arrivedAt }),
+  ...(inspectionHolds(correctedDelivery, data.quantity) && { keepsInspection: true as const }),
 });
 
 export const RecordDelivery = purchaseCommand({
@@ -105,19 +116,21 @@ export const RecordDelivery = purchaseCommand({
   allowedWhenClosed: true,
   decide: (command, purchase) => {
     const { id, data, actor, occurredAt } = command;
-    const corrected = purchase.deliveries.get(data.corrects ?? '');
+    const correctedDelivery = purchase.deliveries.get(data.corrects ?? '');
     const delivery = {
       ...data,
-      ...(corrected && keptFields(corrected, command)),
+      ...(correctedDelivery && keptFields(correctedDelivery, command)),
       deliveryId: newDeliveryId(id),
       supplierId: requireConfirmation(purchase).supplierId,
     };
-    const after = withDelivery(purchase, delivery, actor, occurredAt);
+    const purchaseAfter = withDelivery(purchase, delivery, actor, occurredAt);
     // `closingEvents` opens a closed purchase again, since these goods have to be inspected.
     return accept<BulkPurchaseEvent>(
       { type: 'DeliveryRecorded', data: delivery },
-      ...closingEvents(after),
-      ...(!after.accepted && isAllInspected(after) ? deliveryCompletedEvents(after, 'LAST_INSPECTION') : []),
+      ...closingEvents(purchaseAfter),
+      ...(!purchaseAfter.accepted && isAllInspected(purchaseAfter)
+        ? deliveryCompletedEvents(purchaseAfter, 'LAST_INSPECTION')
+        : []),
     );
   },
 });
@@ -126,8 +139,10 @@ export const isUninspected = ({ inspection }: Delivery): boolean => inspection =
 
 /** Whether everything that was ordered has arrived, and no goods wait for inspection. */
 export function isAllInspected({ deliveries, confirmation }: Purchase): boolean {
-  const arrived = sumQuantities([...deliveries.values()].map(({ quantity }) => quantity));
-  return confirmation !== undefined && !deliveries.some(isUninspected) && arrived.gte(confirmation.quantity.value);
+  const arrivedQuantity = sumQuantities([...deliveries.values()].map(({ quantity }) => quantity));
+  return (
+    confirmation !== undefined && !deliveries.some(isUninspected) && arrivedQuantity.gte(confirmation.quantity.value)
+  );
 }
 
 /** `accepted` contains the members' quantities. It exists once the delivery is complete. */
@@ -146,9 +161,9 @@ export const DeclareDeliveryComplete = purchaseCommand({
 });
 
 /**
- * Shares the accepted goods among the members, with one event for each. An append has a limited size, so
- * `ContinuePurchase` records the events that do not fit; `parts` is the number of appends.
- * `correctsQuantity` says that invoices were shared by a wrong quantity, and have to be shared again.
+ * Builds the events that complete the delivery and share the accepted goods, with one event for each member. One append
+ * to the log has a limited size, so `ContinuePurchase` records the events that do not fit. `parts` is the number of
+ * appends. `correctsQuantity` says that invoices were shared by a wrong quantity, and have to be shared again.
  */
 export function deliveryCompletedEvents(
   purchase: Purchase,
@@ -162,6 +177,7 @@ export function deliveryCompletedEvents(
     accepted: quantityFromDecimal(accepted, item.unit),
     surplus: calculateSurplusGoods(purchase, accepted),
   };
+  // `acceptedBefore` is the quantity for which members were billed before a delivery or an inspection was corrected.
   const isRecounted = acceptedBefore !== undefined && !accepted.eq(acceptedBefore.value);
   const sharesAgain = correctsQuantity || isRecounted || changesWhoPays(purchase, accepted);
   const data = {

@@ -28,18 +28,21 @@ interface InspectionInput {
 }
 
 /**
- * Rules also run for a form that is not filled in yet, where reading a missing field throws. So this reads from a copy
- * of the data, in which a missing field is undefined.
+ * Whether the command corrects an inspection. To find out which actions to offer, the server also runs rules with an
+ * empty input, which throws when a field is read. `{ ...data }` copies the input, so that a missing field is undefined.
  */
 const isCorrecting = ({ ...data }: InspectionInput): boolean => data.isCorrection === true;
 
-/** An inspection can be corrected after everything is paid. */
+/** A first inspection needs a purchase that is underway. A correction is also possible in a closed purchase. */
 const isStillOpen: PurchaseRule<InspectionInput> = (purchase, command, known) =>
   isCorrecting(command.data)
     ? (isNotCalledOff(purchase, command, known) ?? everyMemberIsRecorded(purchase, command, known))
     : isUnderway(purchase, command, known);
 
-/** Only a correction finds the delivery inspected already. The actor must not have recorded the delivery. */
+/**
+ * A first inspection needs an uninspected delivery, and a correction needs an inspected one. The inspector must not be
+ * the person who recorded the delivery.
+ */
 const mayBeInspectedByActor: PurchaseRule<InspectionInput> = ({ deliveries, delegates }, { data, actor }) => {
   const delivery = deliveries.get(data.deliveryId);
   if (!delivery) return noSuch('delivery', 'deliveryId');
@@ -54,13 +57,16 @@ const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data })
     quantityRefusal(purchase, accepted, 'accepted', { zero: true }) ??
     quantityRefusal(purchase, rejected, 'rejected', { zero: true });
   if (invalidQuantity) return invalidQuantity;
-  const delivered = getOrThrow(purchase.deliveries, data.deliveryId).quantity;
-  if (sumQuantities([accepted, rejected]).gt(delivered.value)) return refusal('MORE_THAN_DELIVERED');
+  const deliveredQuantity = getOrThrow(purchase.deliveries, data.deliveryId).quantity;
+  if (sumQuantities([accepted, rejected]).gt(deliveredQuantity.value)) return refusal('MORE_THAN_DELIVERED');
   if (quantityToDecimal(rejected).isZero() || rejectionReason) return undefined;
   return refusal('REASON_NEEDED');
 };
 
-/** Whether this is the only delivery left to inspect, and it was corrected after members had been billed. */
+/**
+ * Whether this inspection is the last one that is missing after a "recount": a delivery with accepted goods was
+ * corrected (`wasAccepted`) when members had been billed already (`acceptedBefore`).
+ */
 const endsRecount = ({ acceptedBefore, deliveries }: Purchase, deliveryId: string): boolean =>
   acceptedBefore !== undefined &&
   getOrThrow(deliveries, deliveryId).wasAccepted === true &&
@@ -83,15 +89,15 @@ export const InspectDelivery = purchaseCommand({
   decide: ({ data: { isCorrection, ...data } }, purchase) => {
     const { purchaseId, deliveryId } = data;
     const inspection = { ...data, supplierId: requireConfirmation(purchase).supplierId };
-    const after = withInspection(purchase, inspection);
+    const purchaseAfter = withInspection(purchase, inspection);
     // A correction completes a delivery again that was complete before.
     const completesDelivery =
-      purchase.accepted !== undefined || isAllInspected(after) || endsRecount(purchase, deliveryId);
-    const correctsQuantity = isCorrection === true && !totalAccepted(after).eq(totalAccepted(purchase));
+      purchase.accepted !== undefined || isAllInspected(purchaseAfter) || endsRecount(purchase, deliveryId);
+    const correctsQuantity = isCorrection === true && !totalAccepted(purchaseAfter).eq(totalAccepted(purchase));
     return accept<BulkPurchaseEvent>(
       ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),
       { type: 'DeliveryInspected', data: inspection },
-      ...(completesDelivery ? deliveryCompletedEvents(after, 'LAST_INSPECTION', { correctsQuantity }) : []),
+      ...(completesDelivery ? deliveryCompletedEvents(purchaseAfter, 'LAST_INSPECTION', { correctsQuantity }) : []),
     );
   },
 });
@@ -116,7 +122,7 @@ export const WithdrawInspection = purchaseCommand({
   decide: ({ data }, purchase) => accept(...withdrawalEvents(purchase, data)),
 });
 
-/** `closingEvents` opens a closed purchase again, since the goods have to be inspected again. */
+/** Builds the events that withdraw an inspection. A closed purchase reopens, since the goods need a new inspection. */
 const withdrawalEvents = (
   purchase: Purchase,
   data: Record<'purchaseId' | 'deliveryId' | 'reason', string>,

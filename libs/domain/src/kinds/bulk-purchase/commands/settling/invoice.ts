@@ -1,4 +1,6 @@
-// Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
+// Records suppliers' invoices and credit notes. An invoice that matches the agreement "counts" at once: it is owed, and
+// is shared among the members. Any other invoice "waits" for a second person's approval. In the input, `credits` names
+// the invoice that a credit note reduces, and `corrects` names a wrongly entered invoice that the new one replaces.
 import { compact, sumBy } from 'es-toolkit';
 import {
   accept,
@@ -103,23 +105,24 @@ const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase,
 const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) => {
   const invoiceId = correctedId(command.data);
   if (invoiceId === undefined) return undefined;
-  const refused = canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
-  return refused && { ...refused, field: 'corrects' };
+  const voidingRefusal = canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
+  return voidingRefusal && { ...voidingRefusal, field: 'corrects' };
 };
 
-/** The purchase as it is once the invoices that the new one replaces are voided. The new one is checked against it. */
+/** Returns the purchase as it will be once the invoices that the new invoice replaces are voided. */
 function withoutCorrected(purchase: Purchase, { corrects }: Correcting): Purchase {
-  const { counted, waiting } = findReplacedInvoices(purchase, corrects);
-  let changed = purchase;
-  for (const invoiceId of compact([counted, waiting])) changed = withInvoice(changed, invoiceId, { voided: true });
-  return changed;
+  const { counted: countingId, waiting: waitingId } = findReplacedInvoices(purchase, corrects);
+  let changedPurchase = purchase;
+  for (const invoiceId of compact([countingId, waitingId]))
+    changedPurchase = withInvoice(changedPurchase, invoiceId, { voided: true });
+  return changedPurchase;
 }
 
 /** A supplier uses each number only once, but a correction may keep the number of the invoice that it replaces. */
 const hasUnusedNumber: PurchaseRule<InvoiceInput, AccountLookups> = (purchase, { data }, known) => {
   const supplierInvoices = purchase.invoices.filter(({ supplierId }) => supplierId === data.supplierId);
-  const replaced = Object.values(findReplacedInvoices(purchase, data.corrects));
-  const keepsNumber = replaced.some((invoiceId = '') => data.number === supplierInvoices.get(invoiceId)?.number);
+  const replacedIds = Object.values(findReplacedInvoices(purchase, data.corrects));
+  const keepsNumber = replacedIds.some((invoiceId = '') => data.number === supplierInvoices.get(invoiceId)?.number);
   return keepsNumber ? undefined : usedNumberRefusal(data.number, supplierInvoices.values(), known);
 };
 
@@ -137,12 +140,14 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
     return noSuch('invoice', 'credits');
   if (findWaitingCorrection(purchase, data.credits)) return refusal('CORRECTION_WAITS');
-  // The approver of the waiting invoice would not see that another paper is voided with it.
+  // A credit note for a waiting invoice is approved with that invoice. So it must not replace a paper that counts,
+  // since the approver would not see that this paper is voided.
   if (isWaiting(original) && findReplacedInvoices(purchase, data.corrects).counted) return refusal('INVOICE_WAITS');
   // The totals of credit notes are negative.
-  const uncredited = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
+  const uncreditedMinor =
+    original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? sumGrossOfLines(data.lines, original.total.currency);
-  return total.minor <= uncredited ? undefined : refusal('ABOVE_INVOICE');
+  return total.minor <= uncreditedMinor ? undefined : refusal('ABOVE_INVOICE');
 };
 
 const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
@@ -170,7 +175,7 @@ const hasNotTooManyLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   return data.lines.length <= most ? undefined : refusal('TOO_MANY_LINES', { most });
 };
 
-/** The total of all valid invoices of the purchase must stay a valid amount. */
+/** The total of all invoices that are not voided must stay small enough to calculate with exactly. */
 const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const otherInvoices = [...withoutCorrected(purchase, data).invoices.values()].filter(({ voided }) => !voided);
   const { lines } = convertToPurchaseCurrency(purchase, data);
@@ -220,57 +225,57 @@ export const RecordInvoice = purchaseCommand({
     fitsCreditedInvoice,
   ],
   allowedWhenClosed: true,
-  decide: ({ id, now, data }, present, { association }) => {
+  decide: ({ id, now, data }, currentPurchase, { association }) => {
     const rules = getRules(association);
-    const purchase = withoutCorrected(present, data);
-    const corrected = present.invoices.get(data.corrects ?? '');
+    const purchase = withoutCorrected(currentPurchase, data);
+    const correctedInvoice = currentPurchase.invoices.get(data.corrects ?? '');
     const amounts = calculateRecordedAmounts(purchase, data, rules);
-    const invoicedAt = data.invoicedAt ?? corrected?.invoicedAt;
+    const invoicedAt = data.invoicedAt ?? correctedInvoice?.invoicedAt;
     const dueAt =
       data.dueAt ??
-      corrected?.dueAt ??
+      correctedInvoice?.dueAt ??
       dueByOffer(purchase, data.supplierId, now) ??
       daysAfter(now, rules.paymentDueDays);
     const net = sumNetOfLines(amounts.lines, purchase.currency);
     // A correction voids a waiting invoice at once. An invoice that counts stands until its correction counts.
-    const { counted, waiting } = findReplacedInvoices(present, data.corrects);
+    const { counted: countingId, waiting: waitingId } = findReplacedInvoices(currentPurchase, data.corrects);
     // A credit note or a correction also needs a second person if the invoice that it changes needed one.
-    const credited = present.invoices.get(data.credits ?? '');
-    const waitsWithInvoice = isWaiting(credited);
+    const creditedInvoice = currentPurchase.invoices.get(data.credits ?? '');
+    const waitsWithInvoice = isWaiting(creditedInvoice);
     const needsApproval =
       waitsWithInvoice ||
-      tookTwoPeople(credited) ||
-      isUndoneByTwo(present, counted ?? '') ||
+      tookTwoPeople(creditedInvoice) ||
+      isUndoneByTwo(currentPurchase, countingId ?? '') ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
-    const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: counted }), dueAt };
+    const invoiceData = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: countingId }), dueAt };
     const approvalFlags = {
       ...(needsApproval && { awaitsApproval: true as const }),
       ...(waitsWithInvoice && { waitsWithInvoice }),
     };
-    const voidedIds = compact(needsApproval ? [waiting] : [waiting, counted]);
+    const voidedIds = compact(needsApproval ? [waitingId] : [waitingId, countingId]);
     return accept<BulkPurchaseEvent>(
-      ...voidedIds.map((wrongId) => invoiceVoidedEvent(present, wrongId, replacedReason)),
-      { type: 'InvoiceRecorded', data: { ...recorded, ...approvalFlags, invoiceId: newInvoiceId(id) } },
+      ...voidedIds.map((wrongId) => invoiceVoidedEvent(currentPurchase, wrongId, replacedReason)),
+      { type: 'InvoiceRecorded', data: { ...invoiceData, ...approvalFlags, invoiceId: newInvoiceId(id) } },
     );
   },
 });
 
 /** The lines and totals in the purchase's currency. Those of a credit note are negative. */
-function calculateRecordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: AssociationRules) {
-  const data = convertToPurchaseCurrency(purchase, stated);
+function calculateRecordedAmounts(purchase: Purchase, input: InvoiceInput, rules: AssociationRules) {
+  const data = convertToPurchaseCurrency(purchase, input);
   const sign = data.credits === undefined ? 1 : -1;
-  const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
-  const unrounded = data.lines.map((line, index) => ({
+  const withSign = (amount: Money): Money => money(sign * amount.minor, amount.currency);
+  const numberedLines = data.lines.map((line, index) => ({
     lineId: `line_${index + 1}`,
     ...line,
-    amount: signed(line.amount),
+    amount: withSign(line.amount),
   }));
-  const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
+  const lines = data.total ? withTotal(numberedLines, withSign(data.total)) : numberedLines;
   const total = sumGrossOfLines(lines, purchase.currency);
   const tax = subtractMoney(total, sumNetOfLines(lines, purchase.currency));
   // An association that adds tax to its members' charges gets the tax on its invoices back.
   const getsTaxBack = outputTax(purchase, rules) !== undefined;
   const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
-  const foreign = data.foreignAmount && { foreignAmount: signed(data.foreignAmount) };
-  return { lines, total, ...recovered, ...foreign };
+  const foreignAmountField = data.foreignAmount && { foreignAmount: withSign(data.foreignAmount) };
+  return { lines, total, ...recovered, ...foreignAmountField };
 }

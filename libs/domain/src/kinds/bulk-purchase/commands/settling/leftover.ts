@@ -1,4 +1,5 @@
-// Gives goods that are left over to a member without an order. It gets a commitment, and the parts and bills follow.
+// Gives accepted goods that nobody has ordered to a member without an order. The member gets a commitment for them. The
+// order, all members' parts and their bills are then calculated again.
 import { accept, described, quantityFromDecimal, quantitySchema } from '@jointly/kernel';
 import { requiresMembership, type MemberLookups } from '../../../../authority';
 import { amountRoundedDown, exactAmount, unitPriceSchema } from '../../../../framework/price';
@@ -23,6 +24,7 @@ import { memberPurchaseCommand } from '../purchase-command';
 
 type LeftoverRule = PurchaseRule<Leftover, MemberLookups>;
 
+/** The delivery must be complete, and no hand-out (a record of what members really took) may wait for approval. */
 const goodsAreShared: LeftoverRule = (purchase) => {
   if (!purchase.accepted) return refusal('DELIVERY_INCOMPLETE');
   if (!awardedOffer(purchase)) return refusal('NOT_AWARDED');
@@ -38,25 +40,29 @@ const isMemberWithoutOrder: LeftoverRule = (purchase, command, known) => {
 };
 
 const isLeftOver: LeftoverRule = (purchase, { data: { quantity } }) => {
-  const most = quantityFromDecimal(countUnordered(purchase), purchase.item.unit);
+  const leftoverQuantity = quantityFromDecimal(countUnordered(purchase), purchase.item.unit);
   return (
     memberQuantityRefusal(purchase, quantity, 'quantity') ??
-    (countUnordered(purchase).lt(quantity.value) ? refusal('MORE_THAN_LEFT_OVER', { most }) : undefined)
+    (countUnordered(purchase).lt(quantity.value)
+      ? refusal('MORE_THAN_LEFT_OVER', { most: leftoverQuantity })
+      : undefined)
   );
 };
 
+/** The member's maximum price must cover the cost that it would bear in the recalculated order. */
 const coversCost: LeftoverRule = (purchase, { data }) => {
   const { enterpriseId, quantity, maximumLandedUnitPrice: maximum } = data;
   const field = 'maximumLandedUnitPrice';
-  const refused = currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
-  if (refused) return refused;
+  const invalidPriceRefusal =
+    currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
+  if (invalidPriceRefusal) return invalidPriceRefusal;
   const cost = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation?.shares.get(enterpriseId)?.cost;
   return cost && amountRoundedDown(maximum, quantity).lt(cost.minor)
     ? refusal('MAXIMUM_BELOW_COST', { cost })
     : undefined;
 };
 
-/** Goods that the supplier delivered beyond the order make it dearer. */
+/** The order must stay within the award's limit. It gets dearer if the member takes goods delivered beyond it. */
 const isWithinAward: LeftoverRule = (purchase, { data }, known) =>
   awardLimitRefusal(withLeftoverGiven(purchase, data), known);
 
@@ -70,8 +76,11 @@ export const GiveLeftoverGoods = memberPurchaseCommand({
     termsVersion: commitmentFields.termsVersion,
   },
   mandate: 'COMMIT',
+  // The command is recorded from a signed paper, and waits until a second person confirms it.
   binds: true,
+  // Only a person with one of these roles, who does not act for the member, can record it.
   witnesses: ['COORDINATOR', 'TREASURER'],
+  // An earlier record of this command for the member that still waits for confirmation is rejected.
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [
     notInOwnMatter,

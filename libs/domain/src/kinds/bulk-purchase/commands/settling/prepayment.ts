@@ -18,7 +18,10 @@ const hadTimeToPay: PurchaseRule = ({ terms: { prepayment } }, { now }) =>
 const somebodyHasNotPaid: PurchaseRule = (purchase) =>
   unpaidMembers(purchase).length > 0 ? undefined : refusal('EVERYBODY_PREPAID');
 
-/** This does not happen at a deadline, since a payment of the last day may reach the bank's list days later. */
+/**
+ * A coordinator sends this command, and no deadline triggers it. A payment that was made on the last day may appear on
+ * the bank statement only days later.
+ */
 export const LeaveOutUnpaid = purchaseCommand({
   type: 'LeaveOutUnpaid',
   description:
@@ -28,12 +31,12 @@ export const LeaveOutUnpaid = purchaseCommand({
   decide: ({ id }, purchase) => {
     const { purchaseId, commitments } = purchase;
     // Each member has two events, and an append has a limited size. For further members, the coordinator repeats this.
-    const leftOut = unpaidMembers(purchase).slice(0, Math.floor(maxMembersPerAppend() / 2));
-    const released = leftOut.map((enterpriseId): BulkPurchaseEvent => {
+    const leftOutMembers = unpaidMembers(purchase).slice(0, Math.floor(maxMembersPerAppend() / 2));
+    const releaseEvents = leftOutMembers.map((enterpriseId): BulkPurchaseEvent => {
       const { maximumLandedUnitPrice } = getOrThrow(commitments, enterpriseId);
       const data = { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'NOT_PREPAID' as const };
       return { type: 'CommitmentReleased', data };
     });
-    return accept(...released, ...prepaymentReturnEvents(purchase, id, leftOut));
+    return accept(...releaseEvents, ...prepaymentReturnEvents(purchase, id, leftOutMembers));
   },
 });
