@@ -14,6 +14,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
   initial: noPurchase,
   evolve: evolveBulkPurchase,
   commands: [
+    // This collects every exported command. The list only fixes the order in which the API names released commands.
     ...collectCommands(commands, [
       'OpenBulkPurchase',
       'ChangeTerms',

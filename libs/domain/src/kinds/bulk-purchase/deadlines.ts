@@ -1,3 +1,6 @@
+// The deadlines of a bulk purchase. `purchaseDeadlines` lists the pending ones by name. When one is due,
+// `passPurchaseDeadline` gets its name and returns the events that follow. A deadline of one offer or one member has a
+// name made of a prefix and that id.
 import { daysAfter, type Deadline, type EnterpriseId } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
@@ -46,8 +49,8 @@ const offerDeadlines = ({ offers, award }: Purchase): Deadline[] =>
 export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: Deadline): readonly BulkPurchaseEvent[] {
   const purchase = requireExisting(state);
   if (name === demandDeadline) return [demandClosedEvent(purchase, 'DEADLINE')];
-  // `openedIn`, the id of the opening event, is secret to members. It shifts the published steps a little, so that
-  // members can't calculate how much others take.
+  // Members are told in coarse steps how full the pool is. `openedIn`, the id of the opening event, is hidden from
+  // them. It shifts the steps a little, so that members can't calculate how much others take.
   if (name === progressDeadline)
     return [progressPublished(expectedPool(purchase).quantity, purchase.terms.minimumQuantity, purchase.openedIn)];
   if (name === commitmentDeadline) return closeCommitments(purchase);
@@ -61,10 +64,10 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
   return [{ type: 'OfferExpired', data: { purchaseId: purchase.purchaseId, offerId } }];
 }
 
-/** A purchase that can't go ahead fails at this deadline. */
+/** Builds the events of the deadline for commitments. A purchase that can't go ahead fails at the same time. */
 function closeCommitments(purchase: Purchase): readonly BulkPurchaseEvent[] {
   const { failure } = calculatePurchaseOutlook(purchase);
   const thresholdMet = failure === undefined;
-  const closed = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
-  return thresholdMet ? [closed] : [closed, purchaseFailedEvent(purchase, failure)];
+  const closedEvent = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
+  return thresholdMet ? [closedEvent] : [closedEvent, purchaseFailedEvent(purchase, failure)];
 }

@@ -1,3 +1,6 @@
+// Translates a purchase's events into facts, from which participation, savings and reliability are computed. A saving
+// compares a member's joint cost with a baseline, the price of buying alone. It is stated in three stages: ESTIMATED at
+// the commitment, CONTRACTED at the order, and REALISED at the bill. Stating a saving of zero cancels an earlier one.
 import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type SavingStage } from '@jointly/kernel';
 import { prepaymentPrefix } from '../../accounts/rules/waiver';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -11,10 +14,7 @@ import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 
-/**
- * The facts that follow from each event of a bulk purchase. The indicators are computed from facts. The opening has
- * none, so the purchase exists before every event that has some.
- */
+/** Each function gets the purchase as it was before the event, and the event. */
 export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   EnterpriseInvited: (_before, { data }) => [purchaseFact(data, { fact: 'invited', enterprise: data.enterpriseId })],
   InvitationDeclined: (_before, { data }) => {
@@ -26,9 +26,9 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   DemandWithdrawn: (before, event) => [intendedFact(before, event)],
   BaselineVerified: (before, event) => {
     const { baselineId: baseline, basis, corrects } = event.data;
-    const locked = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
+    const lockedFact = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
     return [
-      locked,
+      lockedFact,
       ...(corrects === undefined ? [] : restatedSavingFacts(before, withVerifiedBaseline(before, event))),
     ];
   },
@@ -118,10 +118,10 @@ const purchaseFact = ({ purchaseId }: OfPurchase, fact: FactWithoutAction): NewF
   action: { kind: 'bulkPurchase', id: purchaseId },
 });
 
-/** The first demand answers the invitation. Later changes do not answer it again. */
+/** States that the member accepted its invitation, unless an earlier demand or commitment has stated that. */
 function joinedFacts(purchase: Purchase, enterprise: EnterpriseId): NewFact[] {
-  const answered = purchase.invitations.get(enterprise)?.response === 'JOINED';
-  return answered ? [] : [purchaseFact(purchase, { fact: 'responded', enterprise, response: 'JOINED' })];
+  const hasJoined = purchase.invitations.get(enterprise)?.response === 'JOINED';
+  return hasJoined ? [] : [purchaseFact(purchase, { fact: 'responded', enterprise, response: 'JOINED' })];
 }
 
 interface MemberEvent {
@@ -129,7 +129,7 @@ interface MemberEvent {
   readonly data: { readonly enterpriseId: EnterpriseId; readonly quantity?: Quantity };
 }
 
-/** A demand supersedes the earlier one. An event without a quantity ends it. */
+/** States the quantity that the member intends to buy, in place of its earlier demand. A withdrawal states zero. */
 function intendedFact(purchase: Purchase, { data, eventId }: MemberEvent): NewFact {
   const { enterpriseId: enterprise, quantity = { value: '0', unit: purchase.item.unit } } = data;
   const ids = factIds('intended', eventId, purchase.demands.get(enterprise)?.statedBy);
@@ -141,15 +141,16 @@ function committedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurch
   return [...joinedFacts(purchase, data.enterpriseId), ...boundFacts(purchase, data.enterpriseId, commitment)];
 }
 
-/** A baseline may have no price for the corrected quantity, so the savings by the old prices end first. */
+/** Restates a corrected commitment. Its old savings are zeroed first, as a baseline may lack the new quantity. */
 function correctedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurchaseEvent<'CommitmentCorrected'>) {
   const { enterpriseId: enterprise } = data;
   const earlier = getOrThrow(purchase.commitments, enterprise);
-  const contracted = purchase.confirmation ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : [];
-  if (Number(data.quantity.value) === 0) return [...endedCommitmentFacts(purchase, { data, eventId }), ...contracted];
+  const zeroContractedFacts = purchase.confirmation ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : [];
+  if (Number(data.quantity.value) === 0)
+    return [...endedCommitmentFacts(purchase, { data, eventId }), ...zeroContractedFacts];
   return [
     ...zeroSavingFacts(purchase, enterprise, 'ESTIMATED'),
-    ...contracted,
+    ...zeroContractedFacts,
     ...boundFacts(purchase, enterprise, { ...earlier, ...data, madeBy: eventId }, earlier),
   ];
 }
@@ -181,9 +182,7 @@ function endedCommitmentFacts(
   ];
 }
 
-/**
- * When a purchase fails or is cancelled, commitments stay on record, but they bind nobody and save nothing any more.
- */
+/** Cancels what every committed member risks and saves, when the purchase fails or is cancelled. */
 function calledOffFacts(purchase: Purchase): NewFact[] {
   return [...purchase.commitments.filter(({ released }) => !released).keys()].flatMap((enterprise) => [
     ...voidedFacts(purchase, enterprise),
@@ -211,9 +210,9 @@ function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAl
 }
 
 /**
- * The saving from all allocations so far, once they include the goods. Freight alone would look far cheaper than any
- * baseline. Later invoices state the saving again. Costs that the association pays for the member count as costs of
- * buying together. If the only invoice with the goods was voided, nothing is saved until there is a new one.
+ * States the member's realised saving from all its bills so far. Costs that the association bears for the member count
+ * too. Nothing is stated until the goods are billed, since freight alone would look far cheaper than any baseline. If
+ * the only invoice for the goods was voided, the saving is zero until a new invoice is shared.
  */
 function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
   const { cost, includesGoods } = memberCostWith(purchase, data);
@@ -226,7 +225,7 @@ function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'
 const sharesGoods = ({ invoices }: Purchase): boolean =>
   invoices.some(({ allocationId, lines }) => allocationId !== undefined && lines.some(({ kind }) => kind === 'GOODS'));
 
-/** States every saving again, against a corrected baseline. A member for which it has no price saves nothing by it. */
+/** Restates all savings after a baseline was corrected. If it has no price for a member, that saving becomes zero. */
 function restatedSavingFacts(before: Purchase, after: Purchase): NewFact[] {
   return [...after.commitments.filter(({ released }) => !released)].flatMap(([enterprise, commitment]) => {
     const hasLostPrice = commitment.baselines.length < getOrThrow(before.commitments, enterprise).baselines.length;
@@ -243,20 +242,20 @@ interface ReachedStage {
   readonly cost: Money;
 }
 
-/** A saving is estimated at the commitment, contracted at the order, and realised once the goods are billed. */
+/** Lists the stages that the member's saving has reached, each with its quantity and joint cost. */
 function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): ReachedStage[] {
   const { quantity, estimatedCost } = getOrThrow(purchase.commitments, enterprise);
   const share = purchase.confirmation?.shares.get(enterprise);
   const { cost, includesGoods, invoicedQuantity } = memberCostOf(purchase, enterprise);
-  const received = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
-  const isRealised = includesGoods && sharesGoods(purchase) && received.value !== '0';
+  const receivedQuantity = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
+  const isRealised = includesGoods && sharesGoods(purchase) && receivedQuantity.value !== '0';
   const stages: ReachedStage[] = [{ stage: 'ESTIMATED', quantity, cost: estimatedCost }];
   if (share) stages.push({ stage: 'CONTRACTED', quantity: share.quantity, cost: share.cost });
-  if (isRealised) stages.push({ stage: 'REALISED', quantity: received, cost });
+  if (isRealised) stages.push({ stage: 'REALISED', quantity: receivedQuantity, cost });
   return stages;
 }
 
-/** The member's prepayments for this purchase are billed. The accounts of early releases don't record that. */
+/** States how much of the member's prepayment this bill uses. The accounts of early releases don't record that. */
 function prepaidFacts({ data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
   const { enterpriseId: enterprise, prepaid } = data;
   const obligation = prepaymentPrefix;

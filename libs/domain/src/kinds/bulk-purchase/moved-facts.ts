@@ -14,7 +14,7 @@ function listBuyers(purchase: Purchase): EnterpriseId[] {
   return received.filter(([id, quantity]) => quantity.value !== '0' && findOrder(purchase, id)).map(([id]) => id);
 }
 
-/** There is no tie to correct until the first costs are shared. */
+/** States the tie again with these members. There is no tie to correct until the first costs are shared. */
 const correctedTie = (purchase: Purchase, parties: readonly EnterpriseId[]): NewFact[] =>
   purchase.memberCosts.isEmpty() ? [] : [{ fact: 'tie', parties, isCorrection: true, action: actionOf(purchase) }];
 
@@ -25,8 +25,9 @@ export function factsOfLeftTie(before: Purchase, { data }: RecordedBulkPurchaseE
 }
 
 /**
- * The right member joins the tie if goods move to it. If the wrong member has no part left, it counts as not having
- * answered its invitation. Earlier events of the same decision have already ended or lowered that part.
+ * Returns the facts of a moved order or demand. The right member joins the tie if goods move to it. If the wrong member
+ * has neither an order nor a demand left, it counts as not having answered its invitation. In `before`, earlier events
+ * of the same command have already ended or lowered the wrong member's quantity.
  */
 export function movedPartFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'PurchasePartMoved'>): NewFact[] {
   const { fromEnterpriseId: wrongMember, enterpriseId: rightMember } = data;

@@ -1,3 +1,6 @@
+// A proposal is something that one person has entered and a second person has to approve. In a purchase, these are
+// awards, invitations to suppliers, bids on paper, baselines, hand-outs and invoices. The table at the end says which
+// events open and end proposals. The functions before it collect the values that the approver is shown.
 import { omit } from 'es-toolkit';
 import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
@@ -32,7 +35,10 @@ const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total }: InvoiceDa
   reject: 'VoidInvoice',
 });
 
-/** Compares all invoices of the awarded supplier with what was agreed, without tax. Nothing was agreed with others. */
+/**
+ * Compares all invoices of the awarded supplier with the agreed price, without tax. Other suppliers have no agreed
+ * price.
+ */
 function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase: Purchase): Values {
   if (supplierId !== purchase.confirmation?.supplierId) return { isAwardedSupplier: false };
   const sums = agreedAndInvoiced(withApproved(purchase, invoiceId));
@@ -42,19 +48,20 @@ function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase:
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
 }
 
-/** The credit notes that count with an invoice, and for a credit note the invoice that it reduces. */
+/** Describes an invoice for its approver: its credit notes, the invoice that it credits, and the agreed price. */
 function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
   const { invoices } = purchase;
   const creditNotes = findCreditNotes(invoices, data.invoiceId).map(({ number, total }) => ({ number, total }));
-  const credited = invoices.get(invoices.get(data.invoiceId)?.credits ?? '');
+  const creditedInvoice = invoices.get(invoices.get(data.invoiceId)?.credits ?? '');
   return {
-    credits: credited?.number,
-    creditedTotal: credited?.total,
+    credits: creditedInvoice?.number,
+    creditedTotal: creditedInvoice?.total,
     creditNotes,
     ...comparedWithAgreement(data, purchase),
   };
 }
 
+/** Describes the invoice that is to be voided. `invoiceId: undefined` hides the bare id from the approver. */
 function voidedInvoice({ invoiceId }: JsonObject, { invoices }: Purchase): Values {
   const { supplierId, number, total, invoicedAt, lines } = invoices.get(invoiceId as string) ?? {};
   return { invoiceId: undefined, supplierId, number, total, invoicedAt, lines };
@@ -91,9 +98,13 @@ function presentCommitment({ enterpriseId }: JsonObject, { commitments }: Purcha
 }
 
 /**
- * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
- * baselines, hand-outs and invoices. `opened`, `approved`, `rejected` and `lapsed` name the events that begin and end a
- * proposal. `changes` (by event) and `changesOfPapers` (by command) say what the approver is shown.
+ * - `opened` makes a proposal from an event. `approve` and `reject` name the commands that decide it, with `data` as
+ * their input.
+ * - `changes` adjusts what the approver sees of that event. `leftOut` hides fields, `adds` and `effects` add values,
+ * and `before` gives the values that are replaced.
+ * - `changesOfPapers` does the same for whole commands that wait for a second person.
+ * - `approved`, `rejected` and `lapsed` list the events that end a proposal. Each entry names the field with the
+ * proposal's id, or is a function that returns the id.
  */
 export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   opened: {
@@ -196,7 +207,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     },
   },
   approved: {
-    // A large award needs several approvals.
+    // A large award needs several approvals. `partly` keeps its proposal open until the last one.
     AwardApproved: ({ offerId, approvalsOutstanding }) => (approvalsOutstanding === 0 ? offerId : { partly: offerId }),
     InvitationApproved: 'tenderId',
     PaperBidConfirmed: 'offerId',

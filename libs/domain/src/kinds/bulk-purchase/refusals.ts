@@ -2,8 +2,8 @@ import type { RefusalTable } from '@jointly/kernel';
 import { refusalsWith } from '../../framework/refusals';
 
 /**
- * Refusals about bulk purchases. After the sentence come the input field, if it is about one, and the remedy, if it is
- * not the usual one.
+ * The refusals about bulk purchases, by their codes. An entry is a message with `{placeholders}`, or a list that starts
+ * with the message. The list may go on with the input field to correct, and with a remedy in capitals, such as 'WAIT'.
  */
 export const purchaseRefusals = {
   PURCHASE_IS_OVER: 'This purchase is {status}, so nothing more can be done in it.',

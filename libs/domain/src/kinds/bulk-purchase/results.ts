@@ -36,7 +36,8 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
     const times = quantity.value === '0' ? [] : listArrivals(purchase);
     const tookPart: ResultFact = { fact: 'tookPart', action: actionOf(purchase), enterprise, times };
     if (memberCostOf(purchase, enterprise).billings.length === 0) return [tookPart];
-    // Until the member is billed again, only goods count that it both got and was billed for.
+    // The member has a bill already. Until it is billed again, that bill is compared for the smaller of two quantities:
+    // the one that it received, and the one that it was billed for.
     return [tookPart, compareBill(purchase, enterprise, billedQuantity(purchase, enterprise), occurredAt)];
   },
 
@@ -63,25 +64,25 @@ const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact =
 /** The goods that a member both got and was billed for. Early releases issued no invoices that state a quantity. */
 function billedQuantity(purchase: Purchase, enterprise: EnterpriseId): Quantity {
   const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
-  const received = purchase.accepted?.get(enterprise)?.value ?? invoicedQuantity;
-  const billed = billings.length > 0 ? invoicedQuantity : received;
-  return quantityFromDecimal(Decimal.min(received, billed), purchase.item.unit);
+  const receivedQuantity = purchase.accepted?.get(enterprise)?.value ?? invoicedQuantity;
+  const billed = billings.length > 0 ? invoicedQuantity : receivedQuantity;
+  return quantityFromDecimal(Decimal.min(receivedQuantity, billed), purchase.item.unit);
 }
 
-/** When goods arrived of which some were accepted. */
+/** Lists the times of arrival of the deliveries in which some goods were accepted. */
 const listArrivals = ({ deliveries }: Purchase): Instant[] =>
   [...deliveries.values()]
     .filter(({ inspection }) => inspection && inspection.accepted.value !== '0')
     .map(({ arrivedAt }) => arrivedAt);
 
 /**
- * Whether members pay for goods at present, which is not so once the invoice is voided or credited in full. Only then
- * is a bill compared, since freight alone would look far cheaper than any baseline.
+ * Whether members are billed for goods at present. They are not once the invoice is voided or credited in full. A bill
+ * without goods is not compared, since freight alone would look far cheaper than any baseline.
  */
 function billsGoods({ invoices }: Purchase): boolean {
-  const shared = [...invoices.values()].filter(({ allocationId }) => allocationId !== undefined);
-  const goods = shared.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
-  return sumAmounts(goods) > 0;
+  const sharedInvoices = [...invoices.values()].filter(({ allocationId }) => allocationId !== undefined);
+  const goodsLines = sharedInvoices.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
+  return sumAmounts(goodsLines) > 0;
 }
 
 /** Compares a member's bill with the baselines that were fixed when the member committed. */
@@ -93,6 +94,7 @@ function compareBill(purchase: Purchase, enterprise: EnterpriseId, quantity: Qua
     const { basis } = getOrThrow(purchase.baselines, baselineId);
     return { basis, class: baselineClass[basis], minor: amountAt(unitPrice, quantity).minor };
   });
+  // The bill includes tax, but the amount that is compared with the baselines does not.
   const amounts = { bill: charged.minor + tax.minor, compared: charged.minor };
   return { fact: 'compared', action: actionOf(purchase), enterprise, ...amounts, baselines, at };
 }

@@ -19,9 +19,9 @@ import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 
 /**
- * Connects purchases with accounts, as a table of reactions without state: invoices are owed to suppliers, and shared
- * costs by members. The purchase learns which items were settled or opened again, and continues by itself as far as it
- * can.
+ * Reacts to the events of purchases with commands, mostly on accounts. An invoice becomes a debt to its supplier, and a
+ * member's part of the costs becomes a debt of that member. After many events it also sends `ContinuePurchase`, which
+ * takes the purchase's next automatic step. In a posting, `undoes` names the earlier item that is reduced or reversed.
  */
 export const settlementProcess = defineProcessManager<BulkPurchaseEvent | AccountEvent>(
   'settlement',
@@ -39,10 +39,10 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         undoes,
         datedAt: data.invoicedAt,
       };
-      const posted = awaitsApproval
+      const reversals = awaitsApproval
         ? []
         : [...postCancellation(supplierParty(supplierId), cancellation), ...postInternalTransfers(data, -1)];
-      return [...posted, ...continuePurchase(data)];
+      return [...reversals, ...continuePurchase(data)];
     },
     // `goesOn` is set if more members get money back than fit in one append.
     PrepaymentChanged: ({ data }) => {
@@ -89,7 +89,8 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       return postDebt(party, charge);
     },
   },
-  // An account's event may settle invoices or charges of a purchase, or open them again.
+  // This function reacts to the events of accounts. It tells the purchase when one of its invoices or charges is paid
+  // in full, or is open again. `open` is the unpaid amount.
   (event) =>
     itemsWithNewStatus(event, kind).map(({ action, itemId, open }) => ({
       type: 'RecordSettlement',
@@ -105,6 +106,7 @@ interface OfPurchase {
 
 const purchaseAction = (id: string): Action => ({ kind, id });
 
+/** Updates the member's account with its "waiver": the part of its cost for which it need not prepay. */
 function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): Reaction[] {
   return noteWaiver(data.enterpriseId, purchaseAction(data.purchaseId));
 }
@@ -112,8 +114,8 @@ function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): R
 /** Posts what is owed to the supplier. A credit note has a negative total, and `undoes` names its invoice. */
 const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
   const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
-  const foreign = invoice.foreignAmount && amount.minor > 0 && { foreignAmount: invoice.foreignAmount };
-  const owed = {
+  const foreignAmountField = invoice.foreignAmount && amount.minor > 0 && { foreignAmount: invoice.foreignAmount };
+  const debt = {
     itemId,
     action: purchaseAction(purchaseId),
     amount,
@@ -123,25 +125,33 @@ const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
     datedAt: invoice.invoicedAt,
   };
   return [
-    ...(supplierId === associationBook ? [] : postCredit(supplierParty(supplierId), { ...owed, ...foreign })),
+    ...(supplierId === associationBook
+      ? []
+      : postCredit(supplierParty(supplierId), { ...debt, ...foreignAmountField })),
     ...postInternalTransfers(invoice),
   ];
 };
 
 /**
- * Transfers within the book. An invoice that names the association itself as the supplier is for its fee, which goes to
- * its reserve. Refundable tax is no cost of the members. The `sign` is -1 to reverse the transfers of a voided invoice.
+ * Posts an invoice's transfers between the book's own accounts, each from the account `against` to the account `to`. If
+ * the association itself is the supplier, the invoice is its fee, which is posted against its reserve. Tax that the
+ * association gets back (`recovered`) is taken out of the purchase's costs. A `sign` of -1 reverses these transfers.
  */
 function postInternalTransfers(invoice: OwedInvoice | VoidedInvoice, sign: 1 | -1 = 1): Reaction[] {
   const { purchaseId, supplierId, invoiceId: id, total, recovered, invoicedAt: datedAt } = invoice;
   const suffix = sign > 0 ? '' : '_void';
-  const signed = ({ minor, currency }: Money) => ({
+  const transferFields = ({ minor, currency }: Money) => ({
     action: purchaseAction(purchaseId),
     amount: money(sign * minor, currency),
     datedAt,
   });
-  const fee = { itemId: `${id}_fee${suffix}`, ...signed(total), against: 'reserve', to: 'action' };
-  const refund = recovered && { itemId: `${id}_tax${suffix}`, ...signed(recovered), against: 'action', to: 'tax' };
+  const fee = { itemId: `${id}_fee${suffix}`, ...transferFields(total), against: 'reserve', to: 'action' };
+  const refund = recovered && {
+    itemId: `${id}_tax${suffix}`,
+    ...transferFields(recovered),
+    against: 'action',
+    to: 'tax',
+  };
   return [...(supplierId === associationBook ? postTransfer(fee) : []), ...(refund ? postTransfer(refund) : [])];
 }
 
@@ -149,8 +159,9 @@ type VoidedInvoice = RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'];
 type OwedInvoice = RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data'];
 
 /**
- * The members' events of a decision are recorded in `parts`, the first one with the decision itself. Each command
- * records the next part, and the last command continues the purchase.
+ * Sends `ContinuePurchase` once for each of the `parts`, the appends that the members' events of a decision need. The
+ * decision itself has made the first append. So all commands but the last record one further append each, and the last
+ * command takes the purchase's next step.
  */
 const continuePurchase = ({ purchaseId, parts = 1 }: OfPurchase): Reaction[] =>
   Array.from({ length: parts }, () => ({ type: 'ContinuePurchase', data: { purchaseId } }));

@@ -1,3 +1,5 @@
+// Events from members' commitments to the order, and later corrections of both. A "landed" price or cost includes
+// freight and all other charges.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, quantitySchema, described } from '@jointly/kernel';
 import { waiverField } from '../../../accounts/rules/waiver';

@@ -1,3 +1,4 @@
+// Events about invitations and demands. A demand is the quantity that a member intends to buy, and binds nobody.
 import { defineEvent, optional, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';

@@ -1,4 +1,6 @@
-// Events from the delivery to the last payment of a purchase.
+// Events from the delivery to the last payment of a purchase. An "allocation" shares suppliers' invoices among the
+// members. A decision about all members is followed by one event for each member. These events may need several appends
+// to the log: `members` is the number of events, and `parts` is the number of appends.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { memberInvoiceSchema } from '../../../invoices/content';
@@ -20,7 +22,7 @@ import {
 import { partsSchema } from '../../../parts/appends';
 import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema, memberInPurchase } from './schemas';
 
-/** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
+/** The tax in an invoice's total that the association gets back. Members are not charged for it. */
 const recovered = optional(moneySchema);
 
 const foreignAmount = optional(

@@ -65,24 +65,28 @@ export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
 ];
 
 /**
- * The association bears invoices while no member gets goods. So they have to be shared again if members get goods after
- * all, or none any more.
+ * Whether the newly accepted quantity moves shared invoices between the association and the members. The association
+ * bears an invoice while no member gets goods. `sharedBy` has the members' quantities by which an invoice was shared.
  */
 export function changesWhoPays({ invoices }: Purchase, accepted: Decimal): boolean {
   const hasTakers = accepted.gt(0);
-  const hadTakers = ({ accepted: taken }: Accepted): boolean => taken?.some(({ value }) => value !== '0') === true;
+  const hadTakers = ({ accepted: memberQuantities }: Accepted): boolean =>
+    memberQuantities?.some(({ value }) => value !== '0') === true;
   return invoices.some(
     ({ voided, sharedBy }) => !voided && sharedBy !== undefined && hadTakers(sharedBy) !== hasTakers,
   );
 }
 
-/** Whether an allocation of this invoice takes back the parts by the old quantities, and charges the new ones. */
+/**
+ * Whether the invoice was shared by quantities that have changed since (`sharedBefore`). Its allocation then takes back
+ * the members' old parts, and charges the new ones.
+ */
 export const isSharedAgain = ({ voided, sharedBefore }: Invoice): boolean => !voided && sharedBefore !== undefined;
 
 /** The change of the tax on a member's total charge. The total is rounded once, however often costs were shared. */
 function calculateAddedTax(purchase: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
-  const before = memberCostOf(purchase, enterpriseId);
-  return subtractMoney(taxOn(addMoney(before.charged, amount), rate), before.tax);
+  const earlierCost = memberCostOf(purchase, enterpriseId);
+  return subtractMoney(taxOn(addMoney(earlierCost.charged, amount), rate), earlierCost.tax);
 }
 
 /** Each member's part of these invoices, or of all invoices that are not shared yet. */
@@ -99,15 +103,17 @@ export function allocateInvoices(
   }
   const isCorrection = invoiceIds.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // If invoices are only shared again, members whose part stays the same get no bill.
-  const billed = sortedById(linesByMember).filter(([, memberLines]) => !isCorrection || changesPart(memberLines));
-  const members = billed.map(([id, memberLines]) => {
+  const billedMembers = sortedById(linesByMember).filter(
+    ([, memberLines]) => !isCorrection || changesPart(memberLines),
+  );
+  const members = billedMembers.map(([id, memberLines]) => {
     const member = calculateMemberAllocation(purchase, id, memberLines);
     return taxRate === undefined ? member : { ...member, tax: calculateAddedTax(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
-  const shared = passes.flatMap((pass) => pass.lines);
-  const total = sum(shared.map(({ lineAmount }) => lineAmount));
-  const fee = sum(shared.filter(({ lineId }) => lineId === feeLineId).map(({ lineAmount }) => lineAmount));
+  const sharedLines = passes.flatMap((pass) => pass.lines);
+  const total = sum(sharedLines.map(({ lineAmount }) => lineAmount));
+  const fee = sum(sharedLines.filter(({ lineId }) => lineId === feeLineId).map(({ lineAmount }) => lineAmount));
   const charged = sum(members.map(({ amount }) => amount));
   const excess = members.length > 0 ? sum(members.map(({ relief }) => relief)) : total;
   return {
@@ -120,7 +126,10 @@ export function allocateInvoices(
   };
 }
 
-/** Whether the lines that take back a member's old part differ from those of its new part. */
+/**
+ * Whether sharing invoices again changes a member's part. Each invoice line occurs in `lines` up to twice: first
+ * negative, to take back the old part, and then with the new part.
+ */
 function changesPart(lines: readonly AllocatedLine[]): boolean {
   const byLine = groupBy(lines, ({ invoiceId, lineId }) => `${invoiceId}/${lineId}`);
   return [...byLine.values()].some(([takenBack, charged]) => {
@@ -132,8 +141,10 @@ function changesPart(lines: readonly AllocatedLine[]): boolean {
 const feeLineId = 'fee';
 
 /**
- * The passes over one invoice: a voided one is reversed, one that is shared again is reversed and then shared, and any
- * other is shared. A reversal uses the quantities of the original sharing, whatever was accepted since.
+ * Lists the passes over one invoice. A pass either shares the invoice's lines (sign 1) or reverses them (sign -1). A
+ * new invoice is shared, a voided invoice is reversed, and an invoice whose quantities have changed is reversed and
+ * then shared. A reversal uses the members' quantities of the original sharing. The purchase itself has the present
+ * ones.
  */
 function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
@@ -187,11 +198,11 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
     );
     const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);
     const totalWeight = weightAsText(Decimal.sum(0, ...weights.values()));
-    const shared = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };
+    const commonFields = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };
     for (const [id] of takers) {
       const weight = weightAsText(orThrow(weights.get(id), 'the weight of a member'));
       const amount = orThrow(shares.get(id), 'the share of a member');
-      yield [id, { ...shared, weight, amount }];
+      yield [id, { ...commonFields, weight, amount }];
     }
   }
 }
@@ -200,8 +211,9 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
 const weightAsText = (weight: Decimal): string => quantityFromDecimal(weight, '').value;
 
 /**
- * Over all allocations, no member pays more than its maximum price times the quantity that it received. The total is
- * calculated again each time, and what was charged before is deducted.
+ * Calculates what one member is charged for its lines. Over all allocations, a member pays at most its maximum price
+ * times the quantity that it received. Example: with a maximum of 100.00, of which 90.00 was charged before, new lines
+ * of 25.00 give an `amount` of 10.00 and a `relief` of 15.00.
  */
 function calculateMemberAllocation(
   purchase: Purchase,
@@ -212,10 +224,10 @@ function calculateMemberAllocation(
   const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
   const cost = sumNetOfLines(lines, currency);
   const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
-  const before = memberCostOf(purchase, enterpriseId);
-  const totalCost = addMoney(before.cost, cost);
+  const earlierCost = memberCostOf(purchase, enterpriseId);
+  const totalCost = addMoney(earlierCost.cost, cost);
   // The smaller amount is taken before it becomes a number, since a maximum price may be extremely high.
   const charged = toMoney(Decimal.min(maximum, totalCost.minor), purchase);
-  const amount = subtractMoney(charged, before.charged);
+  const amount = subtractMoney(charged, earlierCost.charged);
   return { enterpriseId, acceptedQuantity, lines, relief: subtractMoney(cost, amount), amount };
 }

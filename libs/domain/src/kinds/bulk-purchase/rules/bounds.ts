@@ -1,5 +1,5 @@
-// These limits ensure that every later decision, deadline and translation of events into facts can compute with exact
-// numbers.
+// Upper limits on the members and amounts of a purchase. Commands check their input against these limits, so that all
+// later calculations stay within the integers that JavaScript represents exactly.
 import { Decimal, money, sumDecimalsBy, type Money, type Refusal } from '@jointly/kernel';
 import { inMinor } from '../../../joint-action/amounts';
 import { highestPrice } from './pricing';
@@ -33,6 +33,6 @@ export function highestCostAlone({ baselines, currency }: Purchase, quantity: De
   return inMinor(dearest.times(quantity), currency);
 }
 
-/** Converts minor units that were checked before. */
+/** Turns minor units into money in the purchase's currency. The amount must be within the limit above. */
 export const toMoney = (minor: Decimal, { currency }: Pick<Purchase, 'currency'>): Money =>
   money(minor.toNumber(), currency);

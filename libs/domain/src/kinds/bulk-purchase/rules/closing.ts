@@ -15,7 +15,10 @@ function isSettled(purchase: Purchase): boolean {
   return invoices.every(({ settled }) => settled) && charges.every(({ settled }) => settled);
 }
 
-/** The last payment closes a purchase. It is opened again if one of its items becomes open. */
+/**
+ * Returns the event that closes a purchase once everything is settled, or that reopens a closed purchase which is not
+ * settled any more. Otherwise it returns no event.
+ */
 export function closingEvents(purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, status } = purchase;
   if (status === 'CLOSED' && !isSettled(purchase)) return [{ type: 'BulkPurchaseReopened', data: { purchaseId } }];

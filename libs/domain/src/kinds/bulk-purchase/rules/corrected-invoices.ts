@@ -1,11 +1,13 @@
-// Finds the invoices that a new one corrects, so that what disputes decided about them still counts.
+// Finds out which invoices replace each other. A member may have disputed its part of a wrong invoice. What that
+// dispute decided must carry over to the corrected invoice, which often has another number. So the member's charge
+// lists the numbers of the related invoices.
 import { sumBy, uniq } from 'es-toolkit';
 import { mostFormerDocuments } from '../../../accounts/events';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { Invoice, Purchase } from '../state/purchase';
 
 /**
- * The numbers of the earlier papers that this one corrects. Suppliers often give a corrected invoice a new number.
+ * Returns the numbers of the earlier invoices and credit notes that `invoice` corrects.
  * - For an invoice, these are the supplier's invoices for the same kind of cost that were voided or credited in full.
  * - For a credit note, these are the invoice that it credits, and the voided credit notes of that invoice.
  */
@@ -23,21 +25,21 @@ export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): str
 }
 
 /**
- * The numbers of invoices that may have replaced a wrong one before it was voided or credited. Together with the wrong
- * one they exceeded what was agreed, so another person approved them. That tells them apart from an invoice for a
- * further delivery, which needs no approval.
+ * Returns the numbers of the invoices that may replace a wrong invoice, if they were recorded before the wrong one was
+ * voided or credited. Only invoices that a second person approved qualify. A replacement needed that approval, because
+ * together with the wrong invoice it exceeded the agreed price. An invoice for a further delivery needs no approval.
  */
 export function findReplacingNumbers({ invoices }: Purchase, invoice: Invoice): string[] {
-  const takenBack = findTakenBackInvoice(invoices, invoice);
-  if (!takenBack) return [];
+  const wrongInvoice = findTakenBackInvoice(invoices, invoice);
+  if (!wrongInvoice) return [];
   return listNumbers(
     invoices.filter(
-      (candidate) => isAlike(takenBack, candidate) && !candidate.voided && candidate.approval === 'GIVEN',
+      (candidate) => isAlike(wrongInvoice, candidate) && !candidate.voided && candidate.approval === 'GIVEN',
     ),
   );
 }
 
-/** The invoice itself if it is voided. For a credit note that is not voided, it is the credited invoice. */
+/** Returns the invoice that is taken back: a voided invoice itself, or the one that a valid credit note reduces. */
 function findTakenBackInvoice(invoices: Purchase['invoices'], invoice: Invoice): Invoice | undefined {
   if (invoice.credits === undefined) return invoice.voided ? invoice : undefined;
   return invoice.voided ? undefined : invoices.get(invoice.credits);
@@ -48,8 +50,8 @@ export function isTakenBack(invoices: Purchase['invoices'], id: string): boolean
   const { voided, total } = getOrThrow(invoices, id);
   if (voided) return true;
   const countedNotes = findCreditNotes(invoices, id).filter(({ approval }) => approval !== 'AWAITED');
-  const credited = sumBy(countedNotes, (note) => -note.total.minor);
-  return credited >= total.minor;
+  const creditedMinor = sumBy(countedNotes, (note) => -note.total.minor);
+  return creditedMinor >= total.minor;
 }
 
 /** Whether the same supplier billed the same kind of cost under another number. */

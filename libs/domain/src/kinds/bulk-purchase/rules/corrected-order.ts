@@ -32,23 +32,26 @@ function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
   return Decimal.min(sumQuantities(keptQuantities), confirmation?.quantity.value ?? 0);
 }
 
-/** The order that follows from changed commitments, at the tier that it reaches. Undefined before the order. */
+/**
+ * Calculates the order again from the present commitments: its quantity, price tier, total and each member's cost.
+ * Returns undefined if the goods are not ordered yet.
+ */
 export function recalculatePurchaseOrder(purchase: Purchase) {
   const offer = awardedOffer(purchase);
   if (!offer || !purchase.confirmation) return undefined;
-  const parts = new Map(purchase.commitments.filter(({ released }) => !released));
-  const ordered = Decimal.max(toPool(parts).quantity, keptQuantity(purchase));
-  const costOf = shareContractedCosts(purchase, parts, ordered);
+  const activeCommitments = new Map(purchase.commitments.filter(({ released }) => !released));
+  const orderedQuantity = Decimal.max(toPool(activeCommitments).quantity, keptQuantity(purchase));
+  const costOf = shareContractedCosts(purchase, activeCommitments, orderedQuantity);
   return {
     purchaseId: purchase.purchaseId,
-    quantity: quantityFromDecimal(ordered, purchase.item.unit),
-    unitPrice: estimatedUnitPrice(offer.tiers, ordered),
-    landedCost: toMoney(landedTotal(offer, purchase, ordered), purchase),
-    costs: sortedById(parts).map(([enterpriseId]) => ({ enterpriseId, minor: costOf(enterpriseId).minor })),
+    quantity: quantityFromDecimal(orderedQuantity, purchase.item.unit),
+    unitPrice: estimatedUnitPrice(offer.tiers, orderedQuantity),
+    landedCost: toMoney(landedTotal(offer, purchase, orderedQuantity), purchase),
+    costs: sortedById(activeCommitments).map(([enterpriseId]) => ({ enterpriseId, minor: costOf(enterpriseId).minor })),
   };
 }
 
-/** The purchase once its order has followed the commitments, before goods and costs are shared again. */
+/** Returns the purchase with its order recalculated from the commitments. Goods and costs are not shared again. */
 export function withFollowingOrder(purchase: Purchase): Purchase {
   const order = recalculatePurchaseOrder(purchase);
   return order ? withCorrectedOrder(purchase, order) : purchase;
@@ -56,11 +59,11 @@ export function withFollowingOrder(purchase: Purchase): Purchase {
 
 /** The cost of the order that no member pays: goods that nobody takes, and what exceeds maximum prices. */
 function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<Purchase['confirmation']>): Money {
-  const paid = sumDecimalsBy([...shares], ([member, { quantity, cost }]) => {
+  const paidByMembers = sumDecimalsBy([...shares], ([member, { quantity, cost }]) => {
     const { maximumLandedUnitPrice } = getOrThrow(purchase.commitments, member);
     return Decimal.min(cost.minor, amountRoundedDown(maximumLandedUnitPrice, quantity));
   });
-  return toMoney(new Decimal(landedCost.minor).minus(paid), purchase);
+  return toMoney(new Decimal(landedCost.minor).minus(paidByMembers), purchase);
 }
 
 /**
@@ -80,28 +83,37 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
   };
 }
 
-/** Describes the goods that nobody takes, and how the member's bill changes without tax. The delivery is complete. */
+/**
+ * Describes the goods that nobody takes, and how the member's bill changes without tax. The caller must ensure that the
+ * delivery is complete.
+ */
 export function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
   const total = totalAccepted(purchase);
   const goods = {
     accepted: ImmutableMap(calculateMemberQuantities(purchase, total)),
     surplus: calculateSurplusGoods(purchase, total),
   };
-  const sharedAgain = { ...withCostsToShareAgain(purchase), ...goods };
-  const invoiceIds = invoicesToShareAgain(sharedAgain);
+  const purchaseWithNewQuantities = { ...withCostsToShareAgain(purchase), ...goods };
+  const invoiceIds = invoicesToShareAgain(purchaseWithNewQuantities);
   if (invoiceIds.length === 0) return { surplus: goods.surplus };
-  const { members, borneByAssociation } = allocateInvoices(sharedAgain, invoiceIds);
+  const { members, borneByAssociation } = allocateInvoices(purchaseWithNewQuantities, invoiceIds);
   const difference = members.find(({ enterpriseId }) => enterpriseId === member)?.amount;
   return { surplus: goods.surplus, difference, borneByAssociation };
 }
 
-/** What the confirming person is shown. It is empty if the correction can't be carried out at present. */
+/**
+ * Returns what the person who confirms a correction is shown. It is empty if the correction can't be carried out at
+ * present. `sharing` is set while members' events of an earlier decision are still being recorded.
+ */
 export function correctionEffects(correction: CorrectedQuantity, purchase: Purchase): Values {
   const { enterpriseId: member } = correction;
   const isCorrectable = findOrder(purchase, member) !== undefined || isTakenOut(purchase, member);
   if (!isCorrectable || purchase.sharing) return {};
-  const changed = withQuantity(purchase, correction);
-  if (committedPool(changed).members === 0) return {};
-  const corrected = withFollowingOrder(changed);
-  return { ...describeCommitment(corrected, member), ...(corrected.accepted && describeSharing(corrected, member)) };
+  const withNewQuantity = withQuantity(purchase, correction);
+  if (committedPool(withNewQuantity).members === 0) return {};
+  const withNewOrder = withFollowingOrder(withNewQuantity);
+  return {
+    ...describeCommitment(withNewOrder, member),
+    ...(withNewOrder.accepted && describeSharing(withNewOrder, member)),
+  };
 }

@@ -5,12 +5,13 @@ import { isBanded, quotedPool, requireAwardedOffer } from './pool';
 import { highestShare, poolCost } from './pricing';
 
 /**
- * The most that the member would pay for this quantity. If members may not see each other's quantities, it is
- * calculated for the last published step of the pool (see `quotedPool`) and not for the exact quantity.
+ * Estimates the most that the member would pay for this quantity under the awarded offer, with all charges. The price
+ * depends on the pool, the quantity that all members buy together. If members may not see each other's quantities
+ * (`isBanded`), the estimate uses the coarse figure that was last published for the pool, and not the exact quantity.
  */
 export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
-  const wanted = quantityToDecimal(quantity);
-  const pool = quotedPool(purchase, enterprise, wanted, isBanded(purchase));
+  const wantedQuantity = quantityToDecimal(quantity);
+  const pool = quotedPool(purchase, enterprise, wantedQuantity, isBanded(purchase));
   const costOfPool = poolCost(requireAwardedOffer(purchase), purchase, pool.quantity);
-  return toMoney(highestShare(costOfPool, pool, wanted), purchase);
+  return toMoney(highestShare(costOfPool, pool, wantedQuantity), purchase);
 }

@@ -12,7 +12,10 @@ interface StatedInvoice {
   readonly total?: Money;
 }
 
-/** The currency in which all lines of an invoice are read: that of the offer if they name it, or else the purchase's. */
+/**
+ * Returns the currency of an invoice. It is the foreign currency of the awarded offer if the invoice is from that
+ * supplier and all its lines are in that currency. Otherwise it is the purchase's currency.
+ */
 export function invoiceCurrency(purchase: Purchase, { supplierId, lines }: StatedInvoice): string {
   const offer = awardedOffer(purchase);
   const quotedCurrency = offer?.supplierId === supplierId ? offer.quotedCurrency : undefined;
@@ -21,7 +24,7 @@ export function invoiceCurrency(purchase: Purchase, { supplierId, lines }: State
     : purchase.currency;
 }
 
-/** The invoice in the purchase's currency. If it was in another one, `foreignAmount` is its total in that. */
+/** Converts an invoice into the purchase's currency. `foreignAmount` keeps its total in the foreign currency. */
 export function convertToPurchaseCurrency<Invoice extends StatedInvoice>(
   purchase: Purchase,
   invoice: Invoice,

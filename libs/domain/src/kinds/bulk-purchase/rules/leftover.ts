@@ -18,8 +18,8 @@ export interface Leftover {
 
 /** The accepted goods that no member has ordered or taken. Giving away more would cut the others' parts. */
 export function countUnordered(purchase: Purchase): Decimal {
-  const unordered = totalAccepted(purchase).minus(purchase.committedQuantity.value);
-  return Decimal.max(0, Decimal.min(unordered, purchase.surplus?.value ?? 0));
+  const unorderedQuantity = totalAccepted(purchase).minus(purchase.committedQuantity.value);
+  return Decimal.max(0, Decimal.min(unorderedQuantity, purchase.surplus?.value ?? 0));
 }
 
 export const buildLeftoverCommitment = (
@@ -39,11 +39,14 @@ export function withLeftoverGiven(purchase: Purchase, leftover: Leftover): Purch
   return withCommitment(withRoomFor(purchase, leftover.enterpriseId), leftover.enterpriseId, commitment);
 }
 
-/** Shows the confirming person what the member pays, and what then stays with the association. */
+/**
+ * Returns what the confirming person is shown: what the member pays, and what stays with the association. It is empty
+ * if the goods can't be given at present.
+ */
 export function leftoverEffects(leftover: Leftover, purchase: Purchase): Values {
   const { enterpriseId, quantity } = leftover;
   const isOutdated = findOrder(purchase, enterpriseId) !== undefined || countUnordered(purchase).lt(quantity.value);
   if (isOutdated || !purchase.accepted || purchase.sharing || !awardedOffer(purchase)) return {};
-  const after = withFollowingOrder(withLeftoverGiven(purchase, leftover));
-  return { ...describeCommitment(after, enterpriseId), ...describeSharing(after, enterpriseId) };
+  const purchaseAfter = withFollowingOrder(withLeftoverGiven(purchase, leftover));
+  return { ...describeCommitment(purchaseAfter, enterpriseId), ...describeSharing(purchaseAfter, enterpriseId) };
 }

@@ -21,11 +21,17 @@ import { requireConfirmation } from '../state/required-parts';
 import type { MemberAllocation } from './allocation';
 import { isTakenBack } from './corrected-invoices';
 
-/** A purchase that an earlier version billed without invoices gets none, since no correction could name its invoice. */
+/**
+ * Whether members get numbered invoices in this purchase. They get none if an earlier release began the billing without
+ * invoices, since a correction would have no invoice to refer to.
+ */
 export const issuesInvoices = ({ allocations }: Purchase): boolean =>
   allocations.every(({ invoiced }) => invoiced === true);
 
-/** Returns a function that makes each member's invoice. It gives the same before and after the allocation is folded. */
+/**
+ * Returns a function that makes one member's invoice for this allocation. The invoices are the same whether or not
+ * `purchase` already contains the allocation.
+ */
 export function memberInvoiceMaker(
   purchase: Purchase,
   billingId: string,
@@ -40,7 +46,8 @@ export function memberInvoiceMaker(
   );
   return (member: MemberAllocation): MemberInvoice => {
     const { invoicedQuantity = '0', billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
-    // All of a member's invoices together state the quantity that it took, however many the supplier sends.
+    // This invoice states only the quantity that the member's earlier invoices have not stated. So all its invoices add
+    // up to the quantity that it took.
     const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
     const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
     const taxes = taxRate ? [describeTax(member, taxRate)] : [];
@@ -66,8 +73,10 @@ function describeTax({ amount, tax }: MemberAllocation, rate: string) {
 }
 
 /**
- * The prepayment that an invoice shows as paid, up to its total. This is the unused part of the member's prepayment,
- * plus the parts that earlier billings used and that no standing invoice shows.
+ * Returns the prepayment that the member's invoice shows as paid, up to the invoice's total. It has two parts:
+ * - the member's prepayment that no billing has used yet;
+ * - what earlier billings have `used`, less what their invoices have `stated`. A billing's statement does not count if
+ * all its suppliers' invoices were voided or credited in full.
  */
 function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Money): { prepaid?: Money } {
   const { invoices, allocations } = purchase;
@@ -82,7 +91,10 @@ function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Mone
   return minor > 0 ? { prepaid: money(minor, total.currency) } : {};
 }
 
-/** The member's billing with the supplier's invoice that is now credited, voided or shared again. */
+/**
+ * Returns the id of the member's earlier billing that this one corrects. That billing contained the supplier's invoice
+ * which is being credited, voided or shared again.
+ */
 function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
   // These are the billings that first shared each invoice, or the invoice that it credits.
   const firstBillingIds = invoiceIds.map((id) => {
@@ -113,6 +125,6 @@ function goodsLine({ item: { name, unit }, currency }: Purchase, minor: number, 
   const price = new Decimal(minor).div(10 ** digits).div(quantity);
   // A unit price that is not positive, or absurdly high, is left out.
   const isPlausiblePrice = price.gt(0) && price.lt(1e12);
-  const priced = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
-  return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...priced, minor };
+  const unitPriceField = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
+  return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...unitPriceField, minor };
 }

@@ -1,4 +1,5 @@
-// What changes if a member's order was entered for another member, and is moved to the right one.
+// Calculates what changes when an order that was entered for the wrong member (`fromEnterpriseId`) is moved to the
+// right member (`enterpriseId`), in whole or in part.
 import { Decimal, money, quantityFromDecimal, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import type { UnitPrice } from '../../../framework/price';
@@ -22,13 +23,16 @@ export function splitOrder(purchase: Purchase, move: Move) {
   const order = findOrder(purchase, move.fromEnterpriseId);
   if (!order) return undefined;
   const { enterpriseId, quantity = order.quantity, maximumLandedUnitPrice = order.maximumLandedUnitPrice } = move;
-  const left = new Decimal(order.quantity.value).minus(quantity.value);
-  const cost = left.isZero() ? order.estimatedCost : estimatedCost(purchase, enterpriseId, quantity);
+  const remainingQuantity = new Decimal(order.quantity.value).minus(quantity.value);
+  const cost = remainingQuantity.isZero() ? order.estimatedCost : estimatedCost(purchase, enterpriseId, quantity);
   const moved: Commitment = { ...order, quantity, maximumLandedUnitPrice, estimatedCost: cost };
-  return { moved, rest: quantityFromDecimal(left, quantity.unit) };
+  return { moved, rest: quantityFromDecimal(remainingQuantity, quantity.unit) };
 }
 
-/** A demand goes along with the whole order, unless one of the two members has really asked for goods. */
+/**
+ * Returns the wrong member's demand if it moves too. It always moves if there is no order. Otherwise it moves only with
+ * the whole order, and only if neither member has really asked for goods itself.
+ */
 export function findMovedDemand(purchase: Purchase, move: Move) {
   const { demands, delegates } = purchase;
   const split = splitOrder(purchase, move);
@@ -42,27 +46,30 @@ export function findMovedDemand(purchase: Purchase, move: Move) {
 export function withMovedOrder(purchase: Purchase, move: Move): Purchase {
   const split = splitOrder(purchase, move);
   if (!split) return purchase;
-  const lowered = withQuantity(purchase, { enterpriseId: move.fromEnterpriseId, quantity: split.rest });
-  return withCommitment(withMovedPart(lowered, move), move.enterpriseId, split.moved);
+  const withLoweredOrder = withQuantity(purchase, { enterpriseId: move.fromEnterpriseId, quantity: split.rest });
+  return withCommitment(withMovedPart(withLoweredOrder, move), move.enterpriseId, split.moved);
 }
 
-/** A member that is billed at once pays nothing ahead. */
+/** Whether billing has begun. The right member is then billed at once, and is asked for no prepayment. */
 export const isBilledAlready = ({ memberCosts }: Purchase): boolean => !memberCosts.isEmpty();
 
-/** Shows the confirming person what the right member gets and pays. It is empty if the move is outdated. */
+/**
+ * Returns what the confirming person is shown: what the right member gets and pays. It is empty if the move is
+ * outdated, or while members' events of an earlier decision are still being recorded (`sharing`).
+ */
 export function moveEffects(move: Move, purchase: Purchase): Values {
   const { enterpriseId, fromEnterpriseId } = move;
-  const ordered = findOrder(purchase, fromEnterpriseId)?.quantity.value;
-  if (ordered === undefined) return { quantity: purchase.demands.get(fromEnterpriseId)?.quantity };
+  const orderedQuantity = findOrder(purchase, fromEnterpriseId)?.quantity.value;
+  if (orderedQuantity === undefined) return { quantity: purchase.demands.get(fromEnterpriseId)?.quantity };
   const isOutdated =
-    findOrder(purchase, enterpriseId) !== undefined || new Decimal(ordered).lt(move.quantity?.value ?? 0);
+    findOrder(purchase, enterpriseId) !== undefined || new Decimal(orderedQuantity).lt(move.quantity?.value ?? 0);
   const split = isOutdated || purchase.sharing ? undefined : splitOrder(purchase, move);
   if (!split) return {};
-  const after = withFollowingOrder(withMovedOrder(purchase, move));
+  const purchaseAfter = withFollowingOrder(withMovedOrder(purchase, move));
   const prepayment = isBilledAlready(purchase) ? 0 : calculatePurchasePrepayment(purchase, split.moved);
   return {
-    ...describeCommitment(after, enterpriseId),
+    ...describeCommitment(purchaseAfter, enterpriseId),
     ...(prepayment > 0 && { mostPaidAhead: money(prepayment, purchase.currency) }),
-    ...(after.accepted && describeSharing(after, enterpriseId)),
+    ...(purchaseAfter.accepted && describeSharing(purchaseAfter, enterpriseId)),
   };
 }

@@ -1,4 +1,6 @@
-// The maximum prices that members have to agree to, so that their orders count once the threshold is reached.
+// Suggests a maximum price for each member's commitment. A member whose maximum is below the final price drops out of
+// the purchase. The suggested price is high enough even if the purchase only just reaches its threshold, which is the
+// minimum quantity and number of members in its terms.
 import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, described, named, oncePerState, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { pricePerUnit, unitPriceSchema } from '../../../framework/price';
@@ -25,32 +27,38 @@ export const orderPriceShape = named(
 );
 export type OrderPrice = Static<typeof orderPriceShape>;
 
-/** One price for each invited member. Empty as long as no offer is awarded. */
+/**
+ * Returns one price for each invited member, or none while no offer is awarded. `oncePerState` caches the result for
+ * each state of the purchase.
+ */
 export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
   const offer = awardedOffer(purchase);
   if (!offer) return [];
   const { terms, invitations, commitments, demands, currency } = purchase;
   const threshold = quantityToDecimal(terms.minimumQuantity);
-  const tooLow = membersWithTooLowMaximum(purchase);
+  const membersHoldingBack = membersWithTooLowMaximum(purchase);
   return [...invitations.keys()].map((enterpriseId) => {
     const statedQuantity = (commitments.get(enterpriseId) ?? demands.get(enterpriseId))?.quantity;
     // Whoever has named no quantity is taken to buy an equal part of the threshold.
-    const taken = statedQuantity ? quantityToDecimal(statedQuantity) : threshold.div(terms.minimumMembers);
-    const pools = [smallestPool(purchase, taken), quotedPool(purchase, enterpriseId, taken, isBanded(purchase))];
+    const memberQuantity = statedQuantity ? quantityToDecimal(statedQuantity) : threshold.div(terms.minimumMembers);
+    const pools = [
+      smallestPool(purchase, memberQuantity),
+      quotedPool(purchase, enterpriseId, memberQuantity, isBanded(purchase)),
+    ];
     // The price has to cover the member's share both in the smallest pool and in the pool that it is quoted.
-    const shares = pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, taken));
+    const shares = pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, memberQuantity));
     const largestShare = Decimal.max(...shares);
     return {
       enterpriseId,
-      unitPrice: pricePerUnit(largestShare, taken, currency),
-      holdsBack: tooLow.has(enterpriseId),
+      unitPrice: pricePerUnit(largestShare, memberQuantity, currency),
+      holdsBack: membersHoldingBack.has(enterpriseId),
     };
   });
 });
 
 /**
- * The members whose maximum is below the present price, if all orders together reach the threshold and the purchase
- * still can't go ahead. Without these members, the price rises for the others.
+ * Returns the members that hold the purchase back, because their maximum is below the present price. There are such
+ * members only if all commitments together reach the threshold, but those that accept the price don't.
  */
 function membersWithTooLowMaximum(purchase: Purchase): ReadonlyMap<EnterpriseId, unknown> {
   const { quantity, members } = committedPool(purchase);

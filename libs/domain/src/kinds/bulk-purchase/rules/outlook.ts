@@ -23,10 +23,9 @@ export interface Outlook {
 }
 
 /**
- * A price is too high for a member if its share, rounded up, exceeds its maximum price times the quantity, rounded
- * down. So the result does not depend on who gets an odd cent. The calculation starts with all members and releases
- * those for whom the price is too high. This may move the pool to a more expensive tier, so it is repeated until the
- * price suits all who remain.
+ * Calculates who would stay committed, and whether the purchase could go ahead. It starts with all commitments, and
+ * releases the members for whom the price is too high. The smaller pool may fall into a dearer price tier, so this is
+ * repeated until the price suits all who remain. `oncePerState` caches the result for each state of the purchase.
  */
 export const calculatePurchaseOutlook = oncePerState((purchase: Purchase): Outlook => {
   const offer = awardedOffer(purchase);
@@ -45,7 +44,11 @@ export const calculatePurchaseOutlook = oncePerState((purchase: Purchase): Outlo
   return { bound, released, pool, ...ifSet({ failure }) };
 });
 
-/** The members whose maximum is below the price that the commitments `bound` reach together. */
+/**
+ * Lists the members for whom the price is too high, if exactly the members in `bound` buy together. A member's share,
+ * rounded up, is compared with its maximum price times its quantity, rounded down. So the result does not depend on who
+ * gets an odd cent.
+ */
 export function listMembersAboveMaximum(
   purchase: Purchase,
   offer: Offer | undefined,

@@ -24,12 +24,12 @@ export function supplierPack(purchase: Purchase): string | undefined {
  * their least common multiple: bags of 10 kg and of 25 kg give 50 kg.
  */
 export function calculatePackSize(purchase: Purchase): string | undefined {
-  const agreed = purchase.terms.packSize;
-  const delivered = supplierPack(purchase);
-  if (agreed === undefined || delivered === undefined) return agreed ?? delivered;
-  return new Decimal(agreed)
-    .times(delivered)
-    .div(greatestCommonDivisor(new Decimal(agreed), new Decimal(delivered)))
+  const sizeInTerms = purchase.terms.packSize;
+  const supplierSize = supplierPack(purchase);
+  if (sizeInTerms === undefined || supplierSize === undefined) return sizeInTerms ?? supplierSize;
+  return new Decimal(sizeInTerms)
+    .times(supplierSize)
+    .div(greatestCommonDivisor(new Decimal(sizeInTerms), new Decimal(supplierSize)))
     .toFixed();
 }
 
@@ -68,8 +68,9 @@ type Weights = readonly { readonly id: EnterpriseId; readonly weight: Decimal }[
 type Shares = ReadonlyMap<string, Decimal>;
 
 /**
- * Shares goods in proportion to what each member is committed to. It shares whole packages if every commitment is in
- * whole packages. The rest of an incomplete package goes to the member that lacks most.
+ * Shares goods in proportion to the members' committed quantities (`weights`). If the goods come in packages, members
+ * get whole packages, and the remainder goes to the member that is furthest below its commitment. The supplier's
+ * package size counts only if every commitment is a multiple of it. Otherwise the size in the terms is used.
  */
 export function shareGoodsByWeight(purchase: Purchase, goods: Decimal, weights: Weights): Shares {
   const { purchaseId: action, item, terms } = purchase;

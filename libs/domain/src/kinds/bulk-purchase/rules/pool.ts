@@ -1,4 +1,5 @@
-// The quantity that members buy together, and how much of it each member may know.
+// The "pool" is the quantity that members buy together, with the number of these members. This file calculates the
+// pools of demands and of commitments, and finds the offers that price them.
 import { Decimal, orThrow, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { type Pool, toPool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
@@ -24,12 +25,14 @@ export const committedPool = ({ committedQuantity, commitments }: Purchase): Poo
  * `except` leaves one member out, to calculate its price for a new quantity.
  */
 export function expectedPool(purchase: Purchase, except?: EnterpriseId): Pool {
-  const demanded = toPool(currentDemands(purchase).filter((_, id) => id !== except && !purchase.commitments.has(id)));
-  const excluded = except && purchase.commitments.get(except);
+  const uncommittedDemand = toPool(
+    currentDemands(purchase).filter((_, id) => id !== except && !purchase.commitments.has(id)),
+  );
+  const excludedCommitment = except && purchase.commitments.get(except);
   const committed = committedPool(purchase);
   return {
-    quantity: committed.quantity.minus(excluded?.quantity.value ?? 0).plus(demanded.quantity),
-    members: committed.members - (excluded ? 1 : 0) + demanded.members,
+    quantity: committed.quantity.minus(excludedCommitment?.quantity.value ?? 0).plus(uncommittedDemand.quantity),
+    members: committed.members - (excludedCommitment ? 1 : 0) + uncommittedDemand.members,
   };
 }
 
@@ -40,21 +43,23 @@ export const smallestPool = ({ terms }: Purchase, taken: Decimal): Pool => ({
 });
 
 /**
- * The pool on which a member's expected price is based, including its own quantity `taken`. If members may not see each
- * other's quantities, it is the published step of the pool, or below that the declared minimum. The price for the exact
- * pool would allow a member to calculate the pool, since charges are shared by quantity.
+ * Returns the pool on which a member's expected price is based, including its own quantity `taken`. Normally this is
+ * the expected pool. If members may not see each other's quantities (`banded`), a price for the exact pool would let
+ * them calculate its size. They then get the price for the coarse step that was last published, or for the minimum
+ * quantity if that is larger.
  */
 export function quotedPool(purchase: Purchase, enterprise: EnterpriseId, taken: Decimal, banded: boolean): QuotedPool {
-  // Once members that had not paid were left out, the price can rise. The others decide on what they would really pay.
+  // `leftOutAt` is set once members that had not prepaid were left out. The price may then have risen, and the others
+  // need the exact price to decide whether they stay.
   if (!banded || purchase.leftOutAt !== undefined) {
     const others = expectedPool(purchase, enterprise);
     return { quantity: others.quantity.plus(taken), members: others.members + 1, basis: 'EXPECTED' };
   }
   // `told` is the published step, in percent of the minimum quantity.
   const { progress, terms } = purchase;
-  const published = quantityToDecimal(terms.minimumQuantity).times(Math.max(100, progress.told) / 100);
+  const publishedQuantity = quantityToDecimal(terms.minimumQuantity).times(Math.max(100, progress.told) / 100);
   return {
-    quantity: Decimal.max(taken, published),
+    quantity: Decimal.max(taken, publishedQuantity),
     members: terms.minimumMembers,
     basis: progress.told > 100 ? 'BAND' : 'THRESHOLD',
   };

@@ -1,4 +1,6 @@
-// Money that members pay before the goods are ordered, and what they get back of it.
+// The terms can ask members to pay a share of their estimated cost before the goods are ordered. Bills later use up
+// this prepayment, and any rest is returned. A member with a good record of payments may get a "waiver" for a part of
+// its cost. Example: a cost of 1,000, a waiver of 400 and a share of 0.5 give a prepayment of 300.
 import { daysAfter, Decimal, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { prepaymentPrefix, type Waiver } from '../../../accounts/rules/waiver';
 import type { BulkPurchaseEvent } from '../events';
@@ -8,7 +10,7 @@ import { isInvoicedInFull } from './contract';
 import { calculatePurchaseOutlook } from './outlook';
 import { maxMembersPerAppend } from '../../../parts/appends';
 
-/** How long members can answer if the price rose above their maximum, since others had not paid. */
+/** The days that a member has to answer, if leaving out unpaid members raised the price above its maximum. */
 export const daysToAnswer = 2;
 
 /**
@@ -31,7 +33,7 @@ export function calculatePurchasePrepayment(
   return new Decimal(prepayment.share).times(costNotWaived).ceil().toNumber();
 }
 
-/** Asks the member for its part, or for the difference if it had another commitment before. */
+/** Builds the event that asks the member for its prepayment, or for the difference to what it was asked before. */
 export const prepaymentRequestEvents = (
   purchase: Purchase,
   id: string,
@@ -46,7 +48,7 @@ export const prepaymentRequestEvents = (
     dueAt,
   );
 
-/** Asks these members for nothing any more. What they paid is owed to them. */
+/** Builds the events that lower these members' prepayments to zero. What they have paid is then owed to them. */
 export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: readonly EnterpriseId[]) =>
   prepaymentChangedEvents(
     purchase,
@@ -55,8 +57,8 @@ export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: 
   );
 
 /**
- * The events for members that are now asked for another amount than before. Each change is an item of its own on the
- * member's account, whose id follows from `id`.
+ * Builds an event for each member whose prepayment changes. Each change becomes a separate item on the member's
+ * account. The item's id is derived from `id`, which is usually the id of the command.
  */
 function prepaymentChangedEvents(
   { purchaseId, currency, prepayments, terms }: Purchase,
@@ -68,11 +70,11 @@ function prepaymentChangedEvents(
     const difference = minor - prepayments.get(enterpriseId, 0);
     if (difference === 0) return [];
     const itemId = partId(prepaymentPrefix, id, enterpriseId);
-    const due = difference > 0 && dueAt !== undefined && { dueAt };
+    const dueDateField = difference > 0 && dueAt !== undefined && { dueAt };
     return [
       {
         type: 'PrepaymentChanged',
-        data: { purchaseId, enterpriseId, itemId, amount: money(difference, currency), ...due },
+        data: { purchaseId, enterpriseId, itemId, amount: money(difference, currency), ...dueDateField },
       },
     ];
   });
@@ -84,11 +86,14 @@ function prepaymentChangedEvents(
  */
 export function unpaidMembers({ charges, commitments }: Purchase): EnterpriseId[] {
   const openCharges = [...charges.values()].filter((charge) => !charge.settled);
-  const owing = new Set(openCharges.map((charge) => charge.enterpriseId));
-  return [...commitments.keys()].filter((member) => owing.has(member));
+  const owingMembers = new Set(openCharges.map((charge) => charge.enterpriseId));
+  return [...commitments.keys()].filter((member) => owingMembers.has(member));
 }
 
-/** Whether the price rose above the member's maximum when others were left out. It can agree to it, or withdraw. */
+/**
+ * Whether the member is asked to agree to a higher price. This happens before the order, if members that had not
+ * prepaid were left out (`leftOutAt`) and the price rose above this member's maximum.
+ */
 export const isAskedAgain = (purchase: Purchase, member: EnterpriseId): boolean =>
   purchase.leftOutAt !== undefined && !purchase.confirmation && calculatePurchaseOutlook(purchase).released.has(member);
 
@@ -106,7 +111,7 @@ export const restDueDates = ({ closedAt, prepayments }: Purchase): readonly (rea
         .filter(([, minor]) => minor > 0)
         .map(([member]) => [member, daysAfter(closedAt, daysForInvoices)] as const);
 
-/** Returns prepayments that no bill will use any more: the member buys nothing, or everything is billed. */
+/** Builds the events that return unused prepayments, if the member buys nothing or no further bill will come. */
 export function restReturnEvents(purchase: Purchase, id: string): BulkPurchaseEvent[] {
   const membersWithRest = purchase.prepayments.filter((minor) => minor > 0).keySeq();
   if (membersWithRest.isEmpty()) return [];

@@ -87,8 +87,8 @@ export const toPool = (parts: ReadonlyMap<EnterpriseId, Commitment> | Purchase['
 });
 
 /**
- * Sorted by id. The events about members may need several appends, and each one continues where the last one ended. So
- * their order must always be the same.
+ * Sorts entries by the member's id. The events about members may need several appends to the log, and each append
+ * continues where the last one ended. So their order must always be the same.
  */
 export const sortedById = <Value>(
   entries: Iterable<readonly [EnterpriseId, Value]>,

@@ -10,7 +10,7 @@ import type { Purchase } from '../state/purchase';
 import { demandPool } from './pool';
 import { isAskedAgain } from './prepayment';
 
-/** A rule about the purchase itself. */
+/** A check of a command against the purchase. It returns a refusal, or undefined if it has no objection. */
 export type PurchaseRule<Data = unknown, Lookups = unknown> = ActionRule<Purchase, Data, Lookups>;
 
 export const isUnderway: PurchaseRule = ({ status }) =>
@@ -24,7 +24,10 @@ export const demandIsOpen: PurchaseRule = ({ demandClosed }) => (demandClosed ? 
 export const isInvited: PurchaseRule<ByEnterprise> = ({ invitations }, { data }) =>
   invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
 
-/** The command must name the current version of the terms, or an earlier one that was no better for members. */
+/**
+ * The command must name a version of the terms that still counts. The oldest such version is `answersCountFrom`: no
+ * change since then was to the members' disadvantage.
+ */
 export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = (
   { termsVersion, answersCountFrom },
   { data },
@@ -34,22 +37,22 @@ export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }
     : refusal('STALE_TERMS', { version: termsVersion });
 
 /**
- * A decision about all members is recorded member by member. Commands that depend on it must wait until this is
- * complete.
+ * Refuses while `sharing` is set. A decision about all members has one event for each member, and these events may take
+ * several appends to the log. `sharing` is set until the last one is recorded.
  */
 export const everyMemberIsRecorded: PurchaseRule = ({ sharing }) =>
   sharing ? refusal('SHARES_ARE_BEING_TOLD') : undefined;
 
 export const isOrdered: PurchaseRule = ({ confirmation }) => (confirmation ? undefined : refusal('NOT_ORDERED'));
 
-/** Goods may arrive after everything is paid, but not for a cancelled purchase. */
+/** Refuses if the purchase failed or was cancelled. A closed purchase passes, since goods may still arrive. */
 export const isNotCalledOff: PurchaseRule = (purchase, command, known) =>
   purchase.status === 'CLOSED' ? undefined : isUnderway(purchase, command, known);
 
 /**
- * Members can commit from the approval of the award until the confirmation or the deadline. After that, members that
- * did not prepay may be left out (`leftOutAt`), and the price may rise. Only a member whose maximum it then exceeds can
- * commit again.
+ * Members can commit from the approval of the award until commitments close, which sets `thresholdMet`. There is one
+ * exception afterwards (`isAskedAgain`). If leaving out members that did not prepay raises the price above a member's
+ * maximum, that member can commit again.
  */
 export const commitmentsAreOpen: PurchaseRule<ByEnterprise> = (purchase, command) => {
   const { award, thresholdMet } = purchase;
@@ -88,10 +91,10 @@ export function scheduleRefusal(purchase: Purchase, tiers: readonly Tier[], fiel
     const previousTier = tiers[index - 1];
     const quantity = { value: from, unit: purchase.item.unit };
     // The first price may apply from zero on.
-    const refused =
+    const tierRefusal =
       quantityRefusal(purchase, quantity, `${tierField}.from`, { zero: true }) ??
       currencyRefusal(purchase, unitPrice, `${tierField}.unitPrice`);
-    if (refused) return refused;
+    if (tierRefusal) return tierRefusal;
     if (previousTier && quantityToDecimal(quantity).lte(previousTier.from))
       return refusal('TIERS_NOT_ASCENDING', { field: tierField });
   }
@@ -104,7 +107,8 @@ export interface Correcting {
 }
 
 /**
- * The id of the record that the command corrects. Rules also run for a form that is not filled in yet, where reading a
- * missing field throws. So this reads from a copy of the data, in which a missing field is undefined.
+ * Returns the id of the record that the command corrects. To find out which actions to offer, the server also runs
+ * rules with an empty input, which throws when a field is read. `{ ...data }` copies the input, so that a missing field
+ * is undefined.
  */
 export const correctedId = ({ ...data }: Correcting): string | undefined => data.corrects;

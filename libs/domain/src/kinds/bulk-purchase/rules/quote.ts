@@ -1,4 +1,5 @@
-// Answers a member's question what it would pay for a quantity, with all costs.
+// Answers a member's question what it would pay for a quantity, with all costs. The price depends on the "pool", the
+// quantity that all members buy together. The "threshold" is the smallest pool with which the purchase goes ahead.
 import { minBy } from 'es-toolkit';
 import { Type, type Static } from '@sinclair/typebox';
 import {
@@ -143,10 +144,11 @@ export function quote(
     pool: quantityFromDecimal(pool.quantity, quantity.unit),
     basis: pool.basis,
     present,
-    // Where a fee is shared equally, large orders of others raise it.
+    // The smallest pool is usually the dearest. But if the fee is shared equally, large orders of others raise this
+    // member's part of it.
     highest: present.total.minor > atThreshold.total.minor ? present : atThreshold,
     ...comparedWithAlone(purchase, enterprise, quantity, present),
-    ...atNextTier(purchase, offer, pool, (reached) => priceInPool(reached, quantityTaken)),
+    ...atNextTier(purchase, offer, pool, (largerTierPool) => priceInPool(largerTierPool, quantityTaken)),
     oneUnitMore: priceInPool(largerPool, largerQuantity),
     threshold: gapToThreshold(purchase),
   };
@@ -165,8 +167,8 @@ export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: En
     invalidQuantity ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
     findFirstRefusal(offersInForce(purchase), (offer) => {
-      const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
-      return amountRefusal(dearest, 'quantity');
+      const highestCost = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
+      return amountRefusal(highestCost, 'quantity');
     })
   );
 }
@@ -185,16 +187,18 @@ export function commitmentCounts(
   return present !== undefined && amountRoundedDown(maximumLandedUnitPrice, quantity).gte(present.total.minor);
 }
 
+/** Returns the offer whose award is proposed or approved. Without an award, it returns all valid offers. */
 const offersInForce = (purchase: Purchase): Offer[] => {
-  const awarded = purchase.award && purchase.offers.get(purchase.award.offerId);
-  return awarded ? [awarded] : openOffers(purchase);
+  const offerOfAward = purchase.award && purchase.offers.get(purchase.award.offerId);
+  return offerOfAward ? [offerOfAward] : openOffers(purchase);
 };
 
 /** The awarded offer, or the one with the lowest cost for this pool. */
 const cheapestOfferInForce = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
   minBy(offersInForce(purchase), (offer) => landedTotal(offer, purchase, quantity).toNumber());
 
-function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, priceInPool: (reached: Pool) => LandedPrice) {
+/** Returns the quote's field `atNextTier`, or no field if the pool has reached the last price tier. */
+function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, priceInPool: (largerTierPool: Pool) => LandedPrice) {
   const { unit } = purchase.item;
   const tier = nextTier(offer.tiers, pool.quantity);
   if (!tier) return {};
@@ -218,8 +222,8 @@ function priceAt(purchase: Purchase, offer: Offer, pool: Pool, taken: Decimal): 
 function gapToThreshold(purchase: Purchase): Quote['threshold'] {
   const { quantity, members } = committedPool(purchase);
   const { minimumQuantity, minimumMembers } = purchase.terms;
-  const missing = inWholePacks(purchase, Decimal.max(0, quantityToDecimal(minimumQuantity).minus(quantity)));
+  const missingQuantity = inWholePacks(purchase, Decimal.max(0, quantityToDecimal(minimumQuantity).minus(quantity)));
   const membersGap = Math.max(0, minimumMembers - members);
-  const quantityGap = quantityFromDecimal(missing, minimumQuantity.unit);
-  return { met: missing.isZero() && membersGap === 0, quantityGap, membersGap };
+  const quantityGap = quantityFromDecimal(missingQuantity, minimumQuantity.unit);
+  return { met: missingQuantity.isZero() && membersGap === 0, quantityGap, membersGap };
 }

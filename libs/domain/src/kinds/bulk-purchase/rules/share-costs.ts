@@ -20,13 +20,13 @@ export const mostLines = ({ commitments }: Purchase): number =>
 
 /** The invoices to share in one decision. Those that await the approval of another person are left out. */
 export function listInvoicesToShare(purchase: Purchase): string[] {
-  const most = mostLines(purchase);
-  const toShare = unallocatedInvoices(purchase).filter((id) => {
+  const maxLines = mostLines(purchase);
+  const candidateIds = unallocatedInvoices(purchase).filter((id) => {
     const { voided, approval } = getOrThrow(purchase.invoices, id);
     return voided || approval !== 'AWAITED';
   });
   // Takes the first invoices that together have no more lines than one decision may have.
-  return toShare.filter((_, index) => countLines(purchase, toShare.slice(0, index + 1)) <= most);
+  return candidateIds.filter((_, index) => countLines(purchase, candidateIds.slice(0, index + 1)) <= maxLines);
 }
 
 /**
@@ -41,13 +41,16 @@ export function isAsAgreed(purchase: Purchase, invoiceIds: readonly string[], to
   return needNoCheck || !isAboveContract(purchase, tolerance);
 }
 
-/** The first bill waits for a recorded hand-out, so that members get one invoice and no correction. */
+/**
+ * Whether the first bill has to wait for the approval of a hand-out, the record of what members really took. Members
+ * then get one invoice and no correction.
+ */
 export const waitsForHandOut = ({ recordedHandOut, allocations }: Purchase): boolean =>
   recordedHandOut !== undefined && allocations.isEmpty();
 
 /**
- * The invoices that are shared automatically: they match the goods, and no member pays more than its maximum, except
- * for the rounding of each line.
+ * Lists the invoices that can be shared without a person's decision. They must not exceed the agreed price of the
+ * accepted goods, and must keep every member within its maximum price, apart from rounding.
  */
 export function automaticallySharedInvoices(purchase: Purchase, { invoiceTolerance }: AssociationRules): string[] {
   const invoiceIds = listInvoicesToShare(purchase);
@@ -55,7 +58,8 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
   if (!accepted || waitsForHandOut(purchase)) return [];
-  // A corrected invoice is taken back by itself first, so that what disputes decided passes to its correction.
+  // An invoice that was corrected is reversed first, in an allocation of its own. What disputes decided about it can
+  // then pass to its correction.
   const correctedId = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
   if (correctedId !== undefined) return [correctedId];
   if (invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
@@ -67,11 +71,14 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   return excess.minor <= roundingTolerance ? invoiceIds : [];
 }
 
-/** If less was accepted than had been invoiced, another person is asked once how to proceed. */
+/**
+ * Builds the events that ask a second person to approve invoices which charge for more goods than were accepted. Each
+ * invoice is questioned only once.
+ */
 export function invoiceQuestionEvents(purchase: Purchase, { invoiceTolerance }: AssociationRules): BulkPurchaseEvent[] {
-  const toShare = listInvoicesToShare(purchase);
-  if (!purchase.accepted || isAsAgreed(purchase, toShare, invoiceTolerance)) return [];
-  return toShare.flatMap((invoiceId) => {
+  const candidateIds = listInvoicesToShare(purchase);
+  if (!purchase.accepted || isAsAgreed(purchase, candidateIds, invoiceTolerance)) return [];
+  return candidateIds.flatMap((invoiceId) => {
     const { supplierId, total, recordedBy, approval, voided } = getOrThrow(purchase.invoices, invoiceId);
     const data = { purchaseId: purchase.purchaseId, invoiceId, supplierId, total, recordedBy };
     const isCreditNote = total.minor < 0;
@@ -92,8 +99,8 @@ interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax
  * The reserve then gets back no more than it has paid for this purchase.
  */
 function calculateReservePart(purchase: Purchase, borneByAssociation: number, freeReserve: number): number {
-  const covered = Math.min(borneByAssociation, freeReserve);
-  return Math.max(covered, -purchase.fromReserve);
+  const coveredByReserve = Math.min(borneByAssociation, freeReserve);
+  return Math.max(coveredByReserve, -purchase.fromReserve);
 }
 
 /** Shares these invoices among the members, exact to the minor unit. */

@@ -35,11 +35,12 @@ import { toMoney } from './bounds';
 export type MemberEvents = readonly BulkPurchaseEvent[];
 
 /**
- * The next events of a sharing in progress. They depend only on data that can't change meanwhile, so they are the same
- * whenever they are computed.
+ * Returns the members' events for the next append of an unfinished decision. All events are calculated again, and those
+ * that are recorded already are skipped. They depend only on data that can't change meanwhile.
  */
-export function nextMemberEvents(purchase: Purchase, { of: subject, told: recorded }: Sharing): MemberEvents {
-  const takeNext = (events: MemberEvents, lines = 0) => events.slice(recorded, recorded + maxMembersPerAppend(lines));
+export function nextMemberEvents(purchase: Purchase, { of: subject, told: recordedCount }: Sharing): MemberEvents {
+  const takeNext = (events: MemberEvents, lines = 0) =>
+    events.slice(recordedCount, recordedCount + maxMembersPerAppend(lines));
   if (subject === 'CONTRACT') return takeNext(contractEvents(purchase, calculatePurchaseOutlook(purchase)));
   if (subject === 'DELIVERY') return takeNext(deliveryEvents(purchase, totalAccepted(purchase)));
   const allocation = getOrThrow(purchase.allocations, subject.allocationId);
@@ -62,19 +63,24 @@ export function contractEvents(purchase: Purchase, { bound, released }: Outlook)
 }
 
 /**
- * Shares the pool's cost exactly, and returns a function that gives each member's part. The purchase and the `line`
- * determine who gets the odd cents. No part exceeds `highestShare`, which was compared with the member's maximum price.
- * @param ordered exceeds the parts if a commitment was lowered after its goods arrived. The association takes the rest.
+ * Shares the cost of the order exactly, and returns a function that gives each member's cost. Some costs are shared by
+ * quantity, and others equally ("by head"). The purchase's id and the `line` determine who gets the odd cents.
+ * @param ordered the ordered quantity. It exceeds the members' quantities if a commitment was lowered after its goods
+ * had arrived. The association takes the rest.
  */
 export function shareContractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
   const cost = poolCost(requireAwardedOffer(purchase), purchase, ordered);
   const share = (minor: Decimal, line: string, weights: readonly { id: string; weight: Decimal }[]) =>
     allocate(toMoney(minor, purchase), weights, { action: purchase.purchaseId, line: `contract/${line}` });
   const quantities = [...parts].map(([id, { quantity }]) => ({ id, weight: quantityToDecimal(quantity) }));
-  const rest = { id: associationBook, weight: ordered.minus(toPool(parts).quantity) };
-  const heads = quantities.map(({ id }) => ({ id, weight: new Decimal(1) }));
-  const byQuantity = share(cost.byQuantity, 'quantity', rest.weight.gt(0) ? [...quantities, rest] : quantities);
-  const byHead = share(cost.byHead, 'head', heads);
+  const associationWeight = { id: associationBook, weight: ordered.minus(toPool(parts).quantity) };
+  const equalWeights = quantities.map(({ id }) => ({ id, weight: new Decimal(1) }));
+  const byQuantity = share(
+    cost.byQuantity,
+    'quantity',
+    associationWeight.weight.gt(0) ? [...quantities, associationWeight] : quantities,
+  );
+  const byHead = share(cost.byHead, 'head', equalWeights);
   return (id: EnterpriseId) =>
     addMoney(
       orThrow(byQuantity.get(id), 'the member’s cost by quantity'),
@@ -98,8 +104,8 @@ export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal)
     weight: quantityToDecimal(quantity),
   }));
   // Members get at most what they are committed to.
-  const committed = sumDecimalsBy(weights, ({ weight }) => weight);
-  const shares = shareGoodsByWeight(purchase, Decimal.min(accepted, committed), weights);
+  const committedQuantity = sumDecimalsBy(weights, ({ weight }) => weight);
+  const shares = shareGoodsByWeight(purchase, Decimal.min(accepted, committedQuantity), weights);
   return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
     id,
     taken?.get(id) ?? quantityFromDecimal(value, item.unit),
@@ -124,15 +130,15 @@ function prepaidField({ prepayments, currency }: Purchase, { enterpriseId, amoun
   return minor > 0 ? { prepaid: money(minor, currency) } : {};
 }
 
-/** The number of lines of these invoices. Lines that are shared again count twice. */
+/** Counts the lines of these invoices. Lines that are shared again count twice: they are reversed, then charged. */
 export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number => {
-  const shared = ids.map((id) => getOrThrow(invoices, id));
-  return sumBy(shared, (invoice) => invoice.lines.length * (isSharedAgain(invoice) ? 2 : 1));
+  const listedInvoices = ids.map((id) => getOrThrow(invoices, id));
+  return sumBy(listedInvoices, (invoice) => invoice.lines.length * (isSharedAgain(invoice) ? 2 : 1));
 };
 
 /**
- * One event for each member, with its part of these invoices. The ids of charges follow from the allocation and the
- * member, so a reversal finds the charge that it reverses.
+ * Builds one event for each member, with its part of these invoices. The id of a charge is derived from the allocation
+ * and the member, so that a reversal can name the charge that it reverses.
  */
 export const allocationEvents = (
   purchase: Purchase,
@@ -142,7 +148,8 @@ export const allocationEvents = (
 ): MemberEvents => {
   const { invoiceIds, dueAt, undoes, invoiced } = allocation;
   const invoice = getOrThrow(purchase.invoices, orThrow(invoiceIds[0], 'the first invoice of an allocation'));
-  // A bill with the number of an earlier one replaces it. The difference after a hand-out does not.
+  // `document` is the number of the supplier's invoice. A charge with the same number as an earlier charge replaces
+  // that charge. An invoice that is shared again only adds a difference, so its charge gets no number.
   const documentField = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
   const formerDocuments = documentField ? findFormerNumbers(purchase, invoice) : [];
   const replacedBy = documentField ? findReplacingNumbers(purchase, invoice) : [];

@@ -1,4 +1,5 @@
-// Says how a supplier kept its orders, from what happened in purchases and order rounds.
+// Rates a supplier by its past purchases and order rounds: whether it delivered on time, how much was accepted, and
+// whether it held its prices. Each order gets a score from 0 to 1, and each figure is the average of these scores.
 import { Type, type Static } from '@sinclair/typebox';
 import { daysAfter, Decimal, described, ifSet, named, optional, quantityToDecimal } from '@jointly/kernel';
 import { objectSchema, shareSchema } from '../../../framework/schemas';
@@ -25,7 +26,7 @@ export const supplierRecordShape = named(
 );
 export type SupplierRecord = Static<typeof supplierRecordShape>;
 
-/** Suppliers round their invoices. */
+/** An invoice may exceed the agreed price by this fraction, since suppliers round their amounts. */
 const roundingTolerance = '0.001';
 
 /** An order scores 1 if the supplier kept its promise, and 0 if it did not. */
@@ -39,12 +40,12 @@ export const onTime = (purchase: Purchase): number[] => {
   return [toScore(purchase.deliveries.every(({ arrivedAt }) => arrivedAt <= promisedBy))];
 };
 
-const accepted = (purchase: Purchase): number[] => {
-  const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
-  return [Decimal.min(1, totalAccepted(purchase).div(ordered)).toNumber()];
+const scoreAcceptedShare = (purchase: Purchase): number[] => {
+  const orderedQuantity = quantityToDecimal(requireConfirmation(purchase).quantity);
+  return [Decimal.min(1, totalAccepted(purchase).div(orderedQuantity)).toNumber()];
 };
 
-const priceHeld = (purchase: Purchase): number[] => {
+const scorePriceHeld = (purchase: Purchase): number[] => {
   const { supplierId } = requireConfirmation(purchase);
   const isInvoiced = purchase.invoices.some((invoice) => !invoice.voided && invoice.supplierId === supplierId);
   return isInvoiced ? [toScore(!isAboveContract(purchase, roundingTolerance))] : [];
@@ -73,7 +74,8 @@ function calculateAverage(scores: readonly number[], minimumScores: number): str
 }
 
 /**
- * @param orders purchases whose delivery is complete
+ * Calculates the record of one supplier.
+ * @param orders the supplier's purchases whose delivery is complete
  * @param minimumScores a figure is left out if it rests on fewer orders than this
  */
 export function supplierRecord(
@@ -82,8 +84,8 @@ export function supplierRecord(
   rounds: readonly RoundOutcome[] = [],
 ): SupplierRecord {
   const onTimeScores = [...orders.flatMap(onTime), ...listRoundScores(rounds, 'delivered')];
-  const acceptedScores = orders.flatMap(accepted);
-  const priceScores = [...orders.flatMap(priceHeld), ...listRoundScores(rounds, 'pricesHeld')];
+  const acceptedScores = orders.flatMap(scoreAcceptedShare);
+  const priceScores = [...orders.flatMap(scorePriceHeld), ...listRoundScores(rounds, 'pricesHeld')];
   return {
     orders: orders.length + rounds.filter((round) => round.of === 'delivered').length,
     ...ifSet({

@@ -18,7 +18,9 @@ const isTaxed = ({ taxRate }: Line): boolean => taxRate !== undefined;
 export const allowedRounding = (lines: readonly Line[]): number => lines.filter(isTaxed).length;
 
 /**
- * The lines, with the tax changed by a minor unit on as many as needed, so that they add up to the invoice’s own total.
+ * Adjusts the lines' taxes, so that the lines add up to the total that the invoice states. Each taxed line changes by
+ * at most one minor unit. Example: if the total is 2 cents above the sum, the first two taxed lines get 1 cent more
+ * tax.
  */
 export function withTotal<L extends Line>(lines: readonly L[], total: Money): L[] {
   let difference = total.minor - sumGrossOfLines(lines, total.currency).minor;

@@ -9,7 +9,7 @@ export const isWaiting = (invoice: Invoice | undefined): boolean => invoice?.app
 export const tookTwoPeople = (invoice: Invoice | undefined): boolean =>
   invoice?.approval === 'GIVEN' || invoice?.isAbsorbed === true;
 
-/** The invoice that stands until this waiting correction is approved. */
+/** If `invoiceId` is a waiting correction, returns the id of the invoice that counts until its approval. */
 export function findStandingOriginal({ invoices }: Purchase, invoiceId: string): string | undefined {
   const correction = invoices.get(invoiceId);
   const original = invoices.get(correction?.corrects ?? '');
@@ -22,7 +22,10 @@ export const findWaitingCorrection = ({ invoices }: Purchase, invoiceId: string)
 export const listWaitingCreditNotes = ({ invoices }: Purchase, invoiceId: string): string[] =>
   [...invoices.filter((note) => isWaiting(note) && note.credits === invoiceId).keys()].sort();
 
-/** The invoices that a correction replaces: one that counts at present, and one that waits for approval. */
+/**
+ * Returns the ids of the invoices that a new correction replaces: `counted` counts at present, and `waiting` awaits
+ * approval. Both exist if an earlier correction of the same invoice still waits. `corrects` may name either of them.
+ */
 export function findReplacedInvoices(purchase: Purchase, corrects: string | undefined) {
   if (corrects === undefined) return { counted: undefined, waiting: undefined };
   return isWaiting(purchase.invoices.get(corrects))
@@ -30,11 +33,14 @@ export function findReplacedInvoices(purchase: Purchase, corrects: string | unde
     : { counted: corrects, waiting: findWaitingCorrection(purchase, corrects) };
 }
 
-/** The purchase once this invoice counts, with its credit notes and in place of the one that it corrects. */
+/**
+ * Returns the purchase as it will be once this invoice is approved. Its waiting credit notes are approved too, and the
+ * invoice that it corrects is voided.
+ */
 export function withApproved(purchase: Purchase, invoiceId: string): Purchase {
   const original = findStandingOriginal(purchase, invoiceId);
-  let changed = original === undefined ? purchase : withInvoice(purchase, original, { voided: true });
+  let changedPurchase = original === undefined ? purchase : withInvoice(purchase, original, { voided: true });
   for (const id of [invoiceId, ...listWaitingCreditNotes(purchase, invoiceId)])
-    changed = withInvoice(changed, id, { approval: 'GIVEN' });
-  return changed;
+    changedPurchase = withInvoice(changedPurchase, id, { approval: 'GIVEN' });
+  return changedPurchase;
 }

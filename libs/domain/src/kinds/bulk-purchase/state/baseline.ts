@@ -17,17 +17,17 @@ export const isMemberBasis = (basis: BaselineBasis): boolean => basis === 'LAST_
  * schema of the stored event requires it.
  */
 export function frozenBaselines(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): FrozenBaseline[] {
-  const demanded = purchase.demands.get(enterprise)?.quantity ?? quantity;
+  const demandedQuantity = purchase.demands.get(enterprise)?.quantity ?? quantity;
   return [...purchase.baselines].flatMap(([baselineId, baseline]) => {
     const unitPrice = baseline.status === 'VERIFIED' ? priceAlone(baseline, enterprise, quantity) : undefined;
     if (!unitPrice) return [];
-    return [{ baselineId, unitPrice, atDemand: priceAlone(baseline, enterprise, demanded) ?? unitPrice }];
+    return [{ baselineId, unitPrice, atDemand: priceAlone(baseline, enterprise, demandedQuantity) ?? unitPrice }];
   });
 }
 
 /**
- * The price that the member would pay alone for this quantity. If there are several verified baselines, the first with
- * a market price or a price that the member paid itself is used, since members know such prices.
+ * Returns the price that the member would pay alone for this quantity. Among several verified baselines, the first of
+ * the class HARD is preferred. That is a market price or a price that the member has paid, which members recognise.
  */
 export function knownPriceAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity) {
   const baselines = frozenBaselines(purchase, enterprise, quantity);

@@ -10,8 +10,8 @@ export const offerCurrency = ({ tiers, exchange }: Priced, { currency }: Purchas
   exchange ? orThrow(tiers[0], 'the first price tier').unitPrice.currency : currency;
 
 /**
- * Converts an amount into `currency`. An amount that is too large to be exact becomes the largest exact one, which the
- * limits of a purchase refuse.
+ * Converts an amount into `currency`. A result beyond the safe integers is capped, so that nothing throws here. The
+ * purchase's limit on amounts then refuses it.
  */
 export function atRate(amount: Money, rate: string, currency: Currency): Money {
   const minor = inMinor(moneyToDecimal(amount).times(rate), currency).round();

@@ -35,7 +35,7 @@ export interface Baseline {
   readonly corrects?: string;
 }
 
-/** All prices are in the purchase's currency, also if the supplier named them in another one. */
+/** A supplier's offer. All prices are in the purchase's currency, also if the supplier named them in another one. */
 export interface Offer extends Readonly<FieldValues<typeof offerFields>> {
   readonly offerId: string;
   /** The currency of an offer with an `exchange` rate. Prices and charges are converted already. */
@@ -50,8 +50,9 @@ export interface Offer extends Readonly<FieldValues<typeof offerFields>> {
   readonly expired: boolean;
   /** Who entered it from paper, while it waits for another person. */
   readonly enteredBy?: PersonId | undefined;
-  /** For a bid on paper: the hash of that paper, and the bid that it replaces once it is confirmed. */
+  /** For a bid on paper: the hash of that paper. */
   readonly paperHash?: string;
+  /** For a bid on paper: the bid that it replaces once it is confirmed. */
   readonly corrects?: string;
 }
 
@@ -86,16 +87,17 @@ interface Confirmation {
   readonly quantity: Quantity;
   readonly landedCost: Money;
   readonly orderedAt: Instant;
-  /** The parts that are recorded so far, see `Sharing`. */
+  /** The members' parts that are recorded so far. They are complete once the purchase has no `sharing`. */
   readonly shares: Map<EnterpriseId, Share>;
 }
 
-/** The events of one decision about members, which are recorded in several appends. */
+/** The progress of a decision that has one event for each member. These events may take several appends to the log. */
 export interface Sharing {
   /** What is shared: the order, the accepted goods, or the costs of an allocation. */
   readonly of: 'CONTRACT' | 'DELIVERY' | { readonly allocationId: string };
-  /** The number of events, and how many of them are recorded so far. */
+  /** The number of the members' events. */
   readonly all: number;
+  /** How many of these events are recorded so far. */
   readonly told: number;
 }
 
@@ -142,7 +144,10 @@ export interface Invoice {
   readonly credits?: string;
   /** The invoice that it replaces. That one stands while this one waits for approval. */
   readonly corrects?: string;
-  /** `ASKED` if less was accepted than had been invoiced; the invoice is owed already. */
+  /**
+   * Absent if the invoice needs no second person. With `AWAITED`, it is not owed until it is approved. With `ASKED`, it
+   * is owed already, but is questioned because less was accepted than it charges for. `GIVEN` means approved.
+   */
   readonly approval?: 'AWAITED' | 'ASKED' | 'GIVEN';
   /** Present while members pay for the invoice: it was shared, and was not reversed after being voided. */
   readonly allocationId?: string;
@@ -211,7 +216,9 @@ export interface Purchase extends Opened, Accepted {
   readonly openedBy: PersonId;
   /** The oldest version of the terms under which demands and offers still count. */
   readonly answersCountFrom: number;
-  /** The event that opened the purchase. Its id is secret and shifts `progress`, to hide the exact quantity. */
+  /**
+   * The id of the opening event. Members don't know it, so it serves as a secret offset for the steps of `progress`.
+   */
   readonly openedIn: EventId;
   readonly invitations: Map<EnterpriseId, Invitation>;
   readonly demands: Map<EnterpriseId, Demand>;
@@ -219,7 +226,7 @@ export interface Purchase extends Opened, Accepted {
   readonly delegates: Delegates;
   /** Members' commands that were recorded from signed papers and wait for another person. */
   readonly words: UnconfirmedCommands;
-  /** The published step of how full the pool is. */
+  /** How full the pool is, in the coarse steps that are published to members. */
   readonly progress: Progress;
   readonly demandClosed: boolean;
   readonly baselines: Map<string, Baseline>;
@@ -232,13 +239,17 @@ export interface Purchase extends Opened, Accepted {
   readonly commitments: Map<EnterpriseId, Commitment>;
   /** The sum of the current commitments. */
   readonly committedQuantity: Quantity;
-  /** Present once commitments are closed. */
+  /** Whether the purchase could go ahead when commitments closed. It is absent while commitments are open. */
   readonly thresholdMet?: boolean;
+  /** The order that was placed with the supplier. */
   readonly confirmation?: Confirmation;
   /** When the ordered goods are expected, if a coordinator has said so. */
   readonly deliveryAt?: Instant;
   readonly deliveries: Map<string, Delivery>;
-  /** What members were billed for. It is set from a corrected delivery or inspection until the next completion. */
+  /**
+   * The accepted quantity for which members were billed. It is set when a delivery or an inspection is corrected, and
+   * removed when the delivery is complete again.
+   */
   readonly acceptedBefore?: Quantity;
   readonly handOut?: HandOut;
   /** A hand-out that waits for another person. */

@@ -15,8 +15,12 @@ function withOffer(
   { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: OfferRecordedEvent['data'],
   status: Pick<Offer, 'expired' | 'enteredBy' | 'paperHash'>,
 ): Purchase {
-  const foreign = offer.exchange && { quotedCurrency: offerCurrency(offer, purchase) };
-  const offers = purchase.offers.set(offer.offerId, { ...inPurchaseCurrency(offer, purchase), ...foreign, ...status });
+  const quotedCurrencyField = offer.exchange && { quotedCurrency: offerCurrency(offer, purchase) };
+  const offers = purchase.offers.set(offer.offerId, {
+    ...inPurchaseCurrency(offer, purchase),
+    ...quotedCurrencyField,
+    ...status,
+  });
   return { ...purchase, offers };
 }
 
@@ -35,8 +39,8 @@ const withConfirmedBid = (purchase: Purchase, offerId: string): Purchase => ({
 /** The purchase without an offer that is corrected, and without the award of that offer. */
 function withoutOffer(purchase: Purchase, offerId: string | undefined): Purchase {
   if (offerId === undefined) return purchase;
-  const { award, ...unawarded } = purchase;
-  return withExpired(award?.offerId === offerId ? unawarded : purchase, { offerId });
+  const { award, ...withoutAward } = purchase;
+  return withExpired(award?.offerId === offerId ? withoutAward : purchase, { offerId });
 }
 
 export const withRecordedOffer = (purchase: Purchase, { corrects, ...offer }: OfferRecordedEvent['data']): Purchase =>

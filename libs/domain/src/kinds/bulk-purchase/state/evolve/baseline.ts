@@ -4,7 +4,10 @@ import type { RecordedBulkPurchaseEvent } from '../../events';
 import { frozenBaselines } from '../baseline';
 import type { Purchase } from '../purchase';
 
-/** A correction takes the place of the wrong baseline, also in the commitments that were made meanwhile. */
+/**
+ * Marks a baseline as verified. If it is a correction, the wrong baseline is removed, and the prices of buying alone
+ * are looked up again for every commitment.
+ */
 export function withVerifiedBaseline(
   purchase: Purchase,
   { data }: RecordedBulkPurchaseEvent<'BaselineVerified'>,

@@ -1,4 +1,6 @@
-// How commitments change the state of a purchase.
+// How commitments and the order change the state of a purchase. The confirmation of the order is followed by one event
+// for each member: `withPendingEvents` notes their number, and `withoutOnePending` counts one off. `withWaiver` sets
+// the part of a member's cost for which it need not prepay.
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
@@ -24,8 +26,8 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   CommitmentMade: (purchase, { data, eventId }) => {
     const { enterpriseId, quantity, maximumLandedUnitPrice, baselines, estimatedCost, waiver } = data;
     const commitment = { quantity, maximumLandedUnitPrice, baselines, estimatedCost, madeBy: eventId };
-    const joined = withCommitment(purchase, enterpriseId, commitment);
-    return waiver ? withWaiver(joined, enterpriseId, waiver.amount.minor) : joined;
+    const joinedPurchase = withCommitment(purchase, enterpriseId, commitment);
+    return waiver ? withWaiver(joinedPurchase, enterpriseId, waiver.amount.minor) : joinedPurchase;
   },
   CommitmentWithdrawn: (purchase, { data }) => withoutCommitment(purchase, data.enterpriseId),
   PurchasePartLapsed: (purchase, { data: { enterpriseId } }) => ({
@@ -38,8 +40,8 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   CommitmentReleased: (purchase, { data: { enterpriseId, reason }, occurredAt }) => {
     if (reason === 'NOT_PREPAID')
       return { ...withWaiver(withoutCommitment(purchase, enterpriseId), enterpriseId, 0), leftOutAt: occurredAt };
-    // The commitment is kept while events of the confirmation are still to come, since these depend on all commitments
-    // together.
+    // The price exceeds the member's maximum. Its commitment is only marked as released, because the confirmation's
+    // remaining events are calculated from all commitments.
     return withoutOnePending({
       ...withWaiver(purchase, enterpriseId, 0),
       commitments: updateOrThrow(purchase.commitments, enterpriseId, { released: true }),
@@ -65,10 +67,14 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   },
   CommitmentCorrected: (purchase, { data, eventId: madeBy }) => {
     const { enterpriseId, baselines, estimatedCost } = data;
-    const corrected = withQuantity(purchase, data);
-    if (!corrected.commitments.has(enterpriseId)) return corrected;
-    const commitments = updateOrThrow(corrected.commitments, enterpriseId, { baselines, estimatedCost, madeBy });
-    return { ...corrected, commitments };
+    const correctedPurchase = withQuantity(purchase, data);
+    if (!correctedPurchase.commitments.has(enterpriseId)) return correctedPurchase;
+    const commitments = updateOrThrow(correctedPurchase.commitments, enterpriseId, {
+      baselines,
+      estimatedCost,
+      madeBy,
+    });
+    return { ...correctedPurchase, commitments };
   },
   PurchasePartMoved: (purchase, { data }) => withMovedPart(purchase, data),
   LeftoverGoodsGiven: (purchase, { data }) => withRoomFor(purchase, data.enterpriseId),
@@ -83,7 +89,10 @@ export function findOrder({ commitments }: Purchase, member: EnterpriseId): Comm
   return commitment?.released ? undefined : commitment;
 }
 
-/** Whether a correction to zero took the member out of the placed order. A move of its whole order does not count. */
+/**
+ * Whether a correction to zero took the member out of the placed order. A member whose whole order was moved to another
+ * member does not count.
+ */
 export function isTakenOut({ commitments, invitations }: Purchase, member: EnterpriseId): boolean {
   const quantity = commitments.get(member)?.quantity;
   return (
@@ -92,33 +101,37 @@ export function isTakenOut({ commitments, invitations }: Purchase, member: Enter
 }
 
 export function withCommitment(purchase: Purchase, member: EnterpriseId, commitment: Commitment): Purchase {
-  const joined = withResponse(withoutCommitment(purchase, member), member, 'JOINED');
+  const joinedPurchase = withResponse(withoutCommitment(purchase, member), member, 'JOINED');
   return {
-    ...joined,
-    commitments: joined.commitments.set(member, commitment),
-    committedQuantity: plus(joined.committedQuantity, commitment.quantity),
+    ...joinedPurchase,
+    commitments: joinedPurchase.commitments.set(member, commitment),
+    committedQuantity: plus(joinedPurchase.committedQuantity, commitment.quantity),
   };
 }
 
-/** Prepares for the commitment of a member that joins late. It replaces a released one, and costs are shared again. */
+/**
+ * Prepares for the commitment of a member that joins after the order. A released commitment of this member is removed,
+ * and the shared invoices are marked to be shared again.
+ */
 export const withRoomFor = (purchase: Purchase, member: EnterpriseId): Purchase => ({
   ...withCostsToShareAgain(purchase),
   commitments: purchase.commitments.delete(member),
 });
 
 /**
- * Prepares for the right member's commitment. Earlier events have already ended or lowered the wrong member's part. If
- * its whole order has moved, its line of the hand-out moves too, and without a demand it counts as not having answered.
+ * Prepares for moving an order from the wrong member to the right member. Earlier events have already ended or lowered
+ * the wrong member's quantity. If the wrong member has no order left, its line in the hand-out passes to the right
+ * member. If it has no demand either, it counts as not having answered its invitation.
  */
 export function withMovedPart(
   purchase: Purchase,
   { fromEnterpriseId: wrongMember, enterpriseId: rightMember }: MovedBetween,
 ): Purchase {
-  const moved = withRoomFor(purchase, rightMember);
-  if (findOrder(purchase, wrongMember)) return moved;
+  const preparedPurchase = withRoomFor(purchase, rightMember);
+  if (findOrder(purchase, wrongMember)) return preparedPurchase;
   const { handOut, demands } = purchase;
   return {
-    ...(demands.has(wrongMember) ? moved : withResponse(moved, wrongMember, 'NONE')),
+    ...(demands.has(wrongMember) ? preparedPurchase : withResponse(preparedPurchase, wrongMember, 'NONE')),
     ...(handOut && {
       handOut: { ...handOut, taken: handOut.taken.mapKeys((id) => (id === wrongMember ? rightMember : id)) },
     }),
@@ -133,13 +146,14 @@ export function withQuantity(
   purchase: Purchase,
   { enterpriseId, quantity }: { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity },
 ): Purchase {
-  const earlier = getOrThrow(purchase.commitments, enterpriseId);
-  const quantityOfOthers = minus(purchase.committedQuantity, earlier.quantity);
-  const commitments = purchase.commitments.set(enterpriseId, { ...omit(earlier, ['released']), quantity });
-  const changed = { ...purchase, commitments, committedQuantity: plus(quantityOfOthers, quantity) };
-  if (!quantityToDecimal(quantity).isZero()) return earlier.released ? withCostsToShareAgain(changed) : changed;
+  const earlierCommitment = getOrThrow(purchase.commitments, enterpriseId);
+  const quantityOfOthers = minus(purchase.committedQuantity, earlierCommitment.quantity);
+  const commitments = purchase.commitments.set(enterpriseId, { ...omit(earlierCommitment, ['released']), quantity });
+  const changedPurchase = { ...purchase, commitments, committedQuantity: plus(quantityOfOthers, quantity) };
+  if (!quantityToDecimal(quantity).isZero())
+    return earlierCommitment.released ? withCostsToShareAgain(changedPurchase) : changedPurchase;
   return {
-    ...withCostsToShareAgain(withWaiver(changed, enterpriseId, 0)),
+    ...withCostsToShareAgain(withWaiver(changedPurchase, enterpriseId, 0)),
     commitments: purchase.confirmation
       ? updateOrThrow(commitments, enterpriseId, { released: true })
       : commitments.delete(enterpriseId),
@@ -164,7 +178,8 @@ function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purcha
   const commitment = purchase.commitments.get(enterprise);
   if (!commitment) return purchase;
   return {
-    // After commitments are closed, a new one only agrees to a higher price. The waiver stays as it is.
+    // The waiver ends only while commitments are open. Afterwards, a member replaces its commitment to agree to a
+    // higher price, and keeps its waiver.
     ...(purchase.thresholdMet === undefined ? withWaiver(purchase, enterprise, 0) : purchase),
     commitments: purchase.commitments.delete(enterprise),
     committedQuantity: minus(purchase.committedQuantity, commitment.quantity),

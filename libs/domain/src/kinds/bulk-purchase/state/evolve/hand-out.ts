@@ -27,7 +27,10 @@ export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEv
   HandOutRejected: ({ recordedHandOut: _, ...purchase }) => purchase,
 };
 
-/** Notes for each shared invoice that the quantities by which it was shared no longer hold. */
+/**
+ * Marks every shared invoice to be shared again. The members' quantities by which it was shared move from `sharedBy` to
+ * `sharedBefore`, so that the old parts can be reversed.
+ */
 export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
   ...purchase,
   invoices: purchase.invoices.map((invoice) => {
@@ -37,7 +40,10 @@ export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
   }),
 });
 
-/** A hand-out ends if another quantity is accepted later, since it says nothing about who gets the difference. */
+/**
+ * Removes the hand-out if it was for another accepted quantity (`handOut.of`), since it does not say who gets the
+ * difference.
+ */
 export function withoutOutdatedHandOut(purchase: Purchase, accepted: Quantity): Purchase {
   const { handOut, ...withoutHandOut } = purchase;
   return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(withoutHandOut);

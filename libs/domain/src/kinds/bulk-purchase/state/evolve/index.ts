@@ -16,6 +16,11 @@ import { settlementFolds } from './settlement';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../../../parts/title';
 import { withMovedDates, withTerms } from './terms';
 
+/**
+ * Applies an event to a purchase. `applyEvent` makes the change that belongs to the event's type. `withDelegate` notes
+ * who acted for a member. `withUnconfirmedCommands` keeps the commands that were recorded from signed papers and wait
+ * for a second person, in the field `words`.
+ */
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
     const purchase = withContinuation(withDelegate(applyEvent(state, event), event), event);
@@ -38,6 +43,7 @@ const eventsThatChangeThePool = new Set<BulkPurchaseEvent['type']>([
   'PurchasePartLapsed',
 ]);
 
+/** Events after which `settlementProcess` sends `ContinuePurchase`, the command for the next automatic step. */
 const continuingEvents = new Set<BulkPurchaseEvent['type']>([
   'InvoiceRecorded',
   'InvoiceApproved',
@@ -50,8 +56,8 @@ const continuingEvents = new Set<BulkPurchaseEvent['type']>([
 ]);
 
 /**
- * Notes the last event after which `settlementProcess` sends `ContinuePurchase`, and the invoices since. That command
- * needs both to decide the same if it is sent again.
+ * Notes the time of the last continuing event (`movedAt`), and the invoices that were recorded since and await approval
+ * (`newerInvoices`). `ContinuePurchase` needs both, so that it decides the same if it is sent again later.
  */
 function withContinuation(purchase: Purchase, { type, data, recordedAt }: RecordedEvent<BulkPurchaseEvent>): Purchase {
   if (type === 'InvoiceRecorded' && data.awaitsApproval)

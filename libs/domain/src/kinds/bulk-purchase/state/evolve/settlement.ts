@@ -61,21 +61,22 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   InvoiceQuestioned: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'ASKED' }),
   InvoiceVoided: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { voided: true }),
   CostsAllocated: (purchase, { data, metadata }) => {
-    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: added } = data;
+    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: paidFromReserve } = data;
     const { accepted, surplus } = purchase;
     // The quantities by which the invoices are shared. A later reversal uses the same ones.
     const sharedBy = ifSet({ accepted, surplus });
-    const absorbed = metadata.command === 'AbsorbExcessCost' && { isAbsorbed: true as const };
+    const absorbedField = metadata.command === 'AbsorbExcessCost' && { isAbsorbed: true as const };
     const invoices = purchase.invoices.withMutations((mutableInvoices) => {
       for (const id of invoiceIds) {
-        // A voided invoice loses its `allocationId`, since this event reverses it. Any other keeps its first one.
+        // A voided invoice loses its `allocationId`, since this event reverses it. Any other invoice keeps the id of
+        // the allocation that first shared it.
         const { allocationId: firstId = allocationId, ...invoice } = getOrThrow(mutableInvoices, id);
-        const shared = { allocationId: firstId, firstAllocationId: firstId, sharedBy, ...absorbed };
-        mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...shared });
+        const sharingFields = { allocationId: firstId, firstAllocationId: firstId, sharedBy, ...absorbedField };
+        mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...sharingFields });
       }
     });
     const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
-    const fromReserve = purchase.fromReserve + (added?.minor ?? 0);
+    const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
     const allocations = purchase.allocations.set(allocationId, allocation);
     return withPendingEvents({ ...purchase, invoices, allocations, fromReserve }, { allocationId }, members);
   },
@@ -117,17 +118,17 @@ export function withDelivery(
   occurredAt: Instant,
 ): Purchase {
   const { deliveryId, quantity, collection, corrects = '', keepsInspection, arrivedAt = occurredAt } = data;
-  const corrected = purchase.deliveries.get(corrects);
-  const correctsAcceptedGoods = corrected !== undefined && hasAcceptedGoods(corrected);
-  const inherited = keepsInspection ? corrected : correctsAcceptedGoods && { wasAccepted: true as const };
+  const correctedDelivery = purchase.deliveries.get(corrects);
+  const correctsAcceptedGoods = correctedDelivery !== undefined && hasAcceptedGoods(correctedDelivery);
+  const inheritedFields = keepsInspection ? correctedDelivery : correctsAcceptedGoods && { wasAccepted: true as const };
   const otherDeliveries = purchase.deliveries.delete(corrects);
   const deliveries =
     quantity.value === '0'
       ? otherDeliveries
-      : otherDeliveries.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
-  const reopened = correctsAcceptedGoods ? withRecount(purchase) : withoutAcceptedGoods(purchase);
+      : otherDeliveries.set(deliveryId, { ...inheritedFields, arrivedAt, quantity, recordedBy });
+  const incompletePurchase = correctsAcceptedGoods ? withRecount(purchase) : withoutAcceptedGoods(purchase);
   return {
-    ...(keepsInspection ? purchase : reopened),
+    ...(keepsInspection ? purchase : incompletePurchase),
     ...(collection && { collection }),
     deliveries,
   };
@@ -141,7 +142,10 @@ export function withInspection(purchase: Purchase, { deliveryId, accepted, rejec
   };
 }
 
-/** The members' quantities are unknown while more goods may have to be inspected. A waiting hand-out lapses. */
+/**
+ * Makes the delivery incomplete again, since goods have to be inspected. This removes the members' quantities, the
+ * surplus, and a hand-out that waits for approval.
+ */
 export const withoutAcceptedGoods = ({
   accepted: _accepted,
   surplus: _surplus,
@@ -149,7 +153,10 @@ export const withoutAcceptedGoods = ({
   ...purchase
 }: Purchase): Purchase => purchase;
 
-/** Notes what was accepted before a correction, if members were billed for it. */
+/**
+ * Makes the delivery incomplete again because accepted goods are corrected. If members were billed already,
+ * `acceptedBefore` keeps the old accepted quantity, so that the next completion can tell whether it has changed.
+ */
 function withRecount(purchase: Purchase): Purchase {
   const { acceptedBefore, deliveries, invoices, item } = purchase;
   if (acceptedBefore || !invoices.some(({ voided, sharedBy }) => !voided && sharedBy !== undefined))

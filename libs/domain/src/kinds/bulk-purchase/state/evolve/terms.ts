@@ -10,6 +10,10 @@ import { areBidsSealed } from '../../tender/tender';
 export const isDemandFixed = ({ award, commitments, tender }: Purchase): boolean =>
   award !== undefined || !commitments.isEmpty() || areBidsSealed(tender);
 
+/**
+ * Applies new terms. If they are worse for members, `keepsAnswers` is absent: earlier demands and offers stop counting,
+ * and demand opens again.
+ */
 export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'TermsChanged'>): Purchase {
   const { terms, termsVersion, keepsAnswers } = data;
   if (!keepsAnswers)
@@ -21,7 +25,7 @@ export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEven
       demandClosed: false,
       progress: noProgress,
     };
-  // The published step is a share of the minimum.
+  // `progress` tells members how full the pool is, in percent of the minimum quantity. A new minimum resets it.
   const hasSameMinimum = terms.minimumQuantity.value === purchase.terms.minimumQuantity.value;
   const progress = hasSameMinimum ? purchase.progress : noProgress;
   return { ...purchase, terms, termsVersion, progress, demandClosed: isDemandFixed(purchase) };
@@ -37,6 +41,10 @@ export function termsWithDates(
   return { ...terms, ...ifSet({ demandClosesAt, commitmentsCloseAt, prepayment }) };
 }
 
+/**
+ * Applies moved dates. A moved deadline reopens the demand or the commitments that it had closed. Commitments count as
+ * open while `thresholdMet` is absent.
+ */
 export function withMovedDates(
   purchase: Purchase,
   { data }: RecordedBulkPurchaseEvent<'PurchaseDatesMoved'>,
