@@ -83,7 +83,7 @@ export const {
   idDescription: 'The campaign, as `campaigns` lists it.',
   stream: campaignStream,
   notFound: noSuch('campaign', 'campaignId'),
-  // Bills may arrive after the end, also for costs without a budget line.
+  // No command is refused because the campaign has ended. Bills may still arrive, and may need a new budget line.
   isUnderway: () => undefined,
 });
 
@@ -104,7 +104,7 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
   );
 };
 
-/** The lines with costs that a new budget removes, or gives another price alone. */
+/** Lists the names of the lines that have costs, and that the new budget removes or gives another price alone. */
 function linesChangedAfterSpending(before: Campaign, { lines, renamed }: Omit<Budgeted, 'assetIds'>): string[] {
   const campaign = withRenamedLines(before, renamed);
   return campaign.lines
@@ -114,8 +114,8 @@ function linesChangedAfterSpending(before: Campaign, { lines, renamed }: Omit<Bu
 }
 
 /**
- * A budget line can't be removed once money was spent on it. Its price alone could then be chosen to give a better
- * result, so that price changes only by a correction, which is marked.
+ * A budget line can't be removed once money was spent on it. Its price alone can then change only if the proposal is
+ * marked as a correction. Otherwise somebody could adjust that price afterwards to show a larger saving.
  */
 const keepsWhatWasSpentOn: CampaignRule<Budgeted> = (campaign, { data }) => {
   const isCorrected = (line: string) => data.isCorrection && data.lines.some(({ name }) => name === line);
@@ -123,7 +123,7 @@ const keepsWhatWasSpentOn: CampaignRule<Budgeted> = (campaign, { data }) => {
   return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
 };
 
-/** A consortium learns before it books anything whether it may spend so much. */
+/** Returns the refusal if a higher budget exceeds what a consortium's members allow it to spend. */
 function budgetRefusal(campaign: Campaign, lines: readonly BudgetLine[], known: AssociationLookups) {
   const before = sumAmounts(campaign.lines);
   return higherCostsRefusal(known, { actionId: campaign.campaignId, before, after: sumAmounts(lines) });
@@ -163,8 +163,8 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
   ],
   decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
     const { currency, proposed } = campaign;
-    const corrected = linesChangedAfterSpending(campaign, data);
-    const correctionField = corrected.length > 0 && { correctedAfterSpending: corrected };
+    const correctedLineNames = linesChangedAfterSpending(campaign, data);
+    const correctionField = correctedLineNames.length > 0 && { correctedAfterSpending: correctedLineNames };
     const replaces = proposed && { replaces: proposed.budgetId };
     const total = sumMoney(
       data.lines.map(({ amount }) => amount),
@@ -179,7 +179,7 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
 
 const requireProposedBudget = ({ proposed }: Campaign) => orThrow(proposed, 'the proposed budget');
 
-/** Money may have been spent since the budget was proposed. */
+/** Repeats `keepsWhatWasSpentOn` at the approval, since money may have been spent since the proposal. */
 const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign) => {
   const { correctedAfterSpending = [], ...budget } = requireProposedBudget(campaign);
   const line = linesChangedAfterSpending(campaign, budget).find((name) => !correctedAfterSpending.includes(name));

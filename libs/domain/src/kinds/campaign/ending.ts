@@ -1,4 +1,6 @@
-// Ends a campaign: what was spent, who saved what, and which money goes back.
+// Ends a campaign, such as a joint stand at a fair. The end records what was spent and what each member saved. The
+// campaign's fundings, through which members and grantors paid, then return what is left. An end with a `reason` is a
+// cancellation. A campaign can be ended again to correct its figures.
 import { Type } from '@sinclair/typebox';
 import { sumBy, uniq } from 'es-toolkit';
 import {
@@ -31,7 +33,7 @@ type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: Strea
 const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
 
-/** Without the reason, a cancelled campaign would look as if it had taken place. */
+/** Ending a cancelled campaign again needs a reason. Without one, it would look as if it had taken place. */
 const repeatsTheReason: CampaignRule<{ readonly reason?: string }> = ({ ended }, { data }) =>
   ended?.reason !== undefined && data.reason === undefined
     ? inputRefusal('reason', 'must be given again, because this was cancelled')
@@ -57,18 +59,21 @@ const fields = {
   ),
 };
 
-/** An end at which most of members' money goes back has the effect of a cancellation, even without a reason. */
+/**
+ * Whether the end needs a second person. It does if money was raised, and the campaign is cancelled for the first time.
+ * It also does at a first end with less than half of that money spent, which has much the same effect.
+ */
 function givesUpRaisedMoney(
   campaign: CampaignState,
   { data }: Command<{ readonly reason?: string }>,
   { funding }: FundingLookups,
 ) {
-  const raised = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
-  if (campaign.status === 'ABSENT' || raised.length === 0) return false;
+  const raisedFundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  if (campaign.status === 'ABSENT' || raisedFundings.length === 0) return false;
   // A reason means a cancellation. Only the first one gives up the money.
   if (data.reason !== undefined) return campaign.ended?.reason === undefined;
   if (campaign.ended) return false;
-  const hasSpentLessThanHalf = 2 * totalSpent(campaign) < sumBy(raised, totalCalled);
+  const hasSpentLessThanHalf = 2 * totalSpent(campaign) < sumBy(raisedFundings, totalCalled);
   return hasSpentLessThanHalf;
 }
 
@@ -85,11 +90,12 @@ export const EndCampaign = needsSecondPerson(
     allowed: coordinatorsAndTreasurers,
     rules: [nothingWaits, repeatsTheReason, haveContributed],
     decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
-      // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
-      const recorded = totalSpent(campaign);
+      // The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a
+      // lost advance. But a new cost reaches the accounts later than the campaign's own total.
+      const recordedCosts = totalSpent(campaign);
       // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
-      const posted = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
-      const spent = money(Math.max(recorded, posted), campaign.currency);
+      const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
+      const spent = money(Math.max(recordedCosts, postedCosts), campaign.currency);
       const fundings = openOrRaisedFundings(funding.state);
       const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
       const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
@@ -115,7 +121,10 @@ const mistakenFields = {
   addedId: optional(enterpriseIdSchema, 'The member whose pledge was left out. It counts as having had a stand.'),
 };
 
-/** A campaign that was cancelled, or at whose end no contributor was named, compares nobody's cost. */
+/**
+ * Whether a member whose pledge is added after the end gets a saving. It gets none if the campaign was cancelled. It
+ * also gets none if there were other contributors and the end named none of them as having had a stand.
+ */
 function countsSavings(ended: CampaignData<'CampaignEnded'>, addedId: EnterpriseId, { funding }: FundingLookups) {
   const hasOtherContributors = openOrRaisedFundings(funding.state).some(({ contributions }) =>
     contributions.some(({ pledged }, enterpriseId) => pledged.minor > 0 && enterpriseId !== addedId),
@@ -123,7 +132,7 @@ function countsSavings(ended: CampaignData<'CampaignEnded'>, addedId: Enterprise
   return ended.reason === undefined && (ended.enterpriseIds.length > 0 || !hasOtherContributors);
 }
 
-/** A campaign that has not ended counts the corrected figures at its end. */
+/** Does nothing before the campaign has ended, since the end will use the corrected figures anyway. */
 export const RecountCampaign = campaignCommand<AssociationLookups & FundingLookups, typeof mistakenFields>({
   type: 'RecountCampaign',
   description:

@@ -1,3 +1,5 @@
+// The events of a campaign, such as a joint stand at a fair: its budget, its costs, members' sales, and its end. The
+// "price alone" of a budget line is what each member would pay for the same thing by itself.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   defineEvent,

@@ -47,11 +47,11 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
   CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
     { ...salesFact(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
   ],
-  /** This event may correct an earlier one, whose savings are set to zero first, since a member may have none now. */
+  // A campaign can be ended again. The savings of the earlier end are zeroed first, since a member may drop out.
   CampaignEnded: (before, { data: { campaignId, spent, parts } }) => {
     const nothing = money(0, spent.currency);
-    const earlier = requireExisting(before).ended?.parts ?? [];
-    const zeroedParts = earlier.map(({ enterpriseId }) => ({
+    const earlierParts = requireExisting(before).ended?.parts ?? [];
+    const zeroedParts = earlierParts.map(({ enterpriseId }) => ({
       enterpriseId,
       alone: nothing,
       cost: nothing,
@@ -78,6 +78,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
   ),
 };
 
+/** The id of the fact about verified sales. A later report names this id to supersede that fact. */
 const verifiedFactId = (event: EventId): string => `${event}/verified`;
 
 /** Facts about savings need a quantity. Here it is always one part for each member. */
@@ -88,8 +89,9 @@ const savingFields = (id: string, enterprise: EnterpriseId, stage: SavingStage) 
 });
 
 /**
- * Sales are stated like a saving, with the amount sold in `jointCost`. They are compared with zero, since nobody can
- * prove what would have been sold without the campaign.
+ * States a member's sales in the form of a saving, with the amount sold in `jointCost`. The baseline is zero, since
+ * nobody can prove what would have been sold without the campaign. The stage is REALISED for a report, and VERIFIED
+ * once a verifier has confirmed it.
  */
 const salesFact = (id: string, enterprise: EnterpriseId, jointCost: Money, stage: SavingStage): NewFact => ({
   ...savingFields(id, enterprise, stage),

@@ -11,7 +11,16 @@ import type { ProposalsOf } from '../../framework/proposals';
 const salesProposalId = ({ campaignId, enterpriseId, amount }: CampaignData<'CampaignSalesVerified'>): string =>
   partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
 
-/** What a second person decides on in a campaign. */
+/**
+ * The proposals that a second person decides on in a campaign: budgets, costs above the budget, and reported sales.
+ * - `opened` makes a proposal from an event. `approve` and `reject` name the commands that decide it, with `data` as
+ * their input.
+ * - `changes` adjusts what the approver sees of that event. `leftOut` hides fields, `effects` adds values, and `before`
+ * gives the values that are replaced.
+ * - `changesOfPapers` does the same for whole commands that wait for a second person.
+ * - `approved`, `rejected` and `lapsed` list the events that end a proposal. Each entry names the field with the
+ * proposal's id, or is a function that returns the id.
+ */
 export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   opened: {
     CampaignBudgetProposed: ({ campaignId, budgetId: id, total: amount }) => ({

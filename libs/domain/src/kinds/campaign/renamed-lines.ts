@@ -24,7 +24,11 @@ export function withRenamedLines<Campaign extends WithLines>(campaign: Campaign,
   };
 }
 
-/** Lines can neither merge nor swap their names, since costs would then be compared with another price alone. */
+/**
+ * Returns the refusal for invalid renamings. Each former name must be in the approved budget, and each new name only in
+ * the new budget (`lines`). Lines can neither merge nor swap names, since their costs would then be compared with the
+ * price of another line.
+ */
 export function renamingRefusal(
   campaign: WithLines,
   lines: readonly BudgetLine[],

@@ -1,4 +1,6 @@
-// What the contributions to a campaign are compared with. Who contributed, and how much, follows from the accounts.
+// Translates a campaign's events into facts for the members' results, which compare joint costs with acting alone. The
+// fact `pooled` states what the campaign spent, how much of that is `compared` with a price alone, and which members
+// (`users`) had the benefit, such as a stand. Who contributed, and how much, follows from the accounts.
 import { campaignSales, type Instant, type ResultFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';

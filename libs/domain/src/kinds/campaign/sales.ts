@@ -1,4 +1,4 @@
-// What members sold because of a campaign.
+// A member reports what it sold because of a campaign. A verifier then confirms or rejects the report.
 import { accept, ifSet, money, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../authority';
 import { waitingProposal } from '../../framework/approval';

@@ -1,5 +1,6 @@
-// Calculates what a campaign cost each contributor and what it saved, and again if a figure changes after the end.
-// Only the "compared" budget lines count: those with a price that a member would pay alone, such as for a stand.
+// Calculates what a campaign cost each contributor and what the contributor saved. The calculation is repeated if a
+// figure changes after the end. Only the "compared" budget lines count. These are the lines with a "price alone": what
+// one member would pay by itself, such as for its own stand at a fair.
 import { sum, sumBy, isEqual } from 'es-toolkit';
 import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
 import { withAssociation } from '../../framework/lookups';
@@ -44,23 +45,27 @@ export function computeSavings(
   const { alone, compared } = comparedSpending(campaign);
   if (compared === 0 || enterpriseIds.length === 0) return [];
   const toMoney = (minor: number) => money(minor, campaign.currency);
-  // All money also covers the other budget lines, in proportion to what was spent.
+  // Money pays for all budget lines in proportion to their costs. This gives the part of an amount that paid for the
+  // compared lines, divided among `memberCount` members.
   const comparedPart = (minor: number, memberCount = 1) =>
     new Decimal(minor).times(compared).div(spent.minor).div(memberCount).round().toNumber();
-  const borne = borneByMembers(fundings, spent);
-  const subsidy = comparedPart(spent.minor - sum([...borne.values()]), enterpriseIds.length);
-  const otherContributors = [...borne.keys()]
-    .filter((member) => borne.get(member) && !enterpriseIds.includes(member))
+  const borneByMember = borneByMembers(fundings, spent);
+  const subsidy = comparedPart(spent.minor - sum([...borneByMember.values()]), enterpriseIds.length);
+  const otherContributors = [...borneByMember.keys()]
+    .filter((member) => borneByMember.get(member) && !enterpriseIds.includes(member))
     .sort();
   return [...enterpriseIds, ...otherContributors].map((enterpriseId) => {
-    const ownMoney = comparedPart(borne.get(enterpriseId) ?? 0);
+    const ownMoney = comparedPart(borneByMember.get(enterpriseId) ?? 0);
     return enterpriseIds.includes(enterpriseId)
       ? { enterpriseId, alone: toMoney(alone), cost: toMoney(ownMoney + subsidy), subsidy: toMoney(subsidy) }
       : { enterpriseId, alone: toMoney(0), cost: toMoney(ownMoney), subsidy: toMoney(0) };
   });
 }
 
-/** Ends a campaign again after its costs or prices alone have changed. There are no events before its end. */
+/**
+ * Returns the event that ends a campaign again with new figures, if its costs or prices alone have changed. Returns no
+ * event if the campaign has not ended yet.
+ */
 export function recountEvents(before: Campaign, after: Campaign, known: FundingLookups): CampaignEvent[] {
   const { currency, ended } = before;
   const change = totalSpent(after) - totalSpent(before);
@@ -70,11 +75,11 @@ export function recountEvents(before: Campaign, after: Campaign, known: FundingL
   return [endedAgainEvent(after, { ...ended, spent }, known)];
 }
 
-/** The same end, with everybody's part by the present costs, pledges and grants. */
+/** Builds the event that repeats a campaign's end, with each member's part by the present costs, pledges and grants. */
 export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: FundingLookups): CampaignEvent {
   const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
   const { campaignId, spent, enterpriseIds } = ended;
-  // The reason of a cancellation is sealed, and no decision can open it.
+  // The reason for a cancellation is stored encrypted, and can't be read here. A fixed text takes its place.
   const outcome =
     ended.reason === undefined
       ? { parts: computeSavings(campaign, ended, fundings) }

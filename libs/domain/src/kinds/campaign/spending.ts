@@ -1,4 +1,6 @@
-// Costs of a campaign. After its end, each change to them changes everybody's part.
+// Records, approves and voids the costs of a campaign. A cost within its budget line "counts" at once. A cost above it
+// waits for a second person's approval. If the campaign has ended, `recountEvents` calculates each member's part again
+// after every change.
 import { compact, omit } from 'es-toolkit';
 import { accept, ifSet, defineIdKind, described, refuse, type Money } from '@jointly/kernel';
 import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
@@ -55,16 +57,16 @@ const voidedEvent = (
 const withoutCost = (campaign: Campaign, costId: string | undefined): Campaign =>
   costId === undefined ? campaign : { ...campaign, costs: campaign.costs.delete(costId) };
 
-/** The campaign once this cost counts, in place of the one that it corrects. */
+/** Returns the campaign as it will be once this cost counts, without the cost that it corrects. */
 function withCounted(campaign: Campaign, costId: string, cost: CampaignCost): Campaign {
-  const others = withoutCost(campaign, cost.corrects);
-  return { ...others, costs: others.costs.set(costId, omit(cost, ['awaitsApproval'])) };
+  const withoutCorrectedCost = withoutCost(campaign, cost.corrects);
+  return { ...withoutCorrectedCost, costs: withoutCorrectedCost.costs.set(costId, omit(cost, ['awaitsApproval'])) };
 }
 
 const isOverBudget = (campaign: Campaign, line: string): boolean =>
   campaign.lines.some(({ name, amount }) => name === line && spentOn(campaign, name) > amount.minor);
 
-/** The refusal if a consortium may not spend what its campaign costs with this cost. */
+/** Returns the refusal if this cost raises the campaign's total above what a consortium may spend. */
 function costRefusal(campaign: Campaign, costId: string, cost: CampaignCost, known: AssociationLookups) {
   const after = totalSpent(withCounted(campaign, costId, cost));
   return higherCostsRefusal(known, { actionId: campaign.campaignId, before: totalSpent(campaign), after });
@@ -91,17 +93,17 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
   decide: ({ id, now, actor: by, data: { corrects, ...data } }, campaign, known) => {
     const costId = newCampaignCostId(id);
     // A correction voids waiting costs at once. The wrong cost that counts stands until its correction counts.
-    const { counted, waiting } = findReplacedCosts(campaign, corrects);
-    const wrongCost = counted === undefined ? undefined : getOrThrow(campaign.costs, counted);
+    const { counted: countingId, waiting: waitingIds } = findReplacedCosts(campaign, corrects);
+    const wrongCost = countingId === undefined ? undefined : getOrThrow(campaign.costs, countingId);
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...data } }, known);
-    const cost = { ...data, ...debt, ...ifSet({ corrects: counted }) };
-    const refused = costRefusal(campaign, costId, { ...cost, by }, known);
-    if (refused) return refuse(refused);
+    const cost = { ...data, ...debt, ...ifSet({ corrects: countingId }) };
+    const overspendingRefusal = costRefusal(campaign, costId, { ...cost, by }, known);
+    if (overspendingRefusal) return refuse(overspendingRefusal);
     const after = withCounted(campaign, costId, { ...cost, by });
     const correctsApproved =
       wrongCost !== undefined && (wrongCost.isApproved === true || isOverBudget(campaign, wrongCost.line));
     const needsApproval = isOverBudget(after, cost.line) || correctsApproved;
-    const voidedIds = compact(needsApproval ? waiting : [...waiting, counted]);
+    const voidedIds = compact(needsApproval ? waitingIds : [...waitingIds, countingId]);
     return accept<CampaignEvent>(
       ...voidedIds.map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
       {
@@ -122,9 +124,9 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
   allowed: mayKeepBooks,
   rules: [isProposedByAnother, ownerMaySpend],
   decide: ({ data: { costId } }, campaign, known) => {
-    const { counted } = findReplacedCosts(campaign, costId);
+    const { counted: countingId } = findReplacedCosts(campaign, costId);
     return accept<CampaignEvent>(
-      ...(counted ? [voidedEvent(campaign, counted, voidedFor(costId))] : []),
+      ...(countingId ? [voidedEvent(campaign, countingId, voidedFor(costId))] : []),
       { type: 'CampaignCostApproved', data: costData(campaign, costId) },
       ...recountEvents(campaign, withCounted(campaign, costId, getOrThrow(campaign.costs, costId)), known),
     );
@@ -145,6 +147,7 @@ const voidCampaignCost = campaignCommand<AssociationLookups & FundingLookups, ty
     accept(voidedEvent(campaign, costId, { reason }), ...recountEvents(campaign, withoutCost(campaign, costId), known)),
 });
 
+/** `undoneByTwo` makes the command wait for a second person if a second person had approved the cost. */
 export const VoidCampaignCost = undoneByTwo(voidCampaignCost, (campaign: Campaign, data) =>
   isApprovedCost(campaign, data),
 );

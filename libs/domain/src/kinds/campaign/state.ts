@@ -1,3 +1,5 @@
+// The state of a campaign, such as a joint stand at a fair, and how each event changes it. A campaign has a budget of
+// named lines, the costs that were recorded on these lines, and the sales that members reported.
 import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
 import {
@@ -92,17 +94,17 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     costs: updateOrThrow(campaign.costs, costId, { voided: true }),
   }),
   CampaignSalesReported: (campaign, { data: { enterpriseId, amount }, metadata: { actor: reportedBy } }) => {
-    const earlier = campaign.sales.get(enterpriseId);
-    const verified = earlier?.verifiedIn ? earlier : earlier?.corrects;
+    const earlierReport = campaign.sales.get(enterpriseId);
+    const verifiedReport = earlierReport?.verifiedIn ? earlierReport : earlierReport?.corrects;
     // Zero withdraws the verified report too.
-    const corrects = amount.minor > 0 ? verified : undefined;
+    const corrects = amount.minor > 0 ? verifiedReport : undefined;
     return { ...campaign, sales: campaign.sales.set(enterpriseId, { amount, reportedBy, ...ifSet({ corrects }) }) };
   },
   CampaignSalesRejected: ({ sales, ...campaign }, { data: { enterpriseId, restores }, eventId: verifiedIn }) => {
-    const restored = restores && sales.get(enterpriseId)?.corrects;
+    const restoredReport = restores && sales.get(enterpriseId)?.corrects;
     return {
       ...campaign,
-      sales: restored ? sales.set(enterpriseId, { ...restored, verifiedIn }) : sales.delete(enterpriseId),
+      sales: restoredReport ? sales.set(enterpriseId, { ...restoredReport, verifiedIn }) : sales.delete(enterpriseId),
     };
   },
   CampaignSalesVerified: (campaign, { data: { enterpriseId }, eventId: verifiedIn }) => ({
