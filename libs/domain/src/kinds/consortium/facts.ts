@@ -6,7 +6,7 @@ import type { ConsortiumState } from './state/consortium';
 
 const kind = 'consortium';
 
-/** The id of the latest fact that committed the member to this charge. A correction replaces the first fact. */
+/** Returns the id of the latest fact that committed the member to this charge, so that a new fact can supersede it. */
 function commitmentId(state: ConsortiumState, chargeId: string): string {
   const correctionId = requireExisting(state).charges.get(chargeId)?.correctionId;
   return `${correctionId ?? chargeId}/committed`;
@@ -27,7 +27,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
       const ids = { id: `${chargeId}/released`, supersedes: commitmentId(before, chargeId) };
       return { fact: 'committed', enterprise, value, binding: false, action: { kind, id }, ...ids };
     }),
-  /** If a pledge was called for the shares, there is no amount: the commitment follows from the funding's events. */
+  /** Shares that come from a funding have no amount here. The funding's own events state that commitment. */
   SharesIssued: (_before, { data: { consortiumId: id, enterpriseId: enterprise, chargeId, amount: value } }) =>
     value
       ? [{ fact: 'committed', enterprise, value, binding: true, action: { kind, id }, id: `${chargeId}/committed` }]

@@ -23,7 +23,7 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
     }),
   },
   changes: {
-    // A motion that passes is carried out.
+    // The second person sees the motion, and the outcome that confirming the count would have.
     VotesReported: {
       leftOut: ['itemId'],
       effects: ({ meetingId, itemId }, consortium, now) => {
@@ -34,6 +34,7 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
       },
     },
   },
+  // These entries are by the type of the command that waits. A field that is set to `undefined` is not shown.
   changesOfPapers: {
     WithdrawGuaranteeClaim: {
       effects: ({ guaranteeId }, { guarantees, claims = [] }) => {

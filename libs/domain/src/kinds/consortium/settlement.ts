@@ -21,8 +21,12 @@ import { requireMotionField } from './state/motion-field';
 import { loanItemId } from './state/withdrawing';
 
 /**
- * Connects consortia with accounts and fundings, as a table of reactions without state: members owe the price of their
+ * Turns the events of a consortium into commands on accounts, fundings and mandates. Members owe the price of their
  * shares and are paid back, capital is raised by a funding, and officers get a mandate to act for the consortium.
+ *
+ * `postDebt` records that a party owes money, and `postCredit` that it is owed money. An item is posted in the
+ * consortium's own book unless it names another `book`. `against` names the other side of the booking. A cancellation
+ * names the item that it `undoes`, and the amount of that item that it `leaves`.
  */
 export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingEvent | AccountEvent>(
   'consortium',
@@ -50,17 +54,17 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     },
     SharesCorrected: ({ data }) => {
       const { consortiumId, enterpriseId, chargeId: undoes, correctionId: itemId, amount: leaves, isHeld, held } = data;
-      const lowered = { itemId, action: consortiumAction(data), undoes, leaves, ...(isHeld && inAssociationBook) };
+      const lowering = { itemId, action: consortiumAction(data), undoes, leaves, ...(isHeld && inAssociationBook) };
       return [
-        ...postCancellation(memberParty(enterpriseId), { ...lowered, isVoid: true }),
+        ...postCancellation(memberParty(enterpriseId), { ...lowering, isVoid: true }),
         ...(held ? handOver(consortiumId, held, `${itemId}_held`) : []),
       ];
     },
     SharesRedeemed: ({ data }) => {
       const { enterpriseId, redemptionId: itemId, unpaid, amount, dueAt } = data;
-      const owed = { itemId, action: consortiumAction(data), against: 'capital', amount, dueAt };
+      const redemptionItem = { itemId, action: consortiumAction(data), against: 'capital', amount, dueAt };
       return [
-        ...postCredit(memberParty(enterpriseId), owed),
+        ...postCredit(memberParty(enterpriseId), redemptionItem),
         ...unpaid.flatMap(({ chargeId, paid }) =>
           cancelCharge(consortiumAction(data), { enterpriseId, chargeId }, associationBook, paid),
         ),
@@ -101,8 +105,9 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     OfficerElected: changeMandates,
     OfficerDismissed: changeMandates,
   },
-  // An item of a called guarantee is reported as a recovery. Any other item is a charge for shares, or a loan that the
-  // lender has to pay out. What was written off was never paid, so it counts as unpaid.
+  // This function gets all other events, and reports the new unpaid amount of each item that changed on an account. The
+  // item of a called guarantee is reported as a recovery. Any other item is a charge for shares, or a loan that the
+  // lender has to pay out. An amount that was written off (`lost`) was never paid, so it counts as unpaid.
   (event) =>
     itemsWithNewStatus(event, kind).map(({ action: { id: consortiumId, part }, itemId: chargeId, open, lost = 0 }) =>
       part !== undefined && chargeId === claimItemId(part)
@@ -162,9 +167,9 @@ const cancelCharge = (
 type FounderCharge = RecordedConsortiumEvent<'ConsortiumAbandoned'>['data']['charges'][number];
 
 /**
- * After the registration, the association owes the consortium what founders paid. In the consortium's own book this is
- * their capital. `companyId` is the consortium's own record among the enterprises, by which the association knows it as
- * a party.
+ * Posts the founders' money that the association has collected, once the consortium is registered. In the association's
+ * book, the money is owed to the consortium, whose record among the enterprises is `companyId`. In the consortium's own
+ * book, the money is capital that is still to be received.
  */
 function handOver(consortiumId: string, { enterpriseId: companyId, amount }: Held, itemId: string): Reaction[] {
   const capital = { action: consortiumAction({ consortiumId }), against: 'capital', amount };
@@ -178,24 +183,27 @@ type Held = NonNullable<RecordedConsortiumEvent<'SharesPaid'>['data']['held']>;
 const request = (type: string, data: object): Reaction => ({ type, data: data as JsonObject });
 
 /**
- * The member owes the consortium what the consortium pays for it. If the association is the creditor, this part of the
- * member's debt to the association is settled, and the consortium owes it instead.
+ * Posts a guarantee that a creditor has claimed. The consortium owes the amount to the creditor, and the member owes it
+ * to the consortium. If the creditor is the association, its book changes too: the member's debt there falls by the
+ * amount, and the consortium owes the amount instead.
  */
 function postCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['data']): Reaction[] {
   const { guaranteeId, enterpriseId, supplierId, companyId, amount, dueAt } = claim;
   const claimItem = { action: { ...consortiumAction(claim), part: guaranteeId }, amount };
-  const recourse = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimItemId(guaranteeId), dueAt });
-  const paid = { ...claimItem, itemId: `${guaranteeId}_paid` };
-  if (supplierId !== undefined) return [...recourse, ...postCredit(supplierParty(supplierId), { ...paid, dueAt })];
+  const memberDebt = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimItemId(guaranteeId), dueAt });
+  const paymentItem = { ...claimItem, itemId: `${guaranteeId}_paid` };
+  if (supplierId !== undefined)
+    return [...memberDebt, ...postCredit(supplierParty(supplierId), { ...paymentItem, dueAt })];
   const inAssociation = (part: string) => ({ ...claimItem, ...inAssociationBook, itemId: `${guaranteeId}_${part}` });
   return [
-    ...recourse,
-    ...postCredit(ownAccount(), { ...paid, dueAt }),
+    ...memberDebt,
+    ...postCredit(ownAccount(), { ...paymentItem, dueAt }),
     ...postCredit(memberParty(enterpriseId), { ...inAssociation('settled'), guaranteed: true }),
     ...postDebt(memberParty(companyId), { ...inAssociation('due'), dueAt }),
   ];
 }
 
+/** Cancels every item that `postCalledGuarantee` posted, and the credit for the shares that the member lost. */
 function cancelCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeClaimWithdrawn'>['data']): Reaction[] {
   const { guaranteeId, enterpriseId, supplierId, companyId, redemptionId } = claim;
   const member = memberParty(enterpriseId);
@@ -217,7 +225,7 @@ function cancelCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeClaimWit
 const voidItem = (party: Party, undoes: string, place: { readonly action: Action; readonly book?: string }) =>
   postCancellation(party, { ...place, itemId: cancellationId(undoes), undoes, isVoid: true });
 
-/** A payee who is no registered supplier has no account, so the bill's purpose names it. */
+/** Returns the text on a bill, as "payee: purpose". A payee without a supplier's account is named only in this text. */
 function purposeOfBill({ payee, purpose }: Motion): string | undefined {
   const payeeAndPurpose = [payee, purpose].filter(Boolean).join(': ');
   const isTooLong = payeeAndPurpose.length > (nameSchema.maxLength ?? 0);
@@ -229,7 +237,10 @@ const spentItemId = (decisionId: string, payeeId: string): string => partId('spe
 
 type OfficerEvent = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed'>;
 
-/** Before the registration, there is no legal person that an officer could act for. */
+/**
+ * Gives an elected officer a mandate to act for the consortium, or takes it back from a dismissed officer. Before the
+ * registration there is no legal person (`enterpriseId`) to act for, so nothing happens.
+ */
 function changeMandates({ type, data, occurredAt: start }: OfficerEvent): readonly Reaction[] {
   const { enterpriseId, personId, electionId } = data;
   if (enterpriseId === undefined) return [];

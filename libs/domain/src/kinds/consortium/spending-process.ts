@@ -11,24 +11,32 @@ const noteSpending = (consortiumId: string | undefined, spending: Reaction['data
     ? []
     : [{ type: 'NoteSpending', data: { consortiumId, ...spending } }];
 
-/** The amount is above zero if money leaves the book, or if the book comes to owe it. */
+/**
+ * Returns an item's amount as spending: above zero if the book's owner pays money or comes to owe it. An obligation's
+ * own amount is what the other party owes, so its sign is turned.
+ */
 const outgoingAmount = ({ kind, amount }: NewItem): Money =>
   money(kind === 'OBLIGATION' ? -amount.minor : amount.minor, amount.currency);
 
+/** Whether an item belongs to no joint action, and is booked to a category of income or expense. */
 const isOwnEntry = ({ kind, action, against, to = against }: NewItem): boolean =>
   !action && (kind === 'TRANSFER' || kind === 'OBLIGATION') && categoryOfAccount(to) !== undefined;
 
+/** Notes a posted own entry as billed. An entry that `undoes` an expense lowers what was billed for that expense. */
 function noteOwnEntry(posting: Posting, { occurredAt }: RecordedEvent): Reaction[] {
   const { book, itemId, undoes, against, to = against, paidAt, datedAt, aboveLimit } = posting;
   const amount = outgoingAmount(posting);
-  const billed = { stage: 'BILLED', amount, spentAt: paidAt ?? datedAt ?? occurredAt };
-  if (amount.minor < 0) return undoes === undefined ? [] : noteSpending(book, { on: undoes, ...billed });
+  const billedSpending = { stage: 'BILLED', amount, spentAt: paidAt ?? datedAt ?? occurredAt };
+  if (amount.minor < 0) return undoes === undefined ? [] : noteSpending(book, { on: undoes, ...billedSpending });
   // Reversed income is no spending.
   const isSpent = undoes === undefined || to?.startsWith('expense');
-  return isSpent ? noteSpending(book, { on: itemId, ...billed, ...ifSet({ aboveLimit }) }) : [];
+  return isSpent ? noteSpending(book, { on: itemId, ...billedSpending, ...ifSet({ aboveLimit }) }) : [];
 }
 
-/** Advances and suppliers' bills count, and so does taking them back. What members and buyers owe or get does not. */
+/**
+ * Notes an item that was posted for a joint action. Advances and suppliers' bills are spending, and reversing them
+ * lowers it. The debts of buyers, and the debts and credits of members, are no spending.
+ */
 function noteJointAction(posting: Posting): Reaction[] {
   const { book, party, kind, action, against, undoes } = posting;
   const amount = outgoingAmount(posting);
@@ -39,7 +47,7 @@ function noteJointAction(posting: Posting): Reaction[] {
   const isReversal = undoes !== undefined;
   if (isOutgoing === isReversal) return [];
   if (kind === 'PAYMENT') return noteSpending(book, { on: action.id, stage: 'ADVANCED', amount });
-  // Each production run is judged alone, so its cost is kept apart from those of its asset.
+  // A production run of a shared asset is checked against the limit alone, so its cost is noted under the run's id.
   const runId = action.kind === 'sharedAsset' && against === undefined ? action.part : undefined;
   return noteSpending(book, { on: runId ?? action.id, stage: against === 'asset' ? 'ACQUIRED' : 'BILLED', amount });
 }
@@ -69,7 +77,10 @@ function noteOrder({ type, data }: RecordedEvent): Reaction[] {
   return noteSpending(bookOf(actionId), { on: actionId, stage: 'ORDERED', ...ifSet({ amount }) });
 }
 
-/** An own expense counts from its entry, so that several that wait can't each use the same rest of the budget. */
+/**
+ * Reports the spending that follows from accounts and orders. An own expense counts as soon as it is entered, before it
+ * is approved. Otherwise several waiting expenses could each use the same rest of the budget.
+ */
 export const spendingProcess = defineProcessManager<AccountEvent>(
   'spending',
   {

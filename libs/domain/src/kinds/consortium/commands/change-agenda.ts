@@ -1,4 +1,5 @@
-// An item of an agenda is corrected, withdrawn or added before the meeting begins.
+// Commands that correct, withdraw or add items on the agenda before a meeting begins. Each item has one motion, which
+// is the decision that the members vote on. A change that could surprise members needs the whole notice period again.
 import { isEqual } from 'es-toolkit';
 import { accept, described, refuse, type Decision, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, rejectOutdatedPapers, type AssociationLookups, type PaperEvent } from '../../../authority';
@@ -32,7 +33,7 @@ interface ChangeContext {
 }
 
 /** The largest number of items on an agenda, without the item about spending above the officers' limit (the excess). */
-const mostItems = 50;
+const maxAgendaItems = 50;
 
 const listMotions = (items: Items): Motion[] => items.map(({ motion }) => motion);
 const isExcess = ({ subject }: Motion): boolean => subject === 'APPROVE_EXCESS';
@@ -55,7 +56,10 @@ interface AgendaChange {
 const countOccurrences = (agenda: readonly Motion[], motion: Motion): number =>
   agenda.filter((listed) => isEqual(listed, motion)).length;
 
-/** A new motion must be possible. A motion that stays is refused only if the change makes it impossible. */
+/**
+ * Checks one motion of the changed agenda. A new motion must be possible. A motion that was on the agenda already is
+ * refused only if the change makes it impossible.
+ */
 function changedItemRefusal(consortium: Consortium, { before, after }: AgendaChange, motion: Motion, now: Instant) {
   const occurrences = countOccurrences(after, motion);
   const isNew = occurrences > countOccurrences(before, motion);
@@ -68,18 +72,24 @@ function changedItemRefusal(consortium: Consortium, { before, after }: AgendaCha
   return itemRefusal(consortium, after, motion, now);
 }
 
-/** Checks the new motions, and that the change makes no other one impossible. */
+/** Checks the changed agenda as a whole: its length, each of its motions, and the free seats on the board. */
 function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[], now: Instant) {
   if (after.length === 0) return refusal('LAST_AGENDA_ITEM');
-  if (after.filter((motion) => !isExcess(motion)).length > mostItems)
-    return refusal('AGENDA_FULL', { most: mostItems });
-  const refused = findFirstRefusal(after, (motion) => changedItemRefusal(consortium, { before, after }, motion, now));
-  if (refused) return refused;
+  if (after.filter((motion) => !isExcess(motion)).length > maxAgendaItems)
+    return refusal('AGENDA_FULL', { most: maxAgendaItems });
+  const motionsRefusal = findFirstRefusal(after, (motion) =>
+    changedItemRefusal(consortium, { before, after }, motion, now),
+  );
+  if (motionsRefusal) return motionsRefusal;
   const wasBoardFull = seatsRefusal(consortium, before) !== undefined;
   return wasBoardFull ? undefined : seatsRefusal(consortium, after);
 }
 
-/** A change that needs notice ends the proxies, also those on papers that wait for confirmation. */
+/**
+ * Applies `change` to the meeting's items, and returns the events or a refusal. A change that needs notice ends all
+ * proxies, because members gave them for another agenda. Proxies on signed papers that are not confirmed yet are
+ * rejected too.
+ */
 function changeAgenda(
   consortium: Consortium,
   { now, known, meetingId }: ChangeContext,
@@ -89,14 +99,15 @@ function changeAgenda(
   const before = [...meeting.items].map(([itemId, { motion }]) => ({ itemId, motion }));
   const items = [...change(before)];
   if (isEqual(before, items)) return accept();
-  const refused = agendaRefusal(consortium, listMotions(before), listMotions(items), now);
-  if (refused) return refuse(refused);
+  const motionsRefusal = agendaRefusal(consortium, listMotions(before), listMotions(items), now);
+  if (motionsRefusal) return refuse(motionsRefusal);
   const data = { consortiumId: consortium.consortiumId, meetingId, items };
   if (!needsNotice(before, items)) return accept({ type: 'AgendaChanged', data });
 
   if (meeting.secondCallOf !== undefined) return refuse(refusal('SECOND_CALL_STAYS'));
   const missedNotice = findMissedNotice(consortium, meeting.startsAt, now, known);
   if (missedNotice) return refuse(refusal('AGENDA_NEEDS_NOTICE', missedNotice));
+  // `said` is the input of the command that was recorded from the paper.
   const paperRejections = rejectOutdatedPapers(consortium, (paper) => paper.said['meetingId'] === meetingId);
   const hasProxies = paperRejections.length > 0 || !meeting.proxies.isEmpty();
   const changed = hasProxies ? { ...data, endsProxies: true as const } : data;
@@ -147,7 +158,7 @@ export const AddAgendaItems = consortiumCommand({
     'An officer or a coordinator adds items to the agenda of a meeting. This needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
   fields: {
     meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.'),
-    agenda: described(nonEmptyListSchema(motionSchema, mostItems), 'The further motions, in this order.'),
+    agenda: described(nonEmptyListSchema(motionSchema, maxAgendaItems), 'The further motions, in this order.'),
   },
   lookups: ({ association, data }) => ({
     ...lookUpNamed(association, data.agenda ?? []),
@@ -161,7 +172,7 @@ export const AddAgendaItems = consortiumCommand({
   ],
   decide: ({ id, now, data: { meetingId, agenda } }, consortium, known: NamedLookups) => {
     const motions = agenda.map((motion) => withNetAssets(consortium, motion));
-    // The ids come from this command, so that none is that of a withdrawn item.
+    // The ids come from this command, so that no new item gets the id of a withdrawn item.
     const added = numberAgendaItems(newMeetingId(id), motions);
     return changeAgenda(consortium, { now, known, meetingId }, (items) => added.reduce(withItemAdded, [...items]));
   },

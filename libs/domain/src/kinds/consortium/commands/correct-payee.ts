@@ -1,4 +1,6 @@
-// Corrects whom the founders pay. Their bills are taken back in one book, and issued in the other.
+// Founders pay for their shares either directly to the consortium, or to the association, which holds the money for it.
+// This command corrects that choice. It cancels the founders' bills (charges) in the book of the wrong payee, and
+// issues new bills in the book of the right payee.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { accept, described, newId } from '@jointly/kernel';
@@ -14,7 +16,10 @@ interface Payee {
   readonly isPaidDirectly: boolean;
 }
 
-/** The founders' bills that name the wrong payee. A bill `isHeld` if the association collects the money. */
+/**
+ * Finds the founders' bills that name the wrong payee. A bill `isHeld` if the association collects the money. So a held
+ * bill is wrong if founders should pay directly, and any other bill is wrong if they should not.
+ */
 const findWrongCharges = ({ charges }: Consortium, { isPaidDirectly }: Payee) =>
   charges.filter(({ isCorrectable, shares, isHeld }) => isCorrectable && shares > 0 && isHeld === isPaidDirectly);
 

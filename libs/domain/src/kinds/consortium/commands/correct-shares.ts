@@ -1,4 +1,5 @@
-// Corrects the number of shares that a member signed for, after they were issued.
+// Corrects the number of shares that a member signed for, after they were issued. Each issue of shares has a bill
+// (a charge). Too many shares are taken off the member's bills. Missing shares are issued with a new bill.
 import { sumBy } from 'es-toolkit';
 import { accept, described, money, newId, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -16,7 +17,10 @@ import { memberConsortiumCommand, type ConsortiumRule } from './consortium-comma
 type Correction = ByEnterprise & { readonly shares: number };
 type SharesCorrected = Extract<ConsortiumEvent, { type: 'SharesCorrected' }>;
 
-/** Takes shares off a bill. What was paid counts for the shares that remain. */
+/**
+ * Builds the event that takes shares off a bill. What the member has paid counts for the shares that remain. If it has
+ * paid 300 for 10 shares at 100, and 6 shares are removed, the bill falls to 400, of which 100 are unpaid.
+ */
 export function loweredEvent(
   consortium: Consortium,
   chargeId: string,
@@ -26,18 +30,21 @@ export function loweredEvent(
   const { consortiumId, enterpriseId: companyId, currency } = consortium;
   const { enterpriseId, isHeld, ...charge } = getOrThrow(consortium.charges, chargeId);
   const shares = charge.shares - removedShares;
-  const minor = Math.round((charge.amount.minor * shares) / charge.shares);
-  const open = minor - (charge.amount.minor - charge.open.minor);
+  const loweredMinor = Math.round((charge.amount.minor * shares) / charge.shares);
+  const paidMinor = charge.amount.minor - charge.open.minor;
+  // This is negative if the member has paid more than the lowered bill.
+  const unpaidMinor = loweredMinor - paidMinor;
   const ids = { consortiumId, enterpriseId, chargeId, correctionId: partId('correction', decisionId, chargeId) };
-  const bill = { shares, amount: money(minor, currency), open: money(Math.max(0, open), currency) };
-  // The association owes the registered consortium what was paid, but no more than the bill.
-  const isOverpaid = isHeld && companyId && open < 0;
-  const heldChange = isOverpaid && { held: { enterpriseId: companyId, amount: money(open, currency) } };
+  const bill = { shares, amount: money(loweredMinor, currency), open: money(Math.max(0, unpaidMinor), currency) };
+  // If the association collected the money (`isHeld`), it owes that money to the consortium once this is registered and
+  // so has a `companyId`. An overpayment is not the consortium's money, so it lowers that debt.
+  const isOverpaid = isHeld && companyId && unpaidMinor < 0;
+  const heldChange = isOverpaid && { held: { enterpriseId: companyId, amount: money(unpaidMinor, currency) } };
   return { type: 'SharesCorrected', data: { ...ids, ...bill, ...(isHeld && { isHeld }), ...heldChange } };
 }
 
 /** Lowers the member's bills, one after the other, to the corrected number of shares. Empty if the number rises. */
-function loweredEvents(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string) {
+function billLoweringEvents(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string) {
   const events: SharesCorrected[] = [];
   let sharesToRemove = consortium.shares.get(enterpriseId, 0) - shares;
   for (const [chargeId, charge] of correctableCharges(consortium, enterpriseId)) {
@@ -65,8 +72,13 @@ function correctedVotesEvents(consortium: Consortium, enterpriseId: EnterpriseId
   return events;
 }
 
-/** Further shares get a bill of their own, which is due after the usual time. Unpaid, they add no votes. */
-function raisedEvent(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string, now: Instant) {
+/** Issues the missing shares with a bill of their own. They add no votes while they are unpaid. */
+function addedSharesEvent(
+  consortium: Consortium,
+  { enterpriseId, shares }: Correction,
+  decisionId: string,
+  now: Instant,
+) {
   const isHeld = correctableCharges(consortium, enterpriseId).some((charge) => charge.isHeld && charge.shares > 0);
   const addedShares = shares - consortium.shares.get(enterpriseId, 0);
   return sharesIssuedEvent(consortium, enterpriseId, addedShares, { decisionId, now, isHeld });
@@ -75,19 +87,21 @@ function raisedEvent(consortium: Consortium, { enterpriseId, shares }: Correctio
 const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpriseId, shares } }) => {
   const charges = [...correctableCharges(consortium, enterpriseId).values()];
   if (charges.length === 0 || consortium.status !== 'FOUNDED') return refusal('SHARES_STAND');
-  const held = consortium.shares.get(enterpriseId, 0);
-  if (shares === held) return refusal('SAME_SHARES');
-  return held - shares > sumBy(charges, (charge) => charge.shares) ? refusal('SHARES_STAND') : undefined;
+  const currentShares = consortium.shares.get(enterpriseId, 0);
+  if (shares === currentShares) return refusal('SAME_SHARES');
+  return currentShares - shares > sumBy(charges, (charge) => charge.shares) ? refusal('SHARES_STAND') : undefined;
 };
 
+/** Checks the corrected number against the statutes: the largest holding, the least capital, and the guarantee fund. */
 const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { data }) => {
   const holdings = consortium.shares.set(data.enterpriseId, data.shares);
-  const lowered = loweredEvents(consortium, data, 'trial');
-  if (lowered.length === 0) return holdingRefusal(consortium, holdings, data.enterpriseId);
+  // These events are only tried out and never stored, so any id will do.
+  const loweringEvents = billLoweringEvents(consortium, data, 'trial');
+  if (loweringEvents.length === 0) return holdingRefusal(consortium, holdings, data.enterpriseId);
   return (
     capitalRefusal(consortium, holdings) ??
     holdingRefusal(consortium, holdings) ??
-    leverageRefusal(applyCorrections(consortium, lowered), 0)
+    leverageRefusal(applyCorrections(consortium, loweringEvents), 0)
   );
 };
 
@@ -97,22 +111,24 @@ export const CorrectShares = memberConsortiumCommand({
     'A coordinator or treasurer corrects the number of shares that a member signed for, by the member’s signed paper. Its bill follows, and so do its votes in a meeting that has counted nothing yet. This is possible until accounts, a payout or a transfer rest on the number. It counts once another person who does not act for the member has confirmed it.',
   fields: { shares: described(signedFields.shares, 'The right number of all its shares.') },
   mandate: 'PLEDGE',
+  // A person with one of the `witnesses` roles records the correction, and it waits until another person confirms it. A
+  // new record replaces the member's earlier correction if that still waits.
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
   witnesses: ['COORDINATOR', 'TREASURER'],
   rules: [notInOwnMatter, isCorrectable, keepsTheLimits],
   decide: ({ id, now, data }, consortium) => {
     const decisionId = newId('correction', id);
-    // The consent names the record of the paper, which then waits no longer.
+    // The consent names the record of the signed paper. An event with this consent marks that record as confirmed.
     const withConsent = <E extends ConsortiumEvent>(event: E): E => ({
       ...event,
       data: { ...event.data, consent: data.consent },
     });
-    const lowered = loweredEvents(consortium, data, decisionId).map(withConsent);
-    if (lowered.length === 0) return accept(withConsent(raisedEvent(consortium, data, decisionId, now)));
+    const loweringEvents = billLoweringEvents(consortium, data, decisionId).map(withConsent);
+    if (loweringEvents.length === 0) return accept(withConsent(addedSharesEvent(consortium, data, decisionId, now)));
     return accept<ConsortiumEvent>(
-      ...lowered,
-      ...correctedVotesEvents(applyCorrections(consortium, lowered), data.enterpriseId),
+      ...loweringEvents,
+      ...correctedVotesEvents(applyCorrections(consortium, loweringEvents), data.enterpriseId),
     );
   },
 });

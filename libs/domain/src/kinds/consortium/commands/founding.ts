@@ -1,4 +1,6 @@
-// From the proposal of a consortium to its registration as a legal person.
+// The commands that found a consortium. A coordinator proposes it and drafts its statutes, members sign the statutes,
+// and the coordinator founds it and records its registration as a legal person. The statutes must keep the limits of a
+// law, whose rules are stored as a "rule pack".
 import type { Static } from '@sinclair/typebox';
 import { isEqual } from 'es-toolkit';
 import {
@@ -60,7 +62,7 @@ type Proposal = Static<typeof proposal>;
 type Lookups = AssociationLookups & ClusterLookups & PackLookups;
 type Rule = Policy<Proposal, ConsortiumState, Lookups>;
 
-/** The id is shorter than others, since everything that belongs to the consortium has it in its own id. */
+/** Makes a consortium's id. It is cut short, because the ids of the consortium's assets and purchases contain it. */
 export const newConsortiumId = (command: CommandId): string => newId('consortium', command).slice(0, 27);
 
 const packExists: Rule = ({ data: { rulePackId } }, _state, { pack }) =>
@@ -120,7 +122,7 @@ type Draft = FieldValues<typeof draftFields>;
 const namesLawOrNone: ConsortiumRule<Draft, PackLookups> = (_consortium, { data: { rulePackId = 'none' } }, { pack }) =>
   rulePackId === 'none' || findRulePack(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
 
-/** Returns what the draft changes. The result has a `law` only if that differs from the present one. */
+/** Returns what the draft changes. The result has a `law` only if the draft chooses another law. */
 function draftedStatutes(consortium: Consortium, { rules, exchange, rulePackId }: Draft, { pack }: PackLookups) {
   const law = rulePackId === undefined ? undefined : listLegalLimits(rulePackId, pack);
   const isOtherLaw = law !== undefined && !isEqual(law, consortium.law);
@@ -161,7 +163,7 @@ const areStatutesComplete: ConsortiumRule = (consortium) => incompleteRefusal(co
 const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> = ({ signatures, version }, { data }) =>
   !data.corrects && signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
 
-/** Checked only during the founding. Later, the number of members is checked when one is admitted. */
+/** Refuses a founder above the largest number of members. After the founding, the admission checks that limit. */
 const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium, { data }) => {
   const otherFounders = listFounders(consortium).filter(([id]) => id !== data.enterpriseId);
   return consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, otherFounders.length + 1) : undefined;
@@ -179,6 +181,7 @@ export const SignStatutes = memberConsortiumCommand({
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  // A new signature replaces an earlier one that still waits for confirmation.
   replacesUnconfirmed: 'SAME_MATTER',
   // A delegate may commit the member only up to the amount in its mandate.
   worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
@@ -188,9 +191,11 @@ export const SignStatutes = memberConsortiumCommand({
 });
 
 const hasEnoughMembers: ConsortiumRule = (consortium) => {
-  const fewest = requireStatutesRule(consortium, 'FEWEST_MEMBERS');
-  const hasEnough = listFounders(consortium).length >= ruleValue(fewest);
-  return hasEnough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
+  const fewestMembersRule = requireStatutesRule(consortium, 'FEWEST_MEMBERS');
+  const hasEnough = listFounders(consortium).length >= ruleValue(fewestMembersRule);
+  return hasEnough
+    ? undefined
+    : refusal('TOO_FEW_MEMBERS', { fewest: fewestMembersRule.value, clause: fewestMembersRule.clause });
 };
 
 const hasEnoughCapital: ConsortiumRule = (consortium) => {

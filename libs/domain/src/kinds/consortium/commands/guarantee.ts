@@ -1,4 +1,6 @@
-// The consortium guarantees debts of its members, and pays if a member does not.
+// A consortium can guarantee a part of a member's debt, such as 7/10 of a bank loan. These commands record how much of
+// the debt is outstanding. If the member does not pay, the creditor "calls" the guarantee. The consortium then pays the
+// covered part, and recovers it from the member. A guarantee has a `claimed` amount once it was called.
 import {
   accept,
   described,
@@ -64,16 +66,20 @@ export const RecordGuaranteedDebt = consortiumCommand({
   decide: recordAs('GuaranteedDebtRecorded'),
 });
 
-/** A correction can raise the debt up to its amount before the wrong record, if the fund still covers that. */
+/**
+ * Checks a corrected debt. It can be as high as the debt was before the wrong record. If the correction raises the
+ * guaranteed amount, the consortium's capital and reserves must still suffice for all guarantees.
+ */
 const fitsTheEarlierDebt: ConsortiumRule<OutstandingDebt & ByEnterprise> = (consortium, { data }) => {
-  const present = consortium.guarantees.get(data.guaranteeId);
-  const earlier = consortium.earlierGuarantees?.get(data.guaranteeId);
-  if (earlier?.enterpriseId !== data.enterpriseId || present?.claimed) return noSuch('guarantee', 'guaranteeId');
+  const currentGuarantee = consortium.guarantees.get(data.guaranteeId);
+  const earlierGuarantee = consortium.earlierGuarantees?.get(data.guaranteeId);
+  if (earlierGuarantee?.enterpriseId !== data.enterpriseId || currentGuarantee?.claimed)
+    return noSuch('guarantee', 'guaranteeId');
   const invalidAmount = moneyRefusal(consortium, data.debt, 'debt');
   if (invalidAmount) return invalidAmount;
-  if (data.debt.minor > earlier.debt.minor) return refusal('DEBT_ROSE', { debt: earlier.debt });
-  const correctedCover = guaranteedAmount({ ...earlier, debt: data.debt }).minor;
-  const presentCover = present ? guaranteedAmount(present).minor : 0;
+  if (data.debt.minor > earlierGuarantee.debt.minor) return refusal('DEBT_ROSE', { debt: earlierGuarantee.debt });
+  const correctedCover = guaranteedAmount({ ...earlierGuarantee, debt: data.debt }).minor;
+  const presentCover = currentGuarantee ? guaranteedAmount(currentGuarantee).minor : 0;
   const addedCover = correctedCover - presentCover;
   return addedCover > 0 ? leverageRefusal(consortium, addedCover) : undefined;
 };
@@ -92,7 +98,7 @@ const correctGuaranteedDebt = consortiumCommand({
   decide: ({ data: { enterpriseId: _, ...data } }) => accept({ type: 'GuaranteedDebtCorrected', data }),
 });
 
-/** Another officer or coordinator has to approve the command. */
+/** Wraps a command, so that it takes effect only once another officer or coordinator has approved it. */
 export const needsSecondOfficer = <Data, Known extends Record<string, StreamState>, Event extends DomainEvent>(
   definition: CommandDefinition<Data, ConsortiumState, Known, Event>,
 ) =>
@@ -120,11 +126,11 @@ export const CallGuarantee = consortiumCommand({
     // Without a supplier, the creditor is the association.
     const debtorAndCreditor = { enterpriseId, ...ifSet({ supplierId }) };
     const loss = { amount: guaranteedAmount(guarantee), dueAt: now, ...coverLoss(consortium, guarantee) };
-    const called = { ...claim, ...debtorAndCreditor, companyId, ...loss };
+    const calledGuarantee = { ...claim, ...debtorAndCreditor, companyId, ...loss };
     // The member loses its shares, which bear the loss first.
     return accept<ConsortiumEvent>(
       ...(shares.has(enterpriseId) ? [sharesRedeemedEvent(consortium, enterpriseId, 'DEFAULTED', now)] : []),
-      { type: 'GuaranteeCalled', data: called },
+      { type: 'GuaranteeCalled', data: calledGuarantee },
     );
   },
 });
@@ -140,7 +146,8 @@ export const RecordRecovery = consortiumCommand({
     const owedBefore = guarantees.get(data.guaranteeId)?.claimed;
     const amount = money((owedBefore?.minor ?? 0) - data.open, currency);
     const recovery = { ...data, amount, open: money(data.open, currency) };
-    // Compares with the item on the member's account by which it owes the amount to the consortium.
+    // The member's debt to the consortium is an item on its account. If that item has changed since it caused this
+    // command, another command reports the newer amount.
     const isUpToDate = isStillTrue(known, claimItemId(data.guaranteeId), { open: data.open });
     const isNew = owedBefore && amount.minor !== 0 && isUpToDate;
     return isNew ? accept({ type: 'GuaranteeRecovered', data: recovery }) : accept();

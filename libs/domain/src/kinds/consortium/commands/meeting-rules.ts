@@ -17,17 +17,20 @@ export interface Times {
 export const endsAfterItBegins: ConsortiumRule<Times> = (_consortium, { data }) =>
   data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
 
-/** Returns the notice period with its clause if fewer days are left until `startsAt`. */
+/**
+ * Checks whether a meeting at `startsAt` gives members the notice that the statutes require. Returns the required days
+ * and their clause if it does not, and undefined if it does.
+ */
 export function findMissedNotice(consortium: Consortium, startsAt: Instant, now: Instant, known: AssociationLookups) {
-  const notice = requireStatutesRule(consortium, 'NOTICE_DAYS');
+  const noticeRule = requireStatutesRule(consortium, 'NOTICE_DAYS');
   const { timeZone } = requireExisting(known.association.state);
-  const isMissed = startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone);
-  return isMissed ? { days: notice.value, clause: notice.clause } : undefined;
+  const isMissed = startsAt < calendarLater(now, { days: ruleValue(noticeRule) }, timeZone);
+  return isMissed ? { days: noticeRule.value, clause: noticeRule.clause } : undefined;
 }
 
 export const isTimely: ConsortiumRule<Times, AssociationLookups> = (consortium, command, known) => {
-  const missed = findMissedNotice(consortium, command.data.startsAt, command.now, known);
-  return missed ? refusal('SHORT_NOTICE', missed) : endsAfterItBegins(consortium, command, known);
+  const missedNotice = findMissedNotice(consortium, command.data.startsAt, command.now, known);
+  return missedNotice ? refusal('SHORT_NOTICE', missedNotice) : endsAfterItBegins(consortium, command, known);
 };
 
 export interface OnMeeting {

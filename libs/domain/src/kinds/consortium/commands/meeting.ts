@@ -1,4 +1,5 @@
-// Meetings of a consortium's members: calling and cancelling them, and their minutes.
+// Meetings of a consortium's members: calling and cancelling them, and their minutes. If too few members come to decide
+// an item, the meeting can be called a second time. Such a "second call" has a quorum of its own.
 import { accept, ifSet, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent } from '../../../authority';
@@ -23,10 +24,11 @@ interface MeetingCall extends Times {
   readonly secondCallOf?: string;
 }
 
+/** Fills in the net assets from the books wherever a motion to approve the accounts names no amount. */
 const completeMotions = (consortium: Consortium, agenda: readonly Motion[] = []): Motion[] =>
   agenda.map((motion) => withNetAssets(consortium, motion));
 
-/** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
+/** Returns the given motions or, for a second call, the motions that lacked a quorum at the first meeting. */
 const buildAgenda = (consortium: Consortium, { agenda, secondCallOf }: MeetingCall): readonly Motion[] => {
   const firstMeeting = secondCallOf === undefined ? undefined : consortium.meetings.get(secondCallOf);
   const earlierItems = firstMeeting ? [...firstMeeting.items.values()] : [];
@@ -34,7 +36,10 @@ const buildAgenda = (consortium: Consortium, { agenda, secondCallOf }: MeetingCa
   return [...completeMotions(consortium, agenda), ...itemsWithoutQuorum.map(({ motion }) => motion)];
 };
 
-/** What officers spent above their limit comes last on every agenda, as it stands when the meeting is called. */
+/**
+ * Ends the agenda with a motion to approve what officers spent above their limit (the excesses), if any such spending
+ * waits for a vote. The motion has the present amount, and replaces one that was on the agenda already.
+ */
 const withExcesses = (consortium: Consortium, agenda: readonly Motion[]): Motion[] => [
   ...agenda.filter(({ subject }) => subject !== 'APPROVE_EXCESS'),
   ...excessMotions(consortium),
@@ -82,24 +87,28 @@ export const CallMeeting = consortiumCommand({
   rules: [
     isOfficerOrCoordinator,
     isFounded,
-    // Pages ask in advance whether somebody may call a meeting. Rules that read a missing required field are then left
-    // out. `hasAnAgenda` reads only optional fields and would refuse, so it is one rule together with `isTimely`.
-    (...calling) => isTimely(...calling) ?? hasAnAgenda(...calling),
+    // A page checks these rules without any input, to learn whether it should offer the command. That check skips a
+    // rule that reads a missing required field, as `isTimely` does. `hasAnAgenda` reads only optional fields, so alone
+    // it would refuse the empty input. The two are joined into one rule, so that both are skipped.
+    (...ruleArguments) => isTimely(...ruleArguments) ?? hasAnAgenda(...ruleArguments),
     canBeDecided,
     hasSeats,
     namesExistingThings(({ agenda = [] }: MeetingCall) => agenda),
   ],
-  decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
+  decide: ({ id, data: { agenda, ...callFields } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
-    const motions = withExcesses(consortium, buildAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
+    const motions = withExcesses(consortium, buildAgenda(consortium, { ...callFields, ...ifSet({ agenda }) }));
     return accept({
       type: 'MeetingCalled',
-      data: { ...called, meetingId, items: numberAgendaItems(meetingId, motions) },
+      data: { ...callFields, meetingId, items: numberAgendaItems(meetingId, motions) },
     });
   },
 });
 
-/** Votes are counted without a look at other streams, so the server sends this first when somebody calls or votes. */
+/**
+ * Copies the net assets from the consortium's books into its state, because votes are counted from that state alone.
+ * The server sends this command first when somebody calls a meeting or votes.
+ */
 export const NoteNetAssets = consortiumCommand({
   type: 'NoteNetAssets',
   description:

@@ -1,4 +1,5 @@
-// Members sell their shares or leave, and the system follows what is paid for shares.
+// Commands by which members sell their shares or leave, and by which the system records payments for shares. An
+// enterprise that has signed the statutes stays among the `signatures` until it gets its shares.
 import { accept, daysAfter, money, described, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import {
   isStillTrue,
@@ -38,13 +39,15 @@ export const AgreeToShareTransfer = memberConsortiumCommand({
     accept<ConsortiumEvent>({ type: withdraws ? 'ShareTransferWithdrawn' : 'ShareTransferAgreed', data }),
 });
 
+/** Checks the three uses of `LeaveConsortium`: to withdraw a notice, to withdraw a signature, and to give notice. */
 const canLeave: ConsortiumRule<ByEnterprise & { readonly stays?: true }> = (consortium, { data }) => {
   const { signatures, shares, leaving } = consortium;
   const { enterpriseId, stays } = data;
   if (stays) return leaving.has(enterpriseId) ? undefined : refusal('NOT_LEAVING');
   if (signatures.has(enterpriseId)) return undefined;
   if (!shares.has(enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
-  if (consortium.enterpriseId === undefined) return refusal('NOT_REGISTERED');
+  const isRegistered = consortium.enterpriseId !== undefined;
+  if (!isRegistered) return refusal('NOT_REGISTERED');
   // Without the contribution of this member, the consortium may not have enough money for its guarantees. The 0 means
   // that no guarantee is added.
   return leaving.has(enterpriseId) ? refusal('LEAVING_ALREADY') : leverageRefusal(consortium, 0, enterpriseId);
@@ -66,7 +69,10 @@ export const LeaveConsortium = memberConsortiumCommand({
   },
 });
 
-/** Once it is founded, a consortium decides itself who its members are. */
+/**
+ * Ends the signature of an enterprise that has left the association. It does so only before the founding, since a
+ * founded consortium decides itself who its members are.
+ */
 export const EndSignatureOfLeaver = leaverConsortiumCommand({
   type: 'EndSignatureOfLeaver',
   description: 'The system withdraws a former member’s signature, unless the consortium is founded.',
@@ -74,6 +80,7 @@ export const EndSignatureOfLeaver = leaverConsortiumCommand({
     status === 'PROPOSED' && signatures.has(enterpriseId)
       ? [{ type: 'SignatureLapsed', data: { consortiumId, enterpriseId } }]
       : [],
+  // Says which of the former member's signed papers are rejected, if they still wait for confirmation.
   rejects: ({ command }, { status }) => status === 'PROPOSED' || command === 'SignStatutes',
 });
 
@@ -107,7 +114,10 @@ export const RecordSharesPaid = consortiumCommand({
   },
 });
 
-/** Only whole shares are issued, and the rest is not owed: at a price of 100, a called 250 gives 2 shares. */
+/**
+ * Issues shares for the amount that a funding has asked of a member (`called`). Only whole shares are issued. At a
+ * price of 100, an amount of 250 gives 2 shares, and the member does not owe the remaining 50.
+ */
 export const IssueCalledShares = consortiumCommand({
   type: 'IssueCalledShares',
   description: 'The system issues shares for a member’s called contribution to the consortium’s capital.',
@@ -118,7 +128,7 @@ export const IssueCalledShares = consortiumCommand({
   decide: ({ data: { called, fundingId, ...ids } }, consortium) => {
     if (consortium.charges.has(ids.chargeId)) return accept();
     const shares = Math.floor(called.minor / sharePrice(consortium).minor);
-    const rest = money(called.minor - shares * sharePrice(consortium).minor, called.currency);
-    return accept({ type: 'SharesIssued', data: { ...ids, shares, called: { fundingId, rest } } });
+    const remainder = money(called.minor - shares * sharePrice(consortium).minor, called.currency);
+    return accept({ type: 'SharesIssued', data: { ...ids, shares, called: { fundingId, rest: remainder } } });
   },
 });

@@ -1,4 +1,4 @@
-// A proposed consortium is called off or gets more time, and its registration is corrected.
+// Commands that call off a proposed consortium, move the deadline for its registration, or correct its registration.
 import { accept, described, optional, recordAs } from '@jointly/kernel';
 import { coordinatorsOnly, rejectLapsedPapers } from '../../../authority';
 import { instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
@@ -6,6 +6,7 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { refusal } from '../refusals';
 import { consortiumCommand, type ConsortiumRule } from './consortium-command';
 
+/** Refuses once the consortium is founded, because its founders then owe the price of their shares. */
 const bindsNobody: ConsortiumRule = ({ status }) => (status === 'PROPOSED' ? undefined : refusal('FOUNDERS_BOUND'));
 
 export const CallOffConsortium = consortiumCommand({

@@ -9,14 +9,17 @@ import { calledFields } from '../events';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 import { endsAfterItBegins, hasNotBegun, isTimely, type OnMeeting, type Times } from './meeting-rules';
 
-/** Another day, or an earlier beginning or end, needs the whole notice period again. */
+/**
+ * Checks the new times of a meeting. A later time on the same day needs no new notice. Another day, or an earlier
+ * beginning or end, needs the whole notice period again.
+ */
 const keepsItsNotice: ConsortiumRule<OnMeeting & Times, AssociationLookups> = (consortium, command, known) => {
-  const { startsAt: calledFor, endsAt: calledUntil } = getOrThrow(consortium.meetings, command.data.meetingId);
+  const { startsAt: announcedStart, endsAt: announcedEnd } = getOrThrow(consortium.meetings, command.data.meetingId);
   const { timeZone } = requireExisting(known.association.state);
   const toLocalDate = (instant: Instant) => localTime(instant, timeZone).toPlainDate();
   const { startsAt, endsAt } = command.data;
-  const isNotEarlier = startsAt >= calledFor && endsAt >= calledUntil;
-  const isCoveredByNotice = isNotEarlier && toLocalDate(startsAt).equals(toLocalDate(calledFor));
+  const isNotEarlier = startsAt >= announcedStart && endsAt >= announcedEnd;
+  const isCoveredByNotice = isNotEarlier && toLocalDate(startsAt).equals(toLocalDate(announcedStart));
   return isCoveredByNotice ? endsAfterItBegins(consortium, command, known) : isTimely(consortium, command, known);
 };
 
@@ -33,9 +36,9 @@ export const MoveMeeting = consortiumCommand({
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, hasNotBegun, keepsItsNotice],
   decide: ({ data }, { meetings }) => {
-    const present = pick(getOrThrow(meetings, data.meetingId), ['title', 'startsAt', 'endsAt']);
-    const moved = { ...present, ...data };
-    const isUnchanged = isEqual(moved, { ...data, ...present });
-    return isUnchanged ? accept() : accept({ type: 'MeetingMoved', data: moved });
+    const currentDetails = pick(getOrThrow(meetings, data.meetingId), ['title', 'startsAt', 'endsAt']);
+    const newDetails = { ...currentDetails, ...data };
+    const isUnchanged = isEqual(newDetails, { ...data, ...currentDetails });
+    return isUnchanged ? accept() : accept({ type: 'MeetingMoved', data: newDetails });
   },
 });

@@ -1,4 +1,5 @@
-// Looks up the people, assets and suppliers that a motion is about, and checks them.
+// A motion can name a person, an asset, a joint action or a supplier by its id. This file lists their streams, so that
+// a command loads their states, and checks that the motion may name them.
 import {
   orThrow,
   type AssociationId,
@@ -55,8 +56,9 @@ function getStatus(known: NamedLookups, id: string): string {
 }
 
 /**
- * Elected officers must be people of the association and no cluster development agents. Money may be spent only on what
- * belongs to the consortium. The id of such an asset or purchase ends with the consortium's id, which `bookOf` reads.
+ * Checks everything that one motion names. A candidate must be a registered person, and no cluster development agent.
+ * Money may be spent only on an asset or a joint action of the consortium itself. The id of such an asset or joint
+ * action ends with the consortium's id, which `bookOf` reads.
  */
 function namedThingsRefusal(
   motion: Motion,
@@ -89,8 +91,8 @@ export function namesExistingThings<Data>(
 ): ConsortiumRule<Data, NamedLookups> {
   return ({ consortiumId }, { data, now }, known) => {
     for (const motion of getMotions(data)) {
-      const refused = namedThingsRefusal(motion, consortiumId, known, now);
-      if (refused) return refused;
+      const namingRefusal = namedThingsRefusal(motion, consortiumId, known, now);
+      if (namingRefusal) return namingRefusal;
     }
     return undefined;
   };

@@ -21,11 +21,11 @@ const isRegistered: ConsortiumRule<unknown, MemberLookups> = (_consortium, _comm
   enterpriseRefusal(enterprise.state);
 
 function isOnlyOutsidersChanged({ relations }: Consortium, { enterpriseId, relatedId, outsiders }: Relating): boolean {
-  const present = relations.get(enterpriseId);
-  return present?.relatedId === relatedId && present?.outsiders !== outsiders;
+  const currentRelation = relations.get(enterpriseId);
+  return currentRelation?.relatedId === relatedId && currentRelation?.outsiders !== outsiders;
 }
 
-/** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
+/** Refuses to relate two enterprises that are in one group already, which means that they have the same group head. */
 const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) => {
   if (data.relatedId === undefined) return undefined;
   // The relation is named again when only the kind of outsider is corrected.

@@ -1,5 +1,6 @@
 // The system tells a consortium what is spent in its book. The consortium counts this against its budget, and notes
-// each excess: the part of an expense that is above the officers' limit, which a meeting has to vote on.
+// each excess: the part of an expense that is above the officers' limit, which a meeting has to vote on. An "own
+// expense" is one that belongs to no joint action.
 import { accept, money, moneySchema, optional, type Cause } from '@jointly/kernel';
 import { mostToSpend } from '../../../book-owner/spending';
 import { idSchema, instantSchema, type FieldValues } from '../../../framework/schemas';
@@ -17,7 +18,11 @@ const fields = {
 };
 type Note = FieldValues<typeof fields>;
 
-/** What happened before the counting began is left out, and so is taking back an expense that was never counted. */
+/**
+ * Returns the event that counts this spending against the budget. The `cause` is the event that ordered, billed or paid
+ * it. Nothing is counted if the cause is older than the counting (`spending.since`) or was counted already, or if it
+ * reverses an own expense that was never counted.
+ */
 function spendingEvents(consortium: Consortium, note: Note, cause: Cause): ConsortiumEvent[] {
   const { consortiumId, spending, currency } = consortium;
   const { on: spentOn, stage, amount = money(0, currency), replaces = spentOn } = note;
@@ -27,7 +32,8 @@ function spendingEvents(consortium: Consortium, note: Note, cause: Cause): Conso
   const reversesUncountedExpense = isOwnExpense(spentOn) && amount.minor <= 0 && !spending.byThing.has(spentOn);
   if (reversesUncountedExpense) return [];
 
-  // Entries that are made at the same moment don't know of each other. Here they are judged one after the other.
+  // Two expenses that are entered at the same moment can each pass the limit check on their accounts. They arrive here
+  // one after the other, so the excess is calculated again.
   const isEnteredExpense = stage === 'ORDERED' && isOwnExpense(spentOn);
   const excess = isEnteredExpense ? amount.minor - mostToSpend(consortium, replaces).minor : 0;
   const excessField = excess > 0 && { aboveLimit: money(excess, currency) };

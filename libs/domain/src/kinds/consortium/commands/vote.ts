@@ -1,4 +1,6 @@
-// Votes on the items of an agenda: by ballot here, or counted by tellers in the room.
+// Commands for voting at a meeting. Either each member casts its ballot in Jointly, or tellers count the votes in the
+// room, and a second person confirms their report. A member can give a proxy to another member, the holder, which then
+// votes for it. A meeting has the field `opened` once it has begun.
 import { sum } from 'es-toolkit';
 import { accept, described, newId, optional, orThrow, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
@@ -32,18 +34,20 @@ const canBeRepresented: ConsortiumRule<ProxyData> = ({ meetings, shares }, { dat
   // During the meeting, proxies can still be given until the votes are counted.
   if (meeting.endsAt <= now) return refusal('MEETING_BEGAN');
   if (!shares.has(data.enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
-  const isMember = data.holderId === undefined || (data.holderId !== data.enterpriseId && shares.has(data.holderId));
-  return isMember ? undefined : refusal('NOT_A_SHAREHOLDER', { field: 'holderId' });
+  // Without a holder, the member withdraws its proxy.
+  if (data.holderId === undefined) return undefined;
+  const isOtherMember = data.holderId !== data.enterpriseId && shares.has(data.holderId);
+  return isOtherMember ? undefined : refusal('NOT_A_SHAREHOLDER', { field: 'holderId' });
 };
 
 /** A proxy that would not be counted is refused at once, so that the member can still choose somebody else. */
 const proxyWillCount: ConsortiumRule<ProxyData> = (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
-  // `proxies` contains for each member the one that votes for it.
+  // `proxies` maps each represented member to its holder. A holder can't be represented itself.
   const { proxies, opened } = getOrThrow(consortium.meetings, meetingId);
   if (holderId === undefined) return undefined;
   if (proxies.has(holderId)) return refusal('PROXY_HANDED_ON');
   if (proxies.includes(enterpriseId)) return refusal('HOLDS_PROXIES');
-  // At a meeting, the statutes of the time when it began apply.
+  // Once the meeting has begun, the statutes apply as they were at its beginning.
   const limit = requireStatutesRule(opened?.statutes ?? consortium, 'PROXIES');
   const otherProxies = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
   return otherProxies < ruleValue(limit)
@@ -80,19 +84,19 @@ function findItem({ meetings }: Consortium, { itemId }: OnItem) {
   return undefined;
 }
 
-/** Use this after the rule `isOpenForVotes`, which refuses an unknown item. */
+/** Returns the item with its meeting. Use it after the rule `isOpenForVotes`, which refuses an unknown item. */
 const requireItem = (consortium: Consortium, data: OnItem) =>
   orThrow(findItem(consortium, data), 'the item on the agenda');
 
-/** The meeting must have begun, use this way of voting, and not have decided the item yet. */
+/** Makes the rule that the meeting has begun, that it votes in the given way, and that the item is not counted yet. */
 const isOpenForVotes =
   ({ byTellers }: { readonly byTellers: boolean }): ConsortiumRule<OnItem> =>
   (consortium, { data }) => {
     const { meeting, item } = findItem(consortium, data) ?? {};
     if (!meeting || !item) return noSuch('item on an agenda', 'itemId');
     if (!meeting.opened || isCounted(item)) return refusal('NOT_VOTED_ON');
-    const how = meeting.byTellers ? 'counted by tellers' : 'cast here, one by one';
-    return meeting.byTellers === byTellers ? undefined : refusal('VOTED_ON_ELSEWHERE', { how });
+    const votingMethod = meeting.byTellers ? 'counted by tellers' : 'cast here, one by one';
+    return meeting.byTellers === byTellers ? undefined : refusal('VOTED_ON_ELSEWHERE', { how: votingMethod });
   };
 
 const hasAVote: ConsortiumRule<OnItem & ByEnterprise> = (consortium, { data }) => {
@@ -123,8 +127,8 @@ const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
 const isPossibleCount: ConsortiumRule<OnItem & Count> = (consortium, { data }) => {
   const { meeting, item } = requireItem(consortium, data);
   const electorate = sum([...findElectorate(consortium, meeting, item).values()]);
-  const reported = data.votesFor + data.votesAgainst + data.abstained;
-  return reported <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
+  const reportedVotes = data.votesFor + data.votesAgainst + data.abstained;
+  return reportedVotes <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
 };
 
 export const ReportVotes = consortiumCommand({
@@ -155,6 +159,7 @@ const findReportedItem = ({ meetings }: Consortium, { reportId }: { readonly rep
 const requireReportedItem = (consortium: Consortium, data: { readonly reportId: string }) =>
   orThrow(findReportedItem(consortium, data), 'the item of the tellers’ count');
 
+/** The two commands by which a second person decides on the tellers' report. Its reporter can't confirm it. */
 export const [ConfirmVotes, RejectVotes] = consortiumApproval({
   fields: { reportId: described(idSchema, 'The count.') },
   allowed: [isNotClusterAgent],

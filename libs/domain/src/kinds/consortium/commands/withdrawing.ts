@@ -31,8 +31,10 @@ export const WithdrawGuaranteeClaim = needsSecondOfficer(
     rules: [isOfficerOrCoordinator, isWithdrawableClaim],
     decide: ({ id, data }, consortium) => {
       const { enterpriseId, supplierId, debt, part } = getOrThrow(consortium.guarantees, data.guaranteeId);
+      // If the claim cost the member its shares, the credit for those shares (the redemption) is cancelled too.
       const redemptionId = withdrawableClaim(consortium)?.forfeit?.redemptionId;
       const parties = { consortiumId: consortium.consortiumId, enterpriseId, ...ifSet({ supplierId }) };
+      // `companyId` is the consortium's own record among the enterprises. A consortium with guarantees always has one.
       const companyId = consortium.enterpriseId ?? enterpriseId;
       const claim = { ...parties, guaranteeId: data.guaranteeId, companyId, ...ifSet({ redemptionId }) };
       return accept<ConsortiumEvent>(

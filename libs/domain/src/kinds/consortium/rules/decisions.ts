@@ -64,7 +64,10 @@ export function sharesRedeemedEvent(
   };
 }
 
-/** Gives up a consortium before its registration. Founders no longer owe their shares, and get back what they paid. */
+/**
+ * Gives up a consortium before its registration. The founders' charges for shares are cancelled, and they get back what
+ * they paid. The charges are in the association's book, unless founders pay the consortium directly.
+ */
 export const abandonedEvent = ({ consortiumId, charges }: Consortium): ConsortiumEvent => {
   const cancelledCharges = [...charges].map(([chargeId, { enterpriseId }]) => ({ enterpriseId, chargeId }));
   const isPaidDirectly = charges.some(({ isHeld, shares }) => !isHeld && shares > 0);
@@ -104,7 +107,7 @@ export const officerDismissedEvent = (
   return { type: 'OfficerDismissed', data };
 };
 
-/** The board has several members. Each other office has one holder, whom the next one replaces. */
+/** Elects a person, and dismisses the present holder of the office. Only the board can have several members. */
 const electionEvents: Effect = (consortium, { decisionId, motion }) => {
   const personId = requireMotionField(motion, 'personId');
   const office = requireMotionField(motion, 'office');
@@ -132,21 +135,28 @@ const transferEvents: Effect = ({ consortiumId, signatures }, { motion }) => {
   ];
 };
 
-/** The statutes also limit what officers decide alone, so all officers are elected again with the new limit. */
+/** Changes the statutes. They limit what officers spend alone, so all officers are elected again with the new limit. */
 const amendmentEvents: Effect = (consortium, { decisionId, motion }) => {
   const { consortiumId, version } = consortium;
   const rules = amendedRules(consortium.rules, requireMotionField(motion, 'rules'));
-  const changed: ConsortiumEvent = { type: 'StatutesChanged', data: { consortiumId, version: version + 1, rules } };
-  return [changed, ...officersReelectedEvents({ ...consortium, rules }, decisionId)];
+  const statutesChanged: ConsortiumEvent = {
+    type: 'StatutesChanged',
+    data: { consortiumId, version: version + 1, rules },
+  };
+  return [statutesChanged, ...officersReelectedEvents({ ...consortium, rules }, decisionId)];
 };
 
 /**
- * Members who left since the last accounts were paid by the value of a share in those accounts. They get or return the
- * difference to the new value, `perShare`.
+ * Corrects what was paid to members who left since the last accounts. They were paid by the value of a share in those
+ * accounts. Each gets or returns the difference to `perShare`, the value in the new accounts.
  */
-function redemptionCorrectedEvents({ consortiumId, redeemed }: Consortium, perShare: Money, decisionId: string) {
+function redemptionCorrectedEvents(
+  { consortiumId, redeemed: redemptions }: Consortium,
+  perShare: Money,
+  decisionId: string,
+) {
   const events: ConsortiumEvent[] = [];
-  for (const [redemptionId, redemption] of redeemed) {
+  for (const [redemptionId, redemption] of redemptions) {
     const amount = multiplyMoney(perShare, redemption.shares);
     const difference = subtractMoney(amount, redemption.amount);
     if (difference.minor === 0) continue;
@@ -158,25 +168,25 @@ function redemptionCorrectedEvents({ consortiumId, redeemed }: Consortium, perSh
   return events;
 }
 
-/** Approves the accounts. When the consortium ends, all members get their part of what it has beyond its reserves. */
+/** Approves the accounts. If the consortium is dissolving, its members then share the net assets above the reserves. */
 const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
   const { consortiumId, status, shares } = consortium;
   const accounts = drawUpAnnualAccounts(consortium, requireMotionField(motion, 'amount'));
-  const approved: ConsortiumEvent = { type: 'AccountsApproved', data: { consortiumId, ...accounts } };
+  const accountsApproved: ConsortiumEvent = { type: 'AccountsApproved', data: { consortiumId, ...accounts } };
   const corrections = redemptionCorrectedEvents(consortium, accounts.perShare, decisionId);
-  if (status !== 'DISSOLVING') return [approved, ...corrections];
+  if (status !== 'DISSOLVING') return [accountsApproved, ...corrections];
 
   const remainder = money(Math.max(0, accounts.netAssets.minor - accounts.reserves.minor), accounts.netAssets.currency);
   const parts = divideByShares(consortium, remainder, decisionId);
   const redemptions = [...shares.keys()].map((id) =>
     sharesRedeemedEvent(consortium, id, 'DISSOLVED', now, parts.get(id) ?? money(0, remainder.currency)),
   );
-  return [approved, ...corrections, ...redemptions, { type: 'ConsortiumDissolved', data: { consortiumId } }];
+  return [accountsApproved, ...corrections, ...redemptions, { type: 'ConsortiumDissolved', data: { consortiumId } }];
 };
 
 const daysToPayDividend = 7;
 
-/** A payout is divided by the number of shares, exact to the minor unit. */
+/** Divides a payout among the members in proportion to their shares, exact to the minor unit. */
 const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
   const dueAt = daysAfter(now, daysToPayDividend);
   const parts = divideByShares(consortium, requireMotionField(motion, 'amount'), decisionId);

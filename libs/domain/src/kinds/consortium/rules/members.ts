@@ -7,39 +7,40 @@ import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Signature } from '../state/consortium';
 import { compareWithRule, requireStatutesRule, ruleValue, sharePrice } from '../state/statutes';
 
-/** The member’s shares without those of charges that are not paid in full. */
+/** Counts the member’s paid shares. Shares are billed in charges, and count only once their whole charge is paid. */
 export const paidShares = ({ shares, charges }: Consortium, enterprise: EnterpriseId): number => {
-  const unpaid = [...charges.values()].filter(
+  const unpaidCharges = [...charges.values()].filter(
     ({ enterpriseId, open }) => enterpriseId === enterprise && open.minor > 0,
   );
-  return Math.max(0, shares.get(enterprise, 0) - sumBy(unpaid, (charge) => charge.shares));
+  return Math.max(0, shares.get(enterprise, 0) - sumBy(unpaidCharges, (charge) => charge.shares));
 };
 
 export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boolean =>
   paidShares(consortium, enterprise) === consortium.shares.get(enterprise);
 
-/** One vote for each member, or one for each paid share. */
+/** Counts a member's votes. It has one vote for each paid share if the statutes say so, and otherwise one vote. */
 export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
   ruleValue(requireStatutesRule(consortium, 'VOTES_BY_SHARES')) > 0 ? paidShares(consortium, enterprise) : 1;
 
-/** The founders who signed the statutes since they last changed to a founder's disadvantage. */
+/**
+ * Lists the founders with their signatures. A signature counts only for the version `signedFrom` or a later one. That
+ * version is the last change of the statutes that could be a disadvantage to a founder.
+ */
 export const listFounders = ({
   signatures,
   signedFrom = 1,
 }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
   [...signatures].filter(([, signature]) => signature.version >= signedFrom);
 
-/**
- * The refusal if the largest number of members would be exceeded. It counts members who hold shares or will get some.
- */
-export function memberLimitRefusal(consortium: Consortium, members: number): Refusal | undefined {
+/** Returns the refusal if the statutes or the law allow fewer members than this. */
+export function memberLimitRefusal(consortium: Consortium, memberCount: number): Refusal | undefined {
   const limit = ruleOn(consortium, 'MOST_MEMBERS');
-  return limit && members > ruleValue(limit)
+  return limit && memberCount > ruleValue(limit)
     ? refusal('TOO_MANY_MEMBERS', { most: limit.value, clause: limit.clause })
     : undefined;
 }
 
-/** The main enterprise of a group of related ones. */
+/** Follows an enterprise's chain of relations to its end. Related enterprises have the same head, and count as one. */
 export const findGroupHead = ({ relations }: Pick<Consortium, 'relations'>, id: EnterpriseId): EnterpriseId => {
   const relatedId = relations.get(id)?.relatedId;
   return relatedId === undefined ? id : findGroupHead({ relations }, relatedId);
@@ -51,7 +52,8 @@ const countShares = (holdings: readonly Holding[]): number => sumBy(holdings, ([
 
 /**
  * The refusal if related enterprises together, or outsiders of one kind, would hold more shares than allowed. With a
- * `buyer`, only the buyer's group is checked.
+ * `buyer`, only the buyer's group is checked. Outsiders are shareholders that don't use the consortium, such as
+ * investors.
  */
 export function holdingRefusal(
   consortium: Consortium,
@@ -84,10 +86,13 @@ export function holdingRefusal(
 
 /** The refusal if all shares together would cost less than the statutes or the law require. */
 export function capitalRefusal(consortium: Consortium, holdings: Iterable<Holding>): Refusal | undefined {
-  const least = ruleOn(consortium, 'LEAST_CAPITAL');
+  const leastCapitalRule = ruleOn(consortium, 'LEAST_CAPITAL');
   const capital = sharePrice(consortium).minor * countShares([...holdings]);
-  return least && capital < calculateRuleAmount(least, consortium).minor
-    ? refusal('CAPITAL_TOO_SMALL', { least: calculateRuleAmount(least, consortium), clause: least.clause })
+  return leastCapitalRule && capital < calculateRuleAmount(leastCapitalRule, consortium).minor
+    ? refusal('CAPITAL_TOO_SMALL', {
+        least: calculateRuleAmount(leastCapitalRule, consortium),
+        clause: leastCapitalRule.clause,
+      })
     : undefined;
 }
 

@@ -1,4 +1,5 @@
-// Which fields each kind of motion needs, and when it is possible.
+// A motion is a decision that a meeting or an officer is asked to take. Its `subject` is its kind, such as ADMIT or
+// PAY_OUT. The table `kinds` says which fields each kind needs, when it is possible, and who may decide it.
 import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel';
 import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
@@ -17,8 +18,8 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
- * The supplier can be left out in two kinds of motion. Without one, a guaranteed debt is owed to the association, and
- * money is spent on somebody who is not registered here. Earlier releases knew no purpose and no payee.
+ * Whether a motion may leave out a field that its kind takes. A guarantee without a supplier covers a debt to the
+ * association. A motion to spend needs only its amount.
  */
 const isOptional = (subject: Subject, field: Field): boolean =>
   (subject === 'GUARANTEE' && field === 'supplierId') || (subject === 'SPEND' && field !== 'amount');
@@ -29,7 +30,7 @@ type Check = (consortium: Consortium, motion: Motion, now: Instant) => Refusal |
 interface Kind {
   /** The fields that the motion must have. It can't have others. */
   readonly takes: readonly Field[];
-  /** What must be true for the motion to be possible at present, in the order of the refusals. */
+  /** What must be true for the motion to be possible. The first check that fails gives the refusal. */
   readonly checks?: readonly Check[];
   /** Set if the statutes can't leave this decision to officers. */
   readonly byMeetingOnly?: true;
@@ -40,6 +41,7 @@ interface Kind {
   readonly alsoUnregistered?: true;
 }
 
+/** The enterprise must have signed the statutes, in the version `signedFrom` or a later one. */
 const isSigned: Check = ({ signatures, signedFrom = 1 }, motion) => {
   const signature = signatures.get(requireMotionField(motion, 'enterpriseId'));
   const signedVersion = signature?.version ?? 0;
@@ -63,7 +65,7 @@ const isAdmissible: Check = (consortium, motion) => {
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
-/** The motion names the buyer, whose signature names the seller and the number of shares. */
+/** Checks a sale of shares. The motion names the buyer, whose signature names the seller and the number of shares. */
 const isTransferable: Check = (consortium, motion) => {
   const { shares, signatures } = consortium;
   const buyerId = requireMotionField(motion, 'enterpriseId');
@@ -71,9 +73,9 @@ const isTransferable: Check = (consortium, motion) => {
   const sellerShares = sellerId ? shares.get(sellerId, 0) : 0;
   if (!sellerId || !agreed || sellerShares < soldShares) return refusal('SHARE_TRANSFER_NOT_AGREED');
   if (!hasPaid(consortium, sellerId)) return refusal('SHARES_UNPAID');
-  const remaining =
+  const sharesAfterSale =
     sellerShares === soldShares ? shares.delete(sellerId) : shares.set(sellerId, sellerShares - soldShares);
-  const sharesAfter = remaining.update(buyerId, 0, (held) => held + soldShares);
+  const sharesAfter = sharesAfterSale.update(buyerId, 0, (held) => held + soldShares);
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
@@ -92,7 +94,8 @@ const isAboveZero: Check = (_consortium, motion) =>
 
 const hasValidAmount = [isAboveZero, isInItsCurrency];
 
-const canBeCalled: Check = ({ status, calledUntil }, motion, now) => {
+/** Members can be asked for more capital only once the time to pledge for the last call (`calledUntil`) is over. */
+const canCallCapital: Check = ({ status, calledUntil }, motion, now) => {
   if (status === 'DISSOLVING') return refusal('CONSORTIUM_OVER');
   if (requireMotionField(motion, 'closesAt') <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
   return calledUntil && calledUntil > now
@@ -111,12 +114,12 @@ const namesOnePayee: Check = (_consortium, { purpose, supplierId, payee }) => {
   return purpose && !supplierId && !payee ? inputRefusal('payee', 'must be given if no supplier is chosen') : undefined;
 };
 
-/** The last accounts of a consortium that is wound up are paid out, so they can't show more than its books. */
+/** A dissolving consortium pays out the net assets in its last accounts. So these can't be higher than in its books. */
 const canBeApproved: Check = (consortium, motion) => {
   const { status, bookSurplus = Infinity, currency } = consortium;
-  const inBooks = Math.max(0, bookSurplus + shareCapital(consortium).minor);
-  const isTooHigh = status === 'DISSOLVING' && requireMotionField(motion, 'amount').minor > inBooks;
-  return isTooHigh ? refusal('ABOVE_SURPLUS', { surplus: money(inBooks, currency) }) : undefined;
+  const netAssetsInBooks = Math.max(0, bookSurplus + shareCapital(consortium).minor);
+  const isTooHigh = status === 'DISSOLVING' && requireMotionField(motion, 'amount').minor > netAssetsInBooks;
+  return isTooHigh ? refusal('ABOVE_SURPLUS', { surplus: money(netAssetsInBooks, currency) }) : undefined;
 };
 
 const isCoveredBySurplus: Check = (consortium, motion) => {
@@ -131,7 +134,7 @@ const canBeGuaranteed: Check = (consortium, motion) => {
   return leverageRefusal(consortium, guaranteedAmount({ debt, part }).minor);
 };
 
-/** The fund without the member's capital must still be large enough for all guarantees. */
+/** The guarantee fund without the member's capital must still be large enough for all guarantees. */
 const canBeExcluded: Check = (consortium, { enterpriseId }) => leverageRefusal(consortium, 0, enterpriseId);
 
 const byMeetingAtAnyTime = { byMeetingOnly: true, alsoUnregistered: true } as const;
@@ -144,7 +147,7 @@ const kinds: Readonly<Record<Subject, Kind>> = {
   DISMISS: { takes: ['personId'], checks: [isOfficer], ...byMeetingAtAnyTime },
   CHANGE_STATUTES: { takes: ['rules'], checks: [keepsTheLaw], ...byMeetingAtAnyTime },
   APPROVE_ACCOUNTS: { takes: ['amount'], checks: [canBeApproved, isInItsCurrency], byMeetingOnly: true },
-  CALL_CAPITAL: { takes: ['amount', 'closesAt'], checks: [isAboveZero, canBeCalled, isInItsCurrency] },
+  CALL_CAPITAL: { takes: ['amount', 'closesAt'], checks: [isAboveZero, canCallCapital, isInItsCurrency] },
   INVEST: { takes: ['assetId', 'amount'], checks: hasValidAmount },
   AWARD: { takes: ['purchaseId', 'amount'], checks: hasValidAmount },
   SPEND: { takes: ['supplierId', 'amount', 'purpose', 'payee', 'dueAt'], checks: [...hasValidAmount, namesOnePayee] },
@@ -165,15 +168,18 @@ const kinds: Readonly<Record<Subject, Kind>> = {
 export function motionRefusal(consortium: Consortium, motion: Motion, now: Instant): Refusal | undefined {
   const { subject, ...fields } = motion;
   const { takes, checks = [], alsoUnregistered } = kinds[subject];
-  const isComplete =
+  const hasRightFields =
     Object.keys(fields).every((field) => takes.includes(field as Field)) &&
     takes.every((field) => fields[field] !== undefined || isOptional(subject, field));
-  if (!isComplete) return refusal('WRONG_MOTION', { subject, fields: takes.join(' and ') || 'no field' });
+  if (!hasRightFields) return refusal('WRONG_MOTION', { subject, fields: takes.join(' and ') || 'no field' });
   const isTooEarly = consortium.enterpriseId === undefined && !alsoUnregistered;
   return isTooEarly ? refusal('NOT_REGISTERED') : findFirstRefusal(checks, (check) => check(consortium, motion, now));
 }
 
-/** The refusal if officers can't decide this alone, with the clause that says who does. */
+/**
+ * Returns the refusal if a decision is reserved to a meeting. Officers may decide alone within their limit in the
+ * statutes, and may spend what is left of the budget.
+ */
 export function reservedRefusal(consortium: Consortium, { subject, amount }: Motion): Refusal | undefined {
   const limit = kinds[subject].byMeetingOnly ? undefined : ruleOn(consortium, 'OFFICERS_UP_TO', subject);
   const officersLimit = limit ? calculateRuleAmount(limit, consortium).minor : 0;

@@ -1,4 +1,6 @@
-// Counts votes by the rules that applied when the meeting began, and decides elections.
+// Counts votes by the rules that applied when the meeting began. A motion passes if enough votes are present (the
+// quorum) and enough of the votes cast are in favour (the majority). In an election, each candidate has an item of
+// their own on the agenda, and must also beat the other candidates for the office (the rivals).
 import { sum, sumBy } from 'es-toolkit';
 import { addTo, orThrow, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { Office, Rule } from '../../../book-owner/schemas';
@@ -25,7 +27,7 @@ export function findElectorate({ signatures }: Consortium, meeting: Meeting, { m
   return requireOpening(meeting).electorate.filter((votes, id) => votes > 0 && id !== enterpriseId && id !== seller);
 }
 
-/** If a member holds more proxies than the statutes allow, the latest ones are void. */
+/** Returns the proxies that count. If a member holds more than the statutes allow, its latest proxies are void. */
 function validProxies(meeting: Meeting) {
   const maxProxies = ruleValue(requireStatutesRule(requireOpening(meeting).statutes, 'PROXIES'));
   const proxiesPerHolder = new Map<EnterpriseId, number>();
@@ -47,8 +49,8 @@ export function listBallotsOnItem(consortium: Consortium, meeting: Meeting, item
 }
 
 /**
- * The tellers' count or, if members vote here, the sum of their votes. A member that has not voted counts with the vote
- * of its proxy.
+ * Returns the tellers' count or, without one, adds up the members' ballots. A member that has not voted counts with the
+ * choice of its proxy.
  */
 function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
   if (item.report) return item.report;
@@ -60,30 +62,30 @@ function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
   return { votesFor: votesWith('FOR'), votesAgainst: votesWith('AGAINST'), abstained: votesWith('ABSTAIN') };
 }
 
-/** The count of the votes, and the number that is needed by the rules at the beginning of the meeting. */
+/** Counts the votes on an item, and adds how many votes its quorum and its majority require. */
 function countWithRequirements(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
   const { statutes } = requireOpening(meeting);
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);
   const electorate = sum([...findElectorate(consortium, meeting, item).values()]);
-  const cast = votesFor + votesAgainst;
+  const votesCast = votesFor + votesAgainst;
   const quorum = requireStatutesRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
   return {
     electorate,
-    present: cast + abstained,
+    present: votesCast + abstained,
     votesFor,
     votesAgainst,
     abstained,
     quorum: requiredVotes(quorum, electorate, 1),
-    majority: requiredMajority(meeting, item, cast),
+    majority: requiredMajority(meeting, item, votesCast),
   };
 }
 
-/** More than half of the votes cast is always needed, even if the rule asks for less. */
-function requiredMajority(meeting: Meeting, { motion }: Item, cast: number): Result['majority'] {
+/** Returns the votes in favour that a motion needs: always more than half, even if the statutes ask for less. */
+function requiredMajority(meeting: Meeting, { motion }: Item, votesCast: number): Result['majority'] {
   const rule = requireStatutesRule(requireOpening(meeting).statutes, 'MAJORITY', motion.subject);
-  const moreThanHalf = Math.floor(cast / 2) + 1;
-  return requiredVotes(rule, cast, moreThanHalf);
+  const moreThanHalf = Math.floor(votesCast / 2) + 1;
+  return requiredVotes(rule, votesCast, moreThanHalf);
 }
 
 /** What is shown of a vote while it goes on: who is present, and how many votes it takes if nobody abstains. */
@@ -103,8 +105,9 @@ function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now:
   const count = countWithRequirements(consortium, meeting, item);
   if (count.present < count.quorum.votes) return { outcome: 'NO_QUORUM', ...count };
   if (count.votesFor < count.majority.votes) return { outcome: 'REJECTED', ...count };
-  if (hasOtherOffice(consortium, meeting, item) || motionRefusal(consortium, item.motion, now))
-    return { outcome: 'MOOT', ...count };
+  const isImpossible =
+    hasOtherOffice(consortium, meeting, item) || motionRefusal(consortium, item.motion, now) !== undefined;
+  if (isImpossible) return { outcome: 'MOOT', ...count };
   return { outcome: outcomeAgainstRivals(consortium, meeting, item, count.votesFor), ...count };
 }
 
@@ -112,7 +115,7 @@ function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now:
  * Whether this meeting has just elected the person to another office that has a single holder. Nobody can have two
  * offices, so a second election would leave that office empty.
  */
-function wasElectedElsewhere({ items }: Meeting, { motion: election }: Item): boolean {
+function wasElectedToOtherOffice({ items }: Meeting, { motion: election }: Item): boolean {
   if (election.subject !== 'ELECT') return false;
   return items.some(({ motion: { personId, office }, result }) => {
     const isOtherSingleOffice = office !== undefined && office !== election.office && office !== 'BOARD';
@@ -128,14 +131,14 @@ function keepsOffice(consortium: Consortium, meeting: Meeting, { motion: { offic
   const hasSuccessor = meeting.items.some((item) => {
     const isSuccessorElection = item.motion.office === heldOffice && item.motion.personId !== personId;
     if (!isSuccessorElection || item.result) return false;
-    // Tellers' counts are confirmed in any order, so the one of a successor may follow.
+    // Tellers' counts are confirmed in any order, so the successor's count may still come.
     return meeting.byTellers || isElectable(countWithRequirements(consortium, meeting, item));
   });
   return !hasSuccessor;
 }
 
 const hasOtherOffice = (consortium: Consortium, meeting: Meeting, item: Item): boolean =>
-  wasElectedElsewhere(meeting, item) || keepsOffice(consortium, meeting, item);
+  wasElectedToOtherOffice(meeting, item) || keepsOffice(consortium, meeting, item);
 
 /** The other candidates for an office at a meeting, without those who have another office. */
 function findRivals(consortium: Consortium, meeting: Meeting, { motion: election }: Item): Item[] {
@@ -146,7 +149,7 @@ function findRivals(consortium: Consortium, meeting: Meeting, { motion: election
   });
 }
 
-/** At one meeting, the candidates for an office with the most votes are elected, as many as there are seats. */
+/** Decides a motion that has its majority. In an election, the free seats go to the candidates with the most votes. */
 function outcomeAgainstRivals(consortium: Consortium, meeting: Meeting, item: Item, votesFor: number): Outcome {
   if (item.motion.subject !== 'ELECT') return 'PASSED';
   if (rivalsFillAllSeats(consortium, meeting, item, (rival) => rival.votesFor > votesFor)) return 'OUTVOTED';
@@ -168,7 +171,7 @@ function rivalsFillAllSeats(
   return counts.filter(isAhead).length >= freeSeats(consortium, requireMotionField(item.motion, 'office'), candidates);
 }
 
-/** A member of the board who stands again and is not elected leaves it if others have enough votes for all seats. */
+/** Dismisses a member of the board who was not elected again, if rivals have enough votes to fill all seats. */
 function boardDismissalEvents(consortium: Consortium, meeting: Meeting, item: Item): ConsortiumEvent[] {
   const { office, personId } = item.motion;
   if (office !== 'BOARD' || personId === undefined) return [];
@@ -180,7 +183,7 @@ function boardDismissalEvents(consortium: Consortium, meeting: Meeting, item: It
 const isElectable = ({ present, quorum, votesFor, majority }: Omit<Result, 'outcome'>): boolean =>
   present >= quorum.votes && votesFor >= majority.votes;
 
-/** The seats that nobody holds, or that a candidate holds. */
+/** Counts the seats that an election can fill: the vacant seats, and the seats that the candidates hold themselves. */
 export function freeSeats(
   consortium: Consortium,
   office: Office,
@@ -205,19 +208,19 @@ export function voteEndedEvents(
   const item = getOrThrow(meeting.items, itemId);
   const { motion, report } = item;
   const result = decideResult(consortium, meeting, item, now);
-  // The result confirms the tellers' count too, unless an event of its own has done so before.
+  // With a `reportId`, `VotesCounted` also confirms the tellers' count. `ReportConfirmed` may have done so already.
   const confirmedReport = report && !report.isConfirmed && { reportId: report.reportId };
   const ids = { consortiumId, meetingId, itemId, ...confirmedReport };
-  const counted: ConsortiumEvent = { type: 'VotesCounted', data: { ...ids, ...result } };
+  const votesCounted: ConsortiumEvent = { type: 'VotesCounted', data: { ...ids, ...result } };
   if (result.outcome === 'PASSED')
-    return [counted, ...decisionEvents(consortium, { decisionId: itemId, by: 'MEETING', motion }, now)];
-  if (result.outcome === 'TIED') return [counted];
-  return [counted, ...boardDismissalEvents(consortium, meeting, item)];
+    return [votesCounted, ...decisionEvents(consortium, { decisionId: itemId, by: 'MEETING', motion }, now)];
+  if (result.outcome === 'TIED') return [votesCounted];
+  return [votesCounted, ...boardDismissalEvents(consortium, meeting, item)];
 }
 
 /**
- * What confirming the tellers' count of an item decides. Enough votes may not settle it yet, since a candidate or a
- * payout depends on other counts.
+ * Returns the outcome that confirming the tellers' count of an item would have. It is 'ENOUGH_VOTES' if the item has
+ * its majority but still depends on other items, as a candidate depends on the counts of the rivals.
  */
 export function outcomeOfCount(consortium: Consortium, meeting: Meeting, item: Item, now: Instant) {
   const { outcome } = item.result ?? decideResult(consortium, meeting, item, now);
@@ -234,8 +237,8 @@ export function outcomeOfCount(consortium: Consortium, meeting: Meeting, item: I
 export const isCounted = ({ report, result }: Item): boolean => result !== undefined || report?.isConfirmed === true;
 
 /**
- * Some items are decided together: who is elected depends on the votes for all candidates for the office, and a payout
- * depends on the accounts. Such items have the same group. An item that stands alone has none.
+ * Names the group of items that this item is decided with, if it has one. All candidates for an office are one group,
+ * because their votes are compared. The accounts and a payout are one group, because a payout depends on the accounts.
  */
 function findDecisionGroup({ motion: { office, subject } }: Item): Office | 'ACCOUNTS_AND_PAYOUT' | undefined {
   if (office) return office;
@@ -244,7 +247,7 @@ function findDecisionGroup({ motion: { office, subject } }: Item): Office | 'ACC
 
 /**
  * The events when another person confirms the tellers' count of an item. The items of a group are decided together, in
- * the order of the agenda, with the last of their counts.
+ * the order of the agenda, once the last of their counts is confirmed.
  */
 export function countConfirmedEvents(
   consortium: Consortium,
@@ -256,14 +259,14 @@ export function countConfirmedEvents(
   const group = findDecisionGroup(getOrThrow(items, itemId));
   const relatedItems = items.filter((item, id) => group && findDecisionGroup(item) === group && id !== itemId);
   if (!relatedItems.every(isCounted)) return [{ type: 'ReportConfirmed', data: confirmed }];
-  const undecided = items.filter(({ result }, id) => id === itemId || (relatedItems.has(id) && !result));
-  let current = consortium;
+  const undecidedItems = items.filter(({ result }, id) => id === itemId || (relatedItems.has(id) && !result));
+  let latestState = consortium;
   const events: ConsortiumEvent[] = [];
-  for (const id of undecided.keys()) {
-    for (const event of voteEndedEvents(current, meetingId, id, now)) {
+  for (const id of undecidedItems.keys()) {
+    for (const event of voteEndedEvents(latestState, meetingId, id, now)) {
       events.push(event);
       // The next item is decided on the new state. The event has no metadata yet, and its fold needs none.
-      current = evolveConsortium(current, event as RecordedConsortiumEvent);
+      latestState = evolveConsortium(latestState, event as RecordedConsortiumEvent);
     }
   }
   return events;

@@ -4,8 +4,9 @@ import { withFinalShares } from './corrected-shares';
 import { multiplyMoney, sharePrice } from './statutes';
 
 /**
- * Changes a consortium's annual accounts between two approvals, for example after a payout. Before the first accounts,
- * its value is its capital. The change makes the numbers of shares final, so that they can't be corrected any more.
+ * Changes a consortium's annual accounts between two approvals, for example after a payout. If it has no accounts yet,
+ * the change starts from net assets that equal its share capital. The changed accounts rest on the members' numbers of
+ * shares, so those numbers can't be corrected afterwards.
  */
 export function withAccounts(
   consortium: Consortium,

@@ -27,6 +27,7 @@ interface Report extends Count {
   readonly isConfirmed?: true;
 }
 
+/** An item on the agenda of a meeting: its motion, and the votes on it. */
 export interface Item {
   readonly motion: Motion;
   readonly ballots: Map<EnterpriseId, Choice>;
@@ -60,7 +61,7 @@ interface Charge {
   readonly amount: Money;
   /** The unpaid part. */
   readonly open: Money;
-  /** Set if a founder owes it to the association, which passes on what is paid. */
+  /** Set if a founder pays the association, which holds the money and passes it on to the consortium. */
   readonly isHeld: boolean;
   /** Set for shares that the member signed for, until accounts, a payout or a transfer rest on their number. */
   readonly isCorrectable?: boolean;
@@ -86,7 +87,7 @@ export interface Guarantee {
   readonly part: string;
   /** After the guarantee was called: what the member still owes of what was paid for it. */
   readonly claimed?: Money;
-  /** What the call cost the consortium, and the part of it that the reserves bore, in minor units. */
+  /** What the creditor's claim cost the consortium (`all`), and how much of it the reserves bore. In minor units. */
   readonly loss?: { readonly all: number; readonly fromReserves: number };
 }
 
@@ -128,7 +129,7 @@ interface Relation {
 export interface Excess {
   readonly amount: Money;
   readonly spentAt: Instant;
-  /** The meeting that it was last put before. */
+  /** The last meeting that had this excess on its agenda. */
   readonly meetingId?: string;
   /** Set if the expense was reversed. */
   readonly isWithdrawn?: true;
@@ -162,18 +163,21 @@ export interface Consortium extends BookOwner {
   readonly leaving: Map<EnterpriseId, Instant>;
   readonly redeemed: Map<string, Redemption>;
   readonly accounts?: AnnualAccounts;
-  /** What its books showed beyond the capital when they were last read, less what was decided since. In minor units. */
+  /**
+   * The net assets above the share capital when the books were last read, less the spending and payouts that were
+   * decided since. In minor units.
+   */
   readonly bookSurplus?: number;
   readonly guarantees: Map<string, Guarantee>;
   /** Each guarantee as it was before its outstanding debt was last recorded. It limits a correction. */
   readonly earlierGuarantees?: Map<string, Guarantee>;
   /** The claims since the last accounts or payout, in their order. */
   readonly claims?: readonly Claim[];
-  /** Set only between the two events of a claim: the loss of the shares, and the call. */
+  /** Carries the shares that a member lost from `SharesRedeemed` to the `GuaranteeCalled` that follows it at once. */
   readonly forfeit?: Forfeit | undefined;
   /** What officers decided to borrow, or to spend since the last accounts, by the id of the decision. */
   readonly officerDecisions?: Map<string, Motion>;
-  /** By the id of the expense. */
+  /** The spending above the officers' limit, by the id of the expense. */
   readonly excesses?: OrderedMap<string, Excess>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;
@@ -187,8 +191,9 @@ export interface Consortium extends BookOwner {
 export type ConsortiumState = Absent | Consortium;
 
 /**
- * What founders have not paid for shares that they hold. A founder that sold shares before its payment bounced still
- * owes their price, but this does not lower the value of the shares that it kept.
+ * Lists the unpaid charges that founders owe to the association, for one member or for all. A charge is left out if its
+ * founder holds fewer shares than the charge is for, as when it sold shares and its payment then bounced. The founder
+ * still owes that charge, but its remaining shares keep their value.
  */
 export const unpaidFounderCharges = ({ shares, charges }: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId) =>
   charges.filter((charge) => {

@@ -4,7 +4,10 @@ import { getOrThrow, updateOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent } from '../events';
 import type { Consortium } from './consortium';
 
-/** The member's charges whose number of shares can be corrected, wholly unpaid ones first. */
+/**
+ * Lists the member's bills (charges) whose number of shares can be corrected. The key for sorting puts bills of which
+ * nothing is paid first, and orders the bills by their ids otherwise.
+ */
 export const correctableCharges = ({ charges }: Consortium, id: EnterpriseId) =>
   charges
     .filter(({ enterpriseId, isCorrectable }) => isCorrectable && enterpriseId === id)

@@ -7,7 +7,10 @@ import type { Consortium } from './consortium';
 import { withAccounts } from './changed-accounts';
 import { redemptionValue } from './share-value';
 
-/** Sets the outstanding debt of a guarantee. The guarantee ends when nothing is owed any more. */
+/**
+ * Sets the outstanding debt of a guarantee, which ends when the debt is zero. The guarantee is read from
+ * `earlierGuarantees`, which keeps it as it was before the last record. So a correction can restore an ended guarantee.
+ */
 export function withDebt(
   consortium: Consortium,
   { guaranteeId, debt }: { guaranteeId: string; debt: Money },
@@ -23,41 +26,42 @@ export function withDebt(
 /** Books the loss from a creditor's claim, and remembers what a withdrawal of the claim has to restore. */
 export function withCalledGuarantee(
   consortium: Consortium,
-  { guaranteeId, amount, open: claimed, reserves, perShare }: DataOfType<ConsortiumEvent, 'GuaranteeCalled'>,
+  { guaranteeId, amount, open: owedByMember, reserves, perShare }: DataOfType<ConsortiumEvent, 'GuaranteeCalled'>,
 ): Consortium {
   const afterLoss = withAccounts(consortium, ({ netAssets }) => ({
-    netAssets: subtractMoney(netAssets, claimed),
+    netAssets: subtractMoney(netAssets, owedByMember),
     reserves,
     perShare,
   }));
   const reservesBefore = consortium.accounts?.reserves.minor ?? 0;
-  const loss = { all: claimed.minor, fromReserves: reservesBefore - reserves.minor };
+  const loss = { all: owedByMember.minor, fromReserves: reservesBefore - reserves.minor };
   const claim = { guaranteeId, amount, perShareBefore: redemptionValue(consortium, 1), forfeit: consortium.forfeit };
   return {
     ...afterLoss,
-    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed, loss }),
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed: owedByMember, loss }),
     claims: [...(consortium.claims ?? []), claim],
     forfeit: undefined,
   };
 }
 
 /**
- * What the member pays back goes to the reserves until they have back what they bore. The rest belongs to the members.
- * If the reserves bore 300 of a loss of 500, a first repayment of 400 gives them 300.
+ * Books what a member pays back after the consortium paid its debt. The money first refills the reserves, as far as
+ * they bore the loss. If they bore 300 of a loss of 500, a first repayment of 400 adds 400 to the net assets, of which
+ * 300 are reserves.
  */
 export function withRecovery(
   consortium: Consortium,
-  { guaranteeId, amount, open: claimed }: DataOfType<ConsortiumEvent, 'GuaranteeRecovered'>,
+  { guaranteeId, amount, open: owedByMember }: DataOfType<ConsortiumEvent, 'GuaranteeRecovered'>,
 ): Consortium {
   const loss = orThrow(getOrThrow(consortium.guarantees, guaranteeId).loss, 'the loss from a called guarantee');
   const totalReturnedToReserves = (stillOwed: number): number => Math.min(loss.fromReserves, loss.all - stillOwed);
-  const returnedBefore = totalReturnedToReserves(claimed.minor + amount.minor);
-  const toReserves = money(totalReturnedToReserves(claimed.minor) - returnedBefore, amount.currency);
+  const returnedBefore = totalReturnedToReserves(owedByMember.minor + amount.minor);
+  const toReserves = money(totalReturnedToReserves(owedByMember.minor) - returnedBefore, amount.currency);
   return {
     ...withAccounts(consortium, ({ netAssets, reserves }) => ({
       netAssets: addMoney(netAssets, amount),
       reserves: addMoney(reserves, toReserves),
     })),
-    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed }),
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed: owedByMember }),
   };
 }

@@ -85,7 +85,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     const amount = data.amount ?? multiplyMoney(sharePrice(consortium), shares);
     const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount, isCorrectable: !called };
     return {
-      // Shares for called capital need no signature, so a signature for other shares stays.
+      // Shares from a funding (`called`) need no signature, so they leave a signature for other shares in place.
       ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
       shares: shares > 0 ? consortium.shares.update(enterpriseId, 0, (before) => before + shares) : consortium.shares,
       charges: consortium.charges.set(chargeId, charge),
@@ -117,6 +117,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   LeaveWithdrawn: (consortium, { data }) => ({ ...consortium, leaving: consortium.leaving.delete(data.enterpriseId) }),
   SharesRedeemed: (consortium, { data: { enterpriseId, redemptionId, cause, unpaid, amount } }) => ({
     ...consortium,
+    // The consortium pays this member's debt. The lost shares are remembered, in case the claim is withdrawn.
     ...(cause === 'DEFAULTED' && {
       forfeit: {
         enterpriseId,
@@ -126,7 +127,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
         leavesAt: consortium.leaving.get(enterpriseId),
       },
     }),
-    // The charges stay, since a payment can still bounce.
+    // Each unpaid charge is lowered to what was paid of it. It is not removed, since that payment can still bounce.
     charges: unpaid.reduce(
       (charges, { chargeId, paid }) =>
         updateOrThrow(charges, chargeId, { amount: paid, open: money(0, paid.currency) }),
@@ -153,7 +154,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   LoanReceived: ({ loans, approved, ...consortium }, { data: { consortiumId, loanId, amount } }) => ({
     ...consortium,
     loans: loans.delete(loanId),
-    // The entry with the consortium's own id is what it can lend to members: the total of the loans that it received.
+    // Under the consortium's own id, `approved` sums the loans that it received. It may lend that much to members.
     approved: approved.update(consortiumId, money(0, amount.currency), (before) => addMoney(before, amount)),
   }),
   RelationRecorded: (consortium, { data: { enterpriseId, relatedId, outsiders } }) => ({
@@ -194,7 +195,7 @@ function withDecision(
   const canBeWithdrawn = by === 'OFFICERS' && (subject === 'SPEND' || subject === 'BORROW');
 
   let next = withSpendingDecision(consortium, { decisionId, by, motion }, recordedAt);
-  // Officers spend within a limit of their own, so their decisions approve nothing more.
+  // Only a meeting raises what may be spent on an asset or a joint action. Officers spend within their own limit.
   if (by === 'MEETING') next = { ...next, approved: withApproved(approved, motion) };
   if (subject === 'BORROW') next = { ...next, loans: loans.set(loanItemId(decisionId), loanFrom(motion)) };
   if (lowersSurplus) next = { ...next, bookSurplus: bookSurplus - requireMotionField(motion, 'amount').minor };
@@ -207,7 +208,10 @@ function withDecision(
   return next;
 }
 
-/** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
+/**
+ * Records the amount that a motion approves for an asset or a joint action. A smaller amount does not replace a larger
+ * one that was approved before, since the money may be spent already.
+ */
 function withApproved(approved: Consortium['approved'], { assetId, purchaseId, actionId, amount }: Motion) {
   const spentOn = assetId ?? purchaseId ?? actionId;
   const isMore = spentOn !== undefined && amount && amount.minor > (approved.get(spentOn)?.minor ?? 0);

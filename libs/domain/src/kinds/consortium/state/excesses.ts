@@ -6,7 +6,7 @@ import type { Motion, RecordedConsortiumEvent } from '../events';
 import type { ExcessStatus } from '../events/enums';
 import type { Consortium, Excess } from './consortium';
 
-/** An excess waits again if its meeting is called off or has no quorum. */
+/** Derives an excess's status from its meeting. It waits again if that meeting is called off or has no quorum. */
 function findExcessStatus({ meetings }: Consortium, { meetingId = '' }: Excess): ExcessStatus {
   const item = meetings.get(meetingId)?.items.find(({ motion }) => motion.subject === 'APPROVE_EXCESS');
   if (!item || item.result?.outcome === 'NO_QUORUM') return 'WAITING';
@@ -20,14 +20,14 @@ export const listExcesses = (consortium: Consortium) =>
     .filter(([, { isWithdrawn }]) => !isWithdrawn)
     .map(([itemId, excess]) => ({ itemId, ...excess, status: findExcessStatus(consortium, excess) }));
 
-/** The item that the next agenda gets, if any excess waits. */
+/** Returns one motion to approve the sum of all waiting excesses, or no motion if none waits. */
 export function excessMotions(consortium: Consortium): Motion[] {
-  const waiting = listExcesses(consortium).filter(({ status }) => status === 'WAITING');
-  const amounts = waiting.map(({ amount }) => amount);
+  const waitingExcesses = listExcesses(consortium).filter(({ status }) => status === 'WAITING');
+  const amounts = waitingExcesses.map(({ amount }) => amount);
   return amounts.length === 0 ? [] : [{ subject: 'APPROVE_EXCESS', amount: sumMoney(amounts, consortium.currency) }];
 }
 
-/** Puts the waiting excesses before a meeting that is about to be called with them. */
+/** Assigns the waiting excesses to a new meeting, if its agenda has the motion to approve them. */
 export function withExcessesOnAgenda(
   consortium: Consortium,
   { meetingId, items }: RecordedConsortiumEvent<'MeetingCalled'>['data'],

@@ -10,8 +10,9 @@ export const shareCapital = (consortium: Consortium): Money =>
   multiplyMoney(sharePrice(consortium), sharesWithValue(consortium));
 
 /**
- * An amount in minor units, divided by a number of shares. If a founder has paid a third of its share, that number
- * can't be written exactly. So the shares are counted by their price in minor units.
+ * Divides an amount in minor units by a number of shares. That number can be an inexact fraction, such as a third, if a
+ * founder has paid only a part of a share. So the function divides by the total price of the shares, which is a whole
+ * number, and multiplies by the price of one share.
  */
 export function amountPerShare(consortium: Consortium, minor: number, shares: number): Decimal {
   const price = sharePrice(consortium);
@@ -33,8 +34,8 @@ function redeemedSinceAccounts({ redeemed }: Consortium): { shares: number; mino
 }
 
 /**
- * What the consortium has beyond capital and reserves: by the last annual accounts, and by the shares issued and paid
- * back since.
+ * Calculates what the consortium owns beyond its share capital and its reserves. It starts from the net assets in the
+ * last annual accounts, adds the price of the shares issued since, and subtracts what was paid to members who left.
  */
 export function freeSurplus(consortium: Consortium): Money {
   const { accounts: lastAccounts, currency } = consortium;
@@ -47,24 +48,25 @@ export function freeSurplus(consortium: Consortium): Money {
   return money(Math.max(0, assets - lastAccounts.reserves.minor - shareCapital(consortium).minor), currency);
 }
 
-/** The largest payout: the free surplus by the last accounts, as far as the books show it too. */
+/** Returns the most that can be paid out: the free surplus by the last accounts or by the books, whichever is less. */
 export function largestPayout(consortium: Consortium): Money {
   const { bookSurplus = Infinity, accounts, currency } = consortium;
-  const inBooks = Math.max(0, bookSurplus - (accounts?.reserves.minor ?? 0));
-  return money(Math.min(freeSurplus(consortium).minor, inBooks), currency);
+  const surplusInBooks = Math.max(0, bookSurplus - (accounts?.reserves.minor ?? 0));
+  return money(Math.min(freeSurplus(consortium).minor, surplusInBooks), currency);
 }
 
 /**
- * The reserves that nobody can withdraw, with the part of the earnings since the last accounts that goes into them. A
- * loss does not reduce them. `assets` and `shares` include those of members who left since the last accounts.
+ * Calculates the reserves for new annual accounts, in minor units. The statutes put a part of the earnings since the
+ * last accounts into the reserves, up to a limit. A loss does not reduce the reserves. `assets` and `shares` include
+ * those of members who left since the last accounts.
  */
 function newReserves(consortium: Consortium, assets: number, shares: number): number {
   const { accounts: lastAccounts, currency } = consortium;
   const reservedPart = ruleOn(consortium, 'RESERVED_SURPLUS');
   const limit = ruleOn(consortium, 'RESERVES_UP_TO');
   const reservesBefore = lastAccounts?.reserves.minor ?? 0;
-  const issued = multiplyMoney(sharePrice(consortium), shares - (lastAccounts?.shares ?? 0));
-  const earnings = assets - (lastAccounts?.netAssets.minor ?? 0) - issued.minor;
+  const newCapital = multiplyMoney(sharePrice(consortium), shares - (lastAccounts?.shares ?? 0));
+  const earnings = assets - (lastAccounts?.netAssets.minor ?? 0) - newCapital.minor;
   if (!reservedPart || earnings <= 0) return reservesBefore;
   const highestReserves = limit ? fractionOfAmount(shareCapital(consortium), limit).minor : Infinity;
   const addedReserves = fractionOfAmount(money(earnings, currency), reservedPart).minor;
@@ -91,8 +93,8 @@ export function drawUpAnnualAccounts(consortium: Consortium, netAssets: Money): 
 }
 
 /**
- * These accounts settle the shares of members who left before. Members who leave from now on are settled by the next
- * ones.
+ * Stores the approved accounts, and starts a new period. The accounts make three things final: what was paid to members
+ * who left, the creditors' claims, and the officers' decisions to spend. So the state forgets these.
  */
 export const withApprovedAccounts = (consortium: Consortium, approved: Omit<AnnualAccounts, 'shares'>): Consortium => ({
   ...consortium,

@@ -12,7 +12,10 @@ const nothingSpent: Spent = { ordered: 0, advanced: 0, billed: 0, assumed: 0, be
 /** Whether the id is that of an own expense, and not of a joint action. It then begins with `item_` or `decision_`. */
 export const isOwnExpense = (spentOn: string): boolean => /^(item|decision)_/.test(spentOn);
 
-/** Spending is counted from the first decision that needs it. Assets that were approved before count as bought. */
+/**
+ * Starts to count spending at the time `since`, unless it is counted already. An asset that was approved before is
+ * `assumed` to have cost the approved amount, until its bill arrives.
+ */
 function withCounting(consortium: Consortium, since: Instant) {
   const byThing = consortium.approved
     .filter((_amount, spentOn) => spentOn.startsWith('asset_'))
@@ -27,15 +30,20 @@ function withSpent(consortium: Consortium, spentOn: string, change: (spent: Spen
   return { ...consortium, spending: { ...spending, byThing } };
 }
 
-/** A new budget replaces what is left of the last one. Own expenses that are posted are no longer needed. */
-function withBudget(former: Consortium, budget: NonNullable<Consortium['budget']>, now: Instant): Consortium {
-  const consortium = withCounting(former, now);
+/**
+ * Starts a new budget, which replaces what is left of the last one. Each entry notes in `before` what earlier budgets
+ * covered, so that only later spending counts against the new budget. Own expenses are dropped unless they still wait
+ * for approval.
+ */
+function withBudget(previous: Consortium, budget: NonNullable<Consortium['budget']>, now: Instant): Consortium {
+  const consortium = withCounting(previous, now);
   const byThing = consortium.spending.byThing
     .filter(({ ordered }, spentOn) => !isOwnExpense(spentOn) || ordered > 0)
     .map((spent, spentOn) => ({ ...spent, before: coveredByBudgets(consortium, spentOn) }));
   return { ...consortium, budget, spending: { ...consortium.spending, byThing } };
 }
 
+/** Folds a decision into the budget. Spending that officers decide counts against it, but a meeting's does not. */
 export function withSpendingDecision(
   consortium: Consortium,
   { decisionId, by, motion }: Pick<RecordedConsortiumEvent<'DecisionTaken'>['data'], 'decisionId' | 'by' | 'motion'>,
@@ -57,7 +65,7 @@ type Noted = RecordedConsortiumEvent<'SpendingNoted'>['data'];
 function addNotedAmount({ on: spentOn, stage, amount: { minor } }: Noted, spent: Spent): Partial<Spent> {
   if (stage === 'ADVANCED') return { advanced: spent.advanced + minor };
   if (stage === 'ACQUIRED') return { billed: spent.billed + minor, assumed: 0 };
-  // The bill of an own expense takes the place of its waiting entry.
+  // An own expense counts as ordered while it waits for approval, and only as billed afterwards.
   if (stage === 'BILLED') return { billed: spent.billed + minor, ...(isOwnExpense(spentOn) && { ordered: 0 }) };
   return { ordered: minor };
 }
@@ -66,8 +74,8 @@ export function withNotedSpending(consortium: Consortium, noted: Noted): Consort
   const { spending } = consortium;
   const { on: spentOn, causeId, aboveLimit } = noted;
   if (!spending) return consortium;
-  const counted = { ...consortium, spending: { ...spending, causes: spending.causes.add(causeId) } };
-  return withSpent(counted, spentOn, (spent) => ({
+  const withCause = { ...consortium, spending: { ...spending, causes: spending.causes.add(causeId) } };
+  return withSpent(withCause, spentOn, (spent) => ({
     ...addNotedAmount(noted, spent),
     ...(aboveLimit && { excess: aboveLimit.minor }),
   }));

@@ -1,4 +1,5 @@
-// Applies the rules of statutes, and compares them with the law.
+// Applies the rules of statutes, and compares them with the law. A rule has a name, such as QUORUM, and a value that is
+// a number or a fraction, such as "15" or "2/3". It can be limited to one `subject`, which is a kind of motion.
 import { money, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
 import type { Subject, Rule, RuleName } from '../../../book-owner/schemas';
@@ -34,7 +35,7 @@ export const fewestThatReach = (whole: number, rule: Rule): number => applyFract
 export const fractionOfAmount = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money =>
   money(applyFraction(minor, rule).floor().toNumber(), currency);
 
-/** `shares` can be a fraction, since a founder's shares count only as far as they are paid. */
+/** Multiplies an amount by a number of shares, and rounds. A founder's partly paid shares count as a fraction. */
 export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money =>
   money(Math.round(minor * shares), currency);
 
@@ -42,7 +43,8 @@ export const sharePrice = (consortium: Consortium): Money =>
   calculateRuleAmount(requireStatutesRule(consortium, 'SHARE_PRICE'), consortium);
 
 /**
- * Without these rules no vote could be held, and nobody could join or leave. Such statutes could never be corrected.
+ * The rules that all statutes must have. Without them no vote could be held, and nobody could join or leave. Such
+ * statutes could never be corrected.
  */
 const requiredRules: readonly RuleName[] = [
   'FEWEST_MEMBERS',
@@ -58,8 +60,8 @@ const requiredRules: readonly RuleName[] = [
 ];
 
 export function incompleteRefusal(statutes: Statutes): Refusal | undefined {
-  const missing = requiredRules.filter((rule) => !ruleOn(statutes, rule));
-  return missing.length > 0 ? refusal('STATUTES_INCOMPLETE', { rules: missing.join(', ') }) : undefined;
+  const missingRules = requiredRules.filter((rule) => !ruleOn(statutes, rule));
+  return missingRules.length > 0 ? refusal('STATUTES_INCOMPLETE', { rules: missingRules.join(', ') }) : undefined;
 }
 
 /** The rules for which the law sets a maximum. For all others it sets a minimum. */
@@ -87,21 +89,21 @@ function compareWithLaw(rule: Rule, lawRule: Rule, statutes: Priced): number {
 }
 
 function isLooser(rule: Rule, lawRule: Rule, statutes: Priced): boolean {
-  const order = compareWithLaw(rule, lawRule, statutes);
-  return limitedByMaximum.includes(rule.rule) ? order > 0 : order < 0;
+  const comparison = compareWithLaw(rule, lawRule, statutes);
+  return limitedByMaximum.includes(rule.rule) ? comparison > 0 : comparison < 0;
 }
 
 /** The refusal if statutes are less strict than the law. */
 export function lawRefusal(statutes: Priced): Refusal | undefined {
   const { law, rules } = statutes;
   for (const rule of rules) {
-    const bound = ruleOn({ rules: [], law }, rule.rule, rule.subject);
-    if (bound && isLooser(rule, bound, statutes)) return refusal('LOOSER_THAN_LAW', { ...bound });
+    const lawRule = ruleOn({ rules: [], law }, rule.rule, rule.subject);
+    if (lawRule && isLooser(rule, lawRule, statutes)) return refusal('LOOSER_THAN_LAW', { ...lawRule });
   }
   return undefined;
 }
 
-/** The rules for which a smaller value asks less of a founder, and those for which a larger one gives it more. */
+/** A founder loses nothing if a rule of the first list falls, or if a rule of the second list rises. */
 const betterIfSmaller: readonly RuleName[] = ['SHARE_PRICE', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'OFFICERS_UP_TO'];
 const betterIfLarger: readonly RuleName[] = ['FEWEST_MEMBERS', 'LEAST_CAPITAL', 'NOTICE_DAYS'];
 
@@ -109,19 +111,19 @@ const betterIfLarger: readonly RuleName[] = ['FEWEST_MEMBERS', 'LEAST_CAPITAL', 
 const toComparableValue = (statutes: Priced, rule: Rule) =>
   rulesWithAmounts.includes(rule.rule) ? inMajor(rule, statutes) : applyFraction(1, rule);
 
-/** Whether a founder can lose by the new statutes. Any change of a rule such as the majority can be a loss to somebody. */
+/** Whether a founder can lose by the new statutes. Every change counts as a loss, except those in the lists above. */
 export const isDisadvantage = (before: Priced, after: Priced): boolean =>
   after.rules.some((rule) => {
-    const former = ruleOn(before, rule.rule, rule.subject);
-    if (!former) return true;
-    const order = toComparableValue(after, rule).cmp(toComparableValue(before, former));
-    if (order === 0) return false;
-    const harmlessRules = order < 0 ? betterIfSmaller : betterIfLarger;
+    const formerRule = ruleOn(before, rule.rule, rule.subject);
+    if (!formerRule) return true;
+    const comparison = toComparableValue(after, rule).cmp(toComparableValue(before, formerRule));
+    if (comparison === 0) return false;
+    const harmlessRules = comparison < 0 ? betterIfSmaller : betterIfLarger;
     return !harmlessRules.includes(rule.rule);
   });
 
 /** The rules with some of them replaced. */
-export const amendedRules = (rules: readonly Rule[], changed: readonly Rule[]): Rule[] => [
-  ...rules.filter(({ rule, subject }) => !changed.some(isOn(rule, subject))),
-  ...changed,
+export const amendedRules = (rules: readonly Rule[], changedRules: readonly Rule[]): Rule[] => [
+  ...rules.filter(({ rule, subject }) => !changedRules.some(isOn(rule, subject))),
+  ...changedRules,
 ];

@@ -1,24 +1,25 @@
-// Which claims and decisions can still be withdrawn, and what a withdrawal restores.
+// Two things can be withdrawn if they were recorded by mistake: an officer's decision to spend or to borrow, and a
+// creditor's claim under a guarantee. This file says when that is possible, and restores the state from before.
 import { Map } from 'immutable';
 import { addMoney, money, partId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { Motion, RecordedConsortiumEvent } from '../events';
 import type { Claim, Consortium } from './consortium';
 
-/** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */
+/** Derives the id of a loan from the id of the decision to borrow it. */
 export const loanItemId = (decisionId: string): string => partId('loan', decisionId, 'lender');
 
-/** The decisions of officers to spend since the last accounts, and to borrow what is not paid out yet. */
+/** Lists the officers' decisions to spend since the last accounts, and their loans that are not paid out yet. */
 export const withdrawableDecisions = ({ officerDecisions = Map(), loans }: Consortium): Map<string, Motion> =>
   officerDecisions.filter(({ subject }, id) => subject === 'SPEND' || loans.has(loanItemId(id)));
 
 /**
- * Each claim is covered by what the earlier ones left, so only the last one can be withdrawn. Unpaid shares of a
- * founder can't be given back, since their charge is cancelled.
+ * Returns the claim that can be withdrawn, if any. Only the last claim can, since each claim is paid from what the
+ * earlier ones left. A claim also stands if a founder lost unpaid shares by it, since their charge is cancelled.
  */
 export function withdrawableClaim({ claims = [] }: Consortium): Claim | undefined {
-  const last = claims.at(-1);
-  return last?.forfeit?.wasUnpaid ? undefined : last;
+  const lastClaim = claims.at(-1);
+  return lastClaim?.forfeit?.wasUnpaid ? undefined : lastClaim;
 }
 
 export function withoutDecision(
@@ -35,6 +36,7 @@ export function withoutDecision(
   };
 }
 
+/** Undoes the last claim: the member gets its shares back, and the loss returns to the net assets and the reserves. */
 export function withoutLastClaim(consortium: Consortium): Consortium {
   const { claims = [], guarantees, earlierGuarantees = Map(), accounts, currency } = consortium;
   const claim = claims.at(-1);
@@ -42,8 +44,8 @@ export function withoutLastClaim(consortium: Consortium): Consortium {
   const guarantee = getOrThrow(guarantees, claim.guaranteeId);
   const { claimed = money(0, currency), loss = { all: 0, fromReserves: 0 } } = guarantee;
   // What the member has repaid is back in the net assets and the reserves already.
-  const repaid = loss.all - claimed.minor;
-  const toReserves = Math.max(0, loss.fromReserves - repaid);
+  const repaidMinor = loss.all - claimed.minor;
+  const toReserves = Math.max(0, loss.fromReserves - repaidMinor);
   return {
     ...withSharesBack(consortium, claim),
     claims: claims.slice(0, -1),
