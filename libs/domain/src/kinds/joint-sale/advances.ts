@@ -1,5 +1,6 @@
 // A member is credited an advance when it hands over goods: a share of their price in the contract. This file
-// calculates advances, and how they change if the price or that share is corrected.
+// calculates advances, and how they change if the price or that share is corrected. With a share of 0.6, 100 kg at a
+// price of 5 give an advance of 300.
 import { isEqual } from 'es-toolkit';
 import { Decimal, ifSet, partId, roundMoney, subtractMoney, sumMoney, type CommandId } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
@@ -25,27 +26,30 @@ export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Delivery, 'grad
  * The most advances that one correction changes, so that its events fit in one append. Sharing the proceeds evens out
  * the rest.
  */
-const mostCorrected = 400;
+const maxCorrectedAdvances = 400;
 
-/** Lists the advances that followed from the wrong terms and change with the corrected ones. */
-function listCorrectedAdvances(wrong: Sale, corrected: Sale) {
+/**
+ * Lists the advances that a correction changes, given the sale before and after it. An advance that was calculated by
+ * earlier terms, such as the price of a former contract, stays as it is.
+ */
+function listCorrectedAdvances(saleBefore: Sale, saleAfter: Sale) {
   const corrections = [];
-  for (const [deliveryId, delivery] of corrected.deliveries) {
-    const advance = advanceFor(corrected, delivery);
+  for (const [deliveryId, delivery] of saleAfter.deliveries) {
+    const advance = advanceFor(saleAfter, delivery);
     // The correction may have renamed the delivery's grade.
-    const formerDelivery = wrong.deliveries.get(deliveryId, delivery);
-    const followedWrongTerms = isEqual(delivery.advance, advanceFor(wrong, formerDelivery));
+    const formerDelivery = saleBefore.deliveries.get(deliveryId, delivery);
+    const followedWrongTerms = isEqual(delivery.advance, advanceFor(saleBefore, formerDelivery));
     const change = subtractMoney(advance, delivery.advance);
     if (followedWrongTerms && change.minor !== 0) corrections.push({ deliveryId, delivery, advance, change });
   }
-  return corrections.slice(0, mostCorrected);
+  return corrections.slice(0, maxCorrectedAdvances);
 }
 
-export const correctAdvances = (wrong: Sale, corrected: Sale, id: CommandId): JointSaleEvent[] =>
-  listCorrectedAdvances(wrong, corrected).map(({ deliveryId, delivery, advance, change }) => ({
+export const correctAdvances = (saleBefore: Sale, saleAfter: Sale, id: CommandId): JointSaleEvent[] =>
+  listCorrectedAdvances(saleBefore, saleAfter).map(({ deliveryId, delivery, advance, change }) => ({
     type: 'SaleAdvanceCorrected',
     data: {
-      saleId: wrong.saleId,
+      saleId: saleBefore.saleId,
       enterpriseId: delivery.enterpriseId,
       deliveryId,
       advance,
@@ -56,16 +60,16 @@ export const correctAdvances = (wrong: Sale, corrected: Sale, id: CommandId): Jo
   }));
 
 /** The sum of the advances that a correction changes, before and after it. Undefined if it changes none. */
-export function sumCorrectedAdvances(wrong: Sale, corrected: Sale) {
-  const corrections = listCorrectedAdvances(wrong, corrected);
+export function sumCorrectedAdvances(saleBefore: Sale, saleAfter: Sale) {
+  const corrections = listCorrectedAdvances(saleBefore, saleAfter);
   if (corrections.length === 0) return undefined;
   const before = corrections.map(({ delivery }) => delivery.advance);
   const after = corrections.map(({ advance }) => advance);
-  return { before: sumMoney(before, wrong.currency), after: sumMoney(after, wrong.currency) };
+  return { before: sumMoney(before, saleBefore.currency), after: sumMoney(after, saleBefore.currency) };
 }
 
-/** The refusal if a consortium may not risk the corrected advances. */
-export function correctedAdvancesRefusal(wrong: Sale, corrected: Sale, known: AssociationLookups) {
-  const sums = ownerRisksAdvances(corrected) && sumCorrectedAdvances(wrong, corrected);
-  return sums ? saleSpendingRefusal(corrected, sums.after.minor - sums.before.minor, known) : undefined;
+/** Returns the refusal if a consortium owns the sale and higher advances would exceed its limit on spending. */
+export function correctedAdvancesRefusal(saleBefore: Sale, saleAfter: Sale, known: AssociationLookups) {
+  const sums = ownerRisksAdvances(saleAfter) && sumCorrectedAdvances(saleBefore, saleAfter);
+  return sums ? saleSpendingRefusal(saleAfter, sums.after.minor - sums.before.minor, known) : undefined;
 }

@@ -42,23 +42,30 @@ const pickPricing = (contract: BuyerPrices | undefined) => [
 ];
 
 /**
- * The present contract's prices apply to a lot, unless it was judged under other prices that were right at the time.
+ * Whether a lot was billed at the prices of the present contract. A lot that was billed under a former contract was
+ * billed rightly at the time, so a correction of the present contract leaves it alone.
  */
 const hasPresentPrices = (sale: Sale, lot: Lot): boolean =>
   isEqual(pickPricing(lot.correctedContract ?? lot.contract), pickPricing(sale.contract));
 
-/** A lot whose bill would change keeps the correction beside its contract until it is billed again. */
-export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sale['lots'] =>
+/**
+ * Applies a corrected contract to the lots that the buyer has judged. If a lot's bill stays the same, the lot takes the
+ * new contract at once. Otherwise it holds the new contract as `correctedContract`, until it is billed again.
+ */
+export const lotsAfterCorrectedContract = (sale: Sale, newContract: Contract): Sale['lots'] =>
   sale.lots.map((lot) => {
-    const { correctedContract: _, ...billed } = lot;
+    const { correctedContract: _, ...lotWithoutCorrection } = lot;
     if (!lot.result || !hasPresentPrices(sale, lot)) return lot;
-    const { owed, buyerId } = calculateLotBill(sale, lot.grade, corrected, lot.result);
+    const { owed, buyerId } = calculateLotBill(sale, lot.grade, newContract, lot.result);
     const isSameBill = buyerId === lot.contract?.buyerId && isEqual(roundMoney(owed, sale.currency), lot.result.amount);
-    return isSameBill ? { ...billed, contract: corrected } : { ...billed, correctedContract: corrected };
+    return isSameBill
+      ? { ...lotWithoutCorrection, contract: newContract }
+      : { ...lotWithoutCorrection, correctedContract: newContract };
   });
 
 /**
- * What the buyer will owe for a lot. Undefined if it keeps its bill, or if its result doesn't fit the corrected prices.
+ * Returns what the buyer owes for a lot under its corrected contract. Returns undefined if no correction waits, if the
+ * correction has no price for the lot's grade, or if the buyer's deduction is too high or in another currency.
  */
 function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: Lot): Money | undefined {
   if (!result || !correctedContract?.prices.some((price) => price.grade === grade)) return undefined;
@@ -68,8 +75,8 @@ function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: L
 }
 
 /** The lots whose bills would change if the contract were corrected to these terms. */
-export function listCorrectedBills(sale: Sale, corrected: Contract | undefined) {
-  const lots = corrected ? lotsAfterCorrectedContract(sale, corrected) : sale.lots;
+export function listCorrectedBills(sale: Sale, newContract: Contract | undefined) {
+  const lots = newContract ? lotsAfterCorrectedContract(sale, newContract) : sale.lots;
   const bills = [];
   for (const [lotId, lot] of lots) {
     const amount = findCorrectedAmount(sale, lot);
@@ -99,8 +106,8 @@ export function takeBackFromWrongBuyer({ saleId, id, dueAt }: Billing, lotId: st
 export function billAgain(billing: Billing, bill: ReturnType<typeof listCorrectedBills>[number]) {
   const { saleId, id, dueAt } = billing;
   const { lotId, lot, buyerId, before, amount } = bill;
-  const takenBack = takeBackFromWrongBuyer(billing, lotId, lot);
-  const difference = takenBack.length > 0 ? amount : subtractMoney(amount, before);
+  const reversalEvents = takeBackFromWrongBuyer(billing, lotId, lot);
+  const difference = reversalEvents.length > 0 ? amount : subtractMoney(amount, before);
   const data = { saleId, lotId, buyerId, amount, difference, chargeId: partId('charge', id, lotId), dueAt };
-  return [...takenBack, { type: 'SaleLotBilledAgain', data } satisfies JointSaleEvent];
+  return [...reversalEvents, { type: 'SaleLotBilledAgain', data } satisfies JointSaleEvent];
 }

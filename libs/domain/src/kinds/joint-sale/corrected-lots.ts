@@ -20,8 +20,8 @@ export function findLotWithDelivery({ lots }: Sale, id: string): { lotId: string
 }
 
 /**
- * The corrected delivery takes the place of the wrong one. A lot has one grade, so a delivery of another grade becomes
- * a lot of its own, under the same waybill.
+ * Returns the sale's lots with the corrected delivery in place of the wrong one. A lot has only one grade. So if the
+ * correction changes the grade and the lot has other deliveries, the delivery gets its own lot under the same waybill.
  */
 export function lotsAfterCorrection(sale: Sale, correction: Correction): Sale['lots'] {
   const { deliveryId, grade, quantity } = correction;
@@ -30,19 +30,19 @@ export function lotsAfterCorrection(sale: Sale, correction: Correction): Sale['l
   if (!containingLot) return sale.lots;
   const { lotId, lot } = containingLot;
   const firstWeight = getOrThrow(sale.deliveries, wrongId).quantity.value;
-  const otherDeliveries = lot.deliveries.filter((sent) => sent.deliveryId !== wrongId);
-  // A second weighing stands, since it did not rest on the first one.
+  const otherDeliveries = lot.deliveries.filter((lotDelivery) => lotDelivery.deliveryId !== wrongId);
+  // A weight in the lot that differs from the first weight comes from a second weighing. The correction keeps it.
   const secondWeighing = lot.deliveries.find(
-    (sent) => sent.deliveryId === wrongId && sent.quantity.value !== firstWeight,
+    (lotDelivery) => lotDelivery.deliveryId === wrongId && lotDelivery.quantity.value !== firstWeight,
   );
-  const corrected = { deliveryId, quantity: secondWeighing?.quantity ?? quantity };
+  const correctedDelivery = { deliveryId, quantity: secondWeighing?.quantity ?? quantity };
   const lotsWithoutWrong =
     otherDeliveries.length > 0
       ? sale.lots.set(lotId, { ...lot, deliveries: otherDeliveries })
       : sale.lots.delete(lotId);
   if (quantity.value === '0') return lotsWithoutWrong;
   if (grade === lot.grade || otherDeliveries.length === 0)
-    return sale.lots.set(lotId, { ...lot, grade, deliveries: [...otherDeliveries, corrected] });
-  const ownLot = { reference: lot.reference, sentBy: lot.sentBy, grade, deliveries: [corrected] };
+    return sale.lots.set(lotId, { ...lot, grade, deliveries: [...otherDeliveries, correctedDelivery] });
+  const ownLot = { reference: lot.reference, sentBy: lot.sentBy, grade, deliveries: [correctedDelivery] };
   return lotsWithoutWrong.set(partId('lot', lotId, deliveryId), ownLot);
 }

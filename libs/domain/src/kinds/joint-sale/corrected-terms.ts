@@ -7,7 +7,7 @@ import type { Sale } from './state';
 
 export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 
-/** The terms that stay as they are if a correction leaves them out. */
+/** The terms that say who bears a loss. Each stays as it is if a correction leaves it out. */
 export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'countedWeight'] as const;
 
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
@@ -22,7 +22,7 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
   };
 }
 
-/** The target only measures progress. Members rely on the other terms. */
+/** Whether any term but the target changes. The target only measures progress, so no member relies on it. */
 export const changesWhatMembersRelyOn = (before: Sale, after: Sale): boolean =>
   !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target']));
 

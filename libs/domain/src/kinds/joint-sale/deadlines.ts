@@ -6,8 +6,8 @@ import { sumGradedQuantities } from './rules';
 import type { JointSaleState } from './state';
 
 /**
- * Before there is a contract, members are told how much of the target is promised, in coarse steps. After that, the
- * time to deliver ends.
+ * Lists what is due at a fixed time. Before there is a contract, that is the next publication of how much of the target
+ * is promised, in coarse steps. Under a contract, it is the end of the time to deliver.
  */
 export function saleDeadlines(state: JointSaleState): readonly Deadline[] {
   if (state.status !== 'UNDERWAY') return [];

@@ -1,4 +1,6 @@
-// Makes the state of a joint sale from its events.
+// Makes the state of a joint sale from its events. The state also tracks each item that the sale posts to an account,
+// with its purpose: a lot's id for the buyer's bill, or `ofBuyer`, `ofMembers` or `ofSuppliers`. The sale's phase
+// follows from which of these items are still open.
 import { Map, Set } from 'immutable';
 import { mapValues, sortBy } from 'es-toolkit';
 import { addMoney, ifSet, type Instant, type Money, type PersonId, type RecordedEvent } from '@jointly/kernel';
@@ -43,8 +45,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SalePromised: (sale, event) => {
     const { enterpriseId, promised } = event.data;
     const { promises } = sale;
-    const remaining = promised.length > 0 ? promises.set(enterpriseId, promised) : promises.delete(enterpriseId);
-    return { ...withoutSharedProceeds(sale), promises: remaining, progress: withChangedPart(sale.progress, event) };
+    const newPromises = promised.length > 0 ? promises.set(enterpriseId, promised) : promises.delete(enterpriseId);
+    return { ...withoutSharedProceeds(sale), promises: newPromises, progress: withChangedPart(sale.progress, event) };
   },
   SalePromiseLapsed: (sale, event) => ({
     ...sale,
@@ -107,8 +109,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
     const costs = data.amount.minor > 0 ? sale.costs.set(costId, { ...data, by }) : sale.costs.delete(costId);
-    const changed = { ...withoutSharedProceeds(withReplacedCost(sale, costId, by)), costs };
-    return supplierId === undefined ? changed : withOpenItem(changed, itemId, ofSuppliers, difference);
+    const withNewCosts = { ...withoutSharedProceeds(withReplacedCost(sale, costId, by)), costs };
+    return supplierId === undefined ? withNewCosts : withOpenItem(withNewCosts, itemId, ofSuppliers, difference);
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
@@ -136,7 +138,8 @@ export const evolveJointSale = withUnconfirmedCommands(
 );
 
 /**
- * A contract can replace an earlier one. It has a deadline of its own for handing over, which may reopen deliveries.
+ * Stores an approved contract, which may replace an earlier one. If the time to deliver had ended, the contract reopens
+ * it, unless its deadline has passed too or it asks for no more goods.
  */
 function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContracted'>, contractedAt: Instant): Sale {
   const { askedIds, ...contract } = data;
@@ -153,13 +156,15 @@ function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContra
 
 function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
   const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
-  const noted = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
-  const otherPrices = sale.gatePrices.filter((earlier) => earlier.notedAt !== notedAt && earlier.notedAt !== corrects);
+  const newPrices = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
+  const otherPrices = sale.gatePrices.filter(
+    (earlierEntry) => earlierEntry.notedAt !== notedAt && earlierEntry.notedAt !== corrects,
+  );
   // Expected gains that were measured against the wrong prices are measured against the corrected ones.
-  const corrected = (earlierPrices: GatePrices | undefined) =>
-    earlierPrices?.notedAt === corrects ? noted : earlierPrices;
-  const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, corrected) : sale.gatePricesThen;
-  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, noted], ['notedAt']) };
+  const replaceIfWrong = (earlierPrices: GatePrices | undefined) =>
+    earlierPrices?.notedAt === corrects ? newPrices : earlierPrices;
+  const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, replaceIfWrong) : sale.gatePricesThen;
+  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, newPrices], ['notedAt']) };
 }
 
 /** Says for each asked member whether it must agree to the moved deadline, or may only withdraw. */
@@ -189,10 +194,10 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
 
 export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
-  const earlier = sale.deliveries.get(corrects ?? '');
+  const earlierEntry = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
-  const advance = earlier ? addMoney(earlier.advance, amount) : amount;
-  const details = ifSet({ plots, creditId: amount.minor > 0 ? creditId : earlier?.creditId });
+  const advance = earlierEntry ? addMoney(earlierEntry.advance, amount) : amount;
+  const details = ifSet({ plots, creditId: amount.minor > 0 ? creditId : earlierEntry?.creditId });
   const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
   const otherDeliveries = sale.deliveries.delete(corrects ?? '');
   const deliveries = quantity.value === '0' ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
@@ -204,12 +209,15 @@ function withAdvance(
   { enterpriseId, amount, creditId }: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>,
 ) {
   const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);
-  const credited = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
-  const credits = sale.credits.set(enterpriseId, credited);
+  const newCredit = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
+  const credits = sale.credits.set(enterpriseId, newCredit);
   return withOpenItem({ ...withoutSharedProceeds(sale), credits }, creditId, ofMembers, amount);
 }
 
-/** If the bill is only taken back from the wrong buyer, the corrected contract still waits to be applied. */
+/**
+ * Stores the new amount of a lot's bill, and makes the corrected contract the lot's contract. An event that only takes
+ * the bill back from the wrong buyer leaves the corrected contract waiting.
+ */
 function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId }: SaleData<'SaleLotBilledAgain'>) {
   const lot = getOrThrow(sale.lots, lotId);
   const { correctedContract, ...rest } = lot;
@@ -233,9 +241,9 @@ function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: bo
   return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: sale.open.set(purpose, openCount) };
 }
 
-/** Notes who replaces a cost after the proceeds were shared. */
+/** Notes who replaces a cost after a sharing. If the cost was large, that person can't share the proceeds again. */
 function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {
-  const replaced = sale.costs.get(costId);
-  if (!replaced || !sale.credits.some(({ share }) => share !== undefined)) return sale;
-  return { ...sale, replacedCosts: [...(sale.replacedCosts ?? []), { ...replaced, by }] };
+  const replacedCost = sale.costs.get(costId);
+  if (!replacedCost || !sale.credits.some(({ share }) => share !== undefined)) return sale;
+  return { ...sale, replacedCosts: [...(sale.replacedCosts ?? []), { ...replacedCost, by }] };
 }

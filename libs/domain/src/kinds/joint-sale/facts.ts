@@ -29,6 +29,8 @@ import { latestShares, requireContract, type JointSaleState, type Sale } from '.
 /**
  * Translates a joint sale into facts: what members promised and delivered, and what they gained over selling alone. A
  * gain is ESTIMATED by a proposed contract, then CONTRACTED, REALISED by the final sharing, and at last VERIFIED.
+ * A member's later gain replaces its earlier gain of the same stage. So a gain is withdrawn by stating it again at
+ * `noPrices`, which makes it zero. "Gate prices" are what traders pay a member that sells alone.
  */
 export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
@@ -41,7 +43,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     const nothing = promisedGain(sale, enterprise, noPrices);
     return [
       saleFact(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
-      // The others now bear its part of the costs.
+      // The former member's estimate falls to zero. The other members' estimates change, since they bear its costs.
       ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
     ];
   },
@@ -118,7 +120,8 @@ function promiseFacts(
 }
 
 /**
- * A `tie` says which members sold together. It is corrected if an earlier one has a member without any delivery now.
+ * States which members sold together, as a `tie`. The tie is a correction if an earlier final sharing included a member
+ * whose deliveries have all been removed since.
  */
 function tieFacts(sale: Sale): NewFact[] {
   const deliverers = new Set([...sale.deliveries.values()].map(({ enterpriseId }) => enterpriseId));
@@ -133,7 +136,7 @@ function tieFacts(sale: Sale): NewFact[] {
 /** What a member earns in the sale (`due`), beside what traders would have paid it at the gate (`alone`). */
 type Gain = Readonly<Pick<SaleData<'MemberProceedsShared'>, 'saleId' | 'enterpriseId' | 'quantity' | 'alone' | 'due'>>;
 
-/** In a sale, `baselineCost` and `jointCost` contain income. The saving is how much higher the joint income is. */
+/** States a gain as a `saving` fact. In a sale, its fields `baselineCost` and `jointCost` hold income, not costs. */
 const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
   const baseline = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
   return saleFact(
@@ -196,8 +199,7 @@ const withdrawnGains = (sale: Sale, enterprise: EnterpriseId): NewFact[] =>
   (['ESTIMATED', 'CONTRACTED'] as const).map((stage) => gainFact(promisedGain(sale, enterprise, noPrices), stage));
 
 /**
- * What is expected of the proposed contract, and of the one that is approved. Costs and corrected gate prices change
- * it.
+ * States the gains by the proposed contract and by the approved contract again, after costs or gate prices changed.
  */
 const expectedGains = (sale: Sale): NewFact[] => [
   ...(sale.proposed ? gainFacts(sale, sale.proposed, 'ESTIMATED') : []),
@@ -235,16 +237,17 @@ function deliveryObligation(
   const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
   const { deliveryDueAt: dueAt } = requireContract(sale);
   const obligation = `${saleId}_${enterprise}`;
-  const owing = { counterparty, dueAt, graceDays: 0, value };
-  const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
-  const inTime = [...deliveries.values()].filter(
+  const obligationTerms = { counterparty, dueAt, graceDays: 0, value };
+  const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...obligationTerms });
+  const timelyDeliveries = [...deliveries.values()].filter(
     (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= dueAt,
   );
-  const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && inTime.length === 0);
+  // A neutral outcome counts neither for nor against the member's reliability.
+  const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && timelyDeliveries.length === 0);
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral
     ? neutral
-    : quantityOutcome(quantityFromDecimal(sumGradedQuantities(inTime), item.unit), quantity);
+    : quantityOutcome(quantityFromDecimal(sumGradedQuantities(timelyDeliveries), item.unit), quantity);
   // The outcome is about the whole obligation, so its share is 1.
   const observation = { outcome, share: '1', observedAt: dueAt };
   return [due, saleFact(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];

@@ -12,7 +12,8 @@ export const listMemberDeliveries = ({ deliveries }: Sale, member: EnterpriseId)
 ];
 
 /**
- * Whether the move also shares the proceeds again. An officer does that later if other changes wait to be shared, or if
+ * Whether the move also shares the proceeds again. It does only after a final sharing. An officer shares them later
+ * instead if other changes wait to be shared. The same holds if the wrong member was released from its promise, since
  * the right member may need an excuse first.
  */
 export const isSharedAgain = (sale: Sale, { fromEnterpriseId }: MovedBetween): boolean =>

@@ -25,8 +25,8 @@ export const isOpen = ({ open }: Sale, purpose: string): boolean => open.get(pur
 
 /** Whether members will deliver nothing more, and the buyer has judged everything. */
 function isJudged({ ended, deliveries, lots }: Sale): boolean {
-  const sent = sumBy([...lots.values()], (lot) => lot.deliveries.length);
-  return ended && sent === deliveries.size && lots.every(({ result }) => result !== undefined);
+  const sentDeliveryCount = sumBy([...lots.values()], (lot) => lot.deliveries.length);
+  return ended && sentDeliveryCount === deliveries.size && lots.every(({ result }) => result !== undefined);
 }
 
 /** Whether all income is known, so that the members' final parts can be calculated. */

@@ -24,15 +24,23 @@ function describeGain(sale: Sale) {
 }
 
 /** The totals that the correction of a contract calculates again. */
-function describeRecalculatedTotals(proposed: SaleData<'SaleContractProposed'>, sale: Sale, side: 'before' | 'after') {
+function describeRecalculatedTotals(
+  proposed: SaleData<'SaleContractProposed'>,
+  sale: Sale,
+  moment: 'before' | 'after',
+) {
   const totals = proposed.corrects ? previewCorrectedContract(sale, proposed) : undefined;
-  return { billedForLots: totals?.billed?.[side], advances: totals?.advances?.[side] };
+  return { billedForLots: totals?.billed?.[moment], advances: totals?.advances?.[moment] };
 }
 
 const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
   terms.correctsAdvances ? sumCorrectedAdvances(sale, withCorrectedTerms(sale, terms)) : undefined;
 
-/** What a second person decides on in a joint sale. */
+/**
+ * What a second person decides on in a joint sale. `opened`, `approved` and `rejected` name the events that begin and
+ * end a proposal. `changes` (by event) and `changesOfPapers` (by command) say what that person is shown: the values
+ * `before` the change, its `effects`, and the event's fields except those that are `leftOut`.
+ */
 export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   opened: {
     SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount }) => ({
@@ -66,7 +74,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         ...describeRecalculatedTotals(proposed, sale, 'before'),
       }),
     },
-    // The proceeds are shared already. What waits is the gain.
+    // The sharing itself needs no approval. The verifier checks only the gain, so the sharing's fields are left out.
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
       effects: (_, sale) => describeGain(sale),

@@ -39,7 +39,7 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
 /**
- * Compares members' shares again. That concerns all of them if the sale has become complete or incomplete, and
+ * Compares members' shares again. That concerns all members if the sale has become complete or incomplete, and
  * otherwise only the members whose advance has changed.
  */
 function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
@@ -51,12 +51,16 @@ function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale
     .map((share) => compareShare(sale, share, occurredAt));
 }
 
-/** A final share counts while the buyer's payment stands. A late cost changes it once the proceeds are shared again. */
+/**
+ * Compares what a member got (`due`) with what traders would have paid it (`alone`). The comparison has a baseline only
+ * if the share is final, the buyer has paid everything, and the member's credit still equals the share.
+ */
 function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: Instant): ResultFact {
   const { enterpriseId: enterprise, quantity, alone, due, isFinal } = share;
-  const counts = isFinal && isComplete(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
+  const isComparable = isFinal && isComplete(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
   const hasGatePrice = alone.minor > 0 || quantity.value === '0';
-  const baselines = counts && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];
+  const baselines =
+    isComparable && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];
   return {
     fact: 'compared',
     action: actionOf(sale),

@@ -26,10 +26,10 @@ import { requireContract, type Offer, type Sale } from './state';
 /** A rule about the sale itself. */
 export type SaleRule<Data = unknown, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
 
-/** The most members of a sale, since the parts of all of them are recorded in one append. */
+/** The largest number of members in a sale. A sharing has an event for each, and all must fit in one append. */
 const mostMembers = 500;
 
-/** The members that promised or delivered something. Each delivery credits its member with an amount. */
+/** The members that promised or delivered something. Every member that has delivered has an entry in `credits`. */
 export const participants = ({ promises, credits }: Sale): ReadonlySet<EnterpriseId> =>
   new Set([...promises.keys(), ...credits.keys()]);
 
@@ -88,7 +88,7 @@ export function findGradePrice({ prices, exchange }: PriceList, grade: string): 
   return gradePrice && toBookCurrency(new Decimal(gradePrice.unitPrice.amount), exchange);
 }
 
-/** The prices at the gate at this time, or the first known ones. Traders pay them to members who sell alone. */
+/** Returns the gate prices that were last noted by this time. For a time before all notes, it returns the first. */
 export const gatePricesAt = ({ gatePrices }: Sale, at: Instant): PriceList =>
   gatePrices.findLast(({ notedAt }) => notedAt <= at) ?? gatePrices[0] ?? noPrices;
 
@@ -97,7 +97,7 @@ export const noPrices: PriceList = { prices: [] };
 /** The traders' latest prices. */
 export const gatePricesNow = ({ gatePrices }: Sale): PriceList => gatePrices.at(-1) ?? noPrices;
 
-/** A grade that was added after the traders' prices were noted has none yet. */
+/** Whether every grade has a gate price. A grade lacks one if it was added after the prices were noted. */
 export const hasAllGatePrices = (sale: Sale): boolean =>
   sale.terms.grades.every((grade) => findGradePrice(gatePricesNow(sale), grade));
 
@@ -115,7 +115,7 @@ export const calculateGradedWorth = ({ currency }: Sale, graded: readonly Graded
 export const sumGradedQuantities = (entries: readonly Pick<Graded, 'quantity'>[]): Decimal =>
   sumDecimalsBy(entries, ({ quantity }) => quantity.value);
 
-/** The part of a promise that binds the member at these prices. Grades below its least price do not. */
+/** Lists the grades of a member's promise that bind it: those for which these prices reach its least price. */
 export const findBindingPromises = (
   { promises }: Sale,
   prices: PriceList,

@@ -12,8 +12,8 @@ import {
 import type { JointSaleEvent, SaleData } from './events';
 
 /**
- * Connects joint sales with accounts, as a table of reactions without state: the buyer owes what it accepted, members
- * are owed advances and their parts, and the sale learns which items were settled or opened again.
+ * Turns the events of a joint sale into commands on accounts. The buyer owes what it accepted (`postDebt`), and members
+ * are owed their advances and their parts of the proceeds (`postCredit`). A buyer has an account as a supplier.
  */
 export const saleSettlementProcess = defineProcessManager<JointSaleEvent | AccountEvent>(
   'sale-settlement',
@@ -63,8 +63,9 @@ const saleAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet(
 
 function creditAdvance(data: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>): Reaction[] {
   const { saleId, enterpriseId, creditId: itemId, amount, undoes } = data;
-  const lowered = undoes !== undefined && { undoes, keepsPayout: true as const };
-  return postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount, ...lowered });
+  // A lowered advance is taken off the earlier credit. If any of that was paid out, `keepsPayout` posts a debt instead.
+  const creditToLower = undoes !== undefined && { undoes, keepsPayout: true as const };
+  return postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount, ...creditToLower });
 }
 
 /** A new result or price can lower what the buyer owes. `corrects` then reduces the oldest open items first. */
@@ -73,7 +74,7 @@ function chargeForLot(data: SaleData<'SaleLotJudged' | 'SaleLotBilledAgain'>): R
   return postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true });
 }
 
-/** The rest of a party's advances or deposits becomes a debt or free credit. */
+/** After the final sharing, this command turns what is left of a party's advances into a debt or free credit. */
 const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({
   type: 'FreeAdvances',
   data: { party, action: saleAction(saleId), dueAt },

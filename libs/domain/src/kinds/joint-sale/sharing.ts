@@ -37,8 +37,9 @@ function sumByMember(parts: Iterable<Part>): Parts {
 }
 
 /**
- * Shares an amount in minor units exactly, by the first of these measures that is not zero for everybody. `line` names
- * the amount. It decides who gets the cents that are left over, so that this is not always the same member.
+ * Shares an amount in minor units exactly, in proportion to a measure such as each member's kilograms. It uses the
+ * first of the `measures` in which any member has more than zero. `line` is a name for the amount. The name decides who
+ * gets the cents that are left over, so that this is not always the same member.
  */
 function shareByMeasure(
   { saleId: action, currency }: Sale,
@@ -55,7 +56,7 @@ function shareByMeasure(
 }
 
 /**
- * Lists the member and the weight of each delivery in a lot. The terms say whether the first or the second one counts.
+ * Lists the member and the weight of each delivery in a lot. The terms say which of two weighings counts.
  */
 function listLotWeights({ deliveries, terms }: Sale, lot: Lot): Part[] {
   return lot.deliveries.map(({ deliveryId, quantity: secondWeight }) => {
@@ -73,9 +74,9 @@ function shareProceeds(sale: Sale): Parts {
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
     const paidLots = groupLots.filter((_lot, lotId) => !isOpen(sale, lotId));
-    const paid = sumBy([...paidLots.values()], ({ result }) => result?.amount.minor ?? 0);
+    const paidMinor = sumBy([...paidLots.values()], ({ result }) => result?.amount.minor ?? 0);
     const weights = [...groupLots.values()].flatMap((lot) => listLotWeights(sale, lot));
-    return shareByMeasure(sale, paid, group, sumByMember(weights));
+    return shareByMeasure(sale, paidMinor, group, sumByMember(weights));
   });
   return sumByMember(parts);
 }
@@ -84,11 +85,11 @@ function shareProceeds(sale: Sale): Parts {
 const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
   [...sale.promises.keys()].map((id): Part => [id, sumGradedQuantities(findBindingPromises(sale, prices, id))]);
 
-/** The costs that these members bear, or all costs, in minor units. */
+/** Sums the costs in minor units. With a `bearer`, it sums only those that ALL members, or the SHORT ones, bear. */
 export const totalCost = ({ costs }: Sale, bearer?: Cost['borneBy']): number =>
   sumBy([...costs.values()], ({ borneBy, amount }) => (!bearer || borneBy === bearer ? amount.minor : 0));
 
-/** What each member would bear of the costs so far if all handed over what they have to at these prices. */
+/** Estimates each member's part of the costs so far, by the quantity that its promise binds it to at these prices. */
 export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
   new Map(shareByMeasure(sale, totalCost(sale, 'ALL'), 'costs', new Map(promisedAt(sale, prices))));
 
@@ -98,12 +99,12 @@ export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
  */
 function shareCosts(sale: Sale, handedOver: Parts): Parts {
   const promised = promisedAt(sale, sale.contract ?? noPrices);
-  const missing = promised
+  const missingQuantities = promised
     .filter(([id]) => !isReleased(sale, id))
     .map(([id, quantity]): Part => [id, quantity.minus(handedOver.get(id) ?? 0)]);
   return sumByMember([
     ...shareByMeasure(sale, totalCost(sale, 'ALL'), 'costs', handedOver, sumByMember(promised)),
-    ...shareByMeasure(sale, totalCost(sale, 'SHORT'), 'shortage', sumByMember(missing), handedOver),
+    ...shareByMeasure(sale, totalCost(sale, 'SHORT'), 'shortage', sumByMember(missingQuantities), handedOver),
   ]);
 }
 
@@ -113,7 +114,7 @@ interface MemberPart {
   readonly quantity: Decimal;
   readonly proceeds: Money;
   readonly costs: Money;
-  /** Includes advances. Until all income is known, nobody has to return anything. */
+  /** Its total, advances included. Until all income is known, this is never less than it was credited already. */
   readonly due: Money;
   /** What traders would have paid it at the gate. */
   readonly alone: Money;
@@ -154,7 +155,7 @@ function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart>
   return memberParts;
 }
 
-/** Advances that members keep although less came in, in minor units. */
+/** Calculates by how much the members' totals and the costs exceed the income, because members keep their advances. */
 export function totalKeptAdvances(sale: Sale): number {
   const dueToMembers = sumBy([...calculateMemberParts(sale).values()], ({ due }) => due.minor);
   const income = sumBy([...sale.lots.values()], ({ result }) => result?.amount.minor ?? 0);
@@ -170,7 +171,7 @@ export const listShares = (sale: Sale) =>
     amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
   }));
 
-/** Gate prices that were recorded after the last sharing can change what a member would have earned alone. */
+/** Whether gate prices that were recorded after the last sharing change what any member would have earned alone. */
 export const isGainOutdated = (sale: Sale): boolean =>
   isComplete(sale) &&
   listShares(sale).some(({ enterpriseId, alone }) => {

@@ -56,7 +56,7 @@ export interface Lot {
   /** The buyer's result, and the contract that applied. */
   readonly result?: LotResult & { readonly accepted: Quantity; readonly amount: Money };
   readonly contract?: Contract;
-  /** The correction of that contract, until the lot is billed by it. */
+  /** A corrected contract that changes the lot's bill. It stays here until the lot is billed again. */
   readonly correctedContract?: Contract;
 }
 
@@ -82,7 +82,7 @@ interface Sharing {
   readonly isRejected?: true;
 }
 
-/** What remains if a log has the verification of a gain after a change that had already outdated its sharing. */
+/** The value of `shared` if a gain is verified after a change has removed its sharing from the state. */
 interface VerificationOnly {
   readonly shareId?: undefined;
   readonly by?: undefined;
@@ -114,8 +114,8 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly contract?: Contract;
   readonly contractedAt?: Instant;
   /**
-   * The traders' prices when the last contract was proposed, and when it was approved. Later ones leave these gains as
-   * they are.
+   * The traders' prices when the last contract was proposed, and when it was approved. The expected gains are measured
+   * against these prices, not against later ones.
    */
   readonly gatePricesThen: { readonly proposed?: GatePrices | undefined; readonly contracted?: GatePrices | undefined };
   /** Whether the time to deliver has ended. */
@@ -131,7 +131,7 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
    * association bears it.
    */
   readonly borne: number;
-  /** The latest time that the proceeds were shared; absent if something has changed since. */
+  /** The latest sharing of the proceeds. It is absent if something has changed since. */
   readonly shared?: Sharing | VerificationOnly;
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
   readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;

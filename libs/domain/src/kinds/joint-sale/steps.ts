@@ -4,7 +4,10 @@ import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
 import type { Sale } from './state';
 
-/** The mutations that are due, the most urgent first. One that does not apply is `false`. */
+/**
+ * Lists the names of the mutations that are due, the most urgent first. A step that does not apply is `false`.
+ * The step 'decide' is no mutation: it means that a proposal waits for a second person.
+ */
 export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
   if (sale.status === 'CANCELLED') return [];
   if (sale.proposed) return ['decide'];

@@ -1,4 +1,5 @@
-// The costs of a sale.
+// Records the costs of a sale, such as transport or sacks. There are two ways to change a recorded cost. `costId`
+// replaces it and keeps its creditor. `corrects` replaces it too, but may name another creditor.
 import {
   accept,
   described,
@@ -31,8 +32,8 @@ const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId
   { data },
 ) => {
   if (data.costId === undefined) return undefined;
-  const earlier = costs.get(data.costId);
-  return earlier && earlier.supplierId === data.supplierId ? undefined : noSuch('cost', 'costId');
+  const earlierCost = costs.get(data.costId);
+  return earlierCost && earlierCost.supplierId === data.supplierId ? undefined : noSuch('cost', 'costId');
 };
 
 /** `corrects` must name a recorded cost, and can't be given together with `costId`. */
@@ -46,10 +47,11 @@ type NewCost = Pick<Cost, 'amount' | 'supplierId'> & { readonly costId?: string;
 /** A consortium that owns the sale's book has a limit on spending. Only costs that are owed to a supplier count. */
 const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, known) => {
   const owedFor = (cost?: NewCost): number => (cost?.supplierId ? cost.amount.minor : 0);
-  const replaced = sale.costs.get(data.corrects ?? data.costId ?? '');
-  return saleSpendingRefusal(sale, owedFor(data) - owedFor(replaced), known);
+  const replacedCost = sale.costs.get(data.corrects ?? data.costId ?? '');
+  return saleSpendingRefusal(sale, owedFor(data) - owedFor(replacedCost), known);
 };
 
+/** Removes a cost by recording it again with an amount of zero. */
 function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount }: Cost): JointSaleEvent {
   const removal = {
     amount: money(0, amount.currency),
@@ -79,15 +81,15 @@ export const RecordSaleCost = saleCommand({
   rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount'), ownerMaySpend],
   decide: (command, { costs, currency }, known) => {
     const { id, data } = command;
-    const wrong = costs.get(data.corrects ?? '');
-    const isSameCreditor = wrong?.supplierId === data.supplierId;
+    const wrongCost = costs.get(data.corrects ?? '');
+    const isSameCreditor = wrongCost?.supplierId === data.supplierId;
     // A correction keeps the cost's id. If the creditor changes, the wrong cost is removed and a new one is recorded.
-    const keptId = isSameCreditor ? wrong?.costId : undefined;
+    const keptId = isSameCreditor ? wrongCost?.costId : undefined;
     const { costId = keptId ?? newSaleCostId(id), dueAt: _dueAt, corrects: _corrects, ...cost } = data;
     const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    const removal = wrong && !isSameCreditor ? [removedEvent(data.saleId, wrong)] : [];
+    const removal = wrongCost && !isSameCreditor ? [removedEvent(data.saleId, wrongCost)] : [];
     return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
       data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },

@@ -1,4 +1,5 @@
-// The last day for deliveries moves, and members answer.
+// A coordinator moves the last day for deliveries. The members that still have to deliver are then asked whether they
+// keep their promise. They are listed in the sale's `dateStandings` until they agree.
 import { accept, described, recordAs, type Instant } from '@jointly/kernel';
 import { coordinatorsOnly } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
@@ -38,6 +39,7 @@ export const AnswerSaleDate = memberSaleCommand({
     'A member agrees to a moved deadline for handing over, or withdraws what it still has to deliver. This has no effect on its reliability. It takes two people unless the member’s own delegate does it.',
   fields: dateAnswerFields,
   mandate: 'COMMIT',
+  // An answer from a signed paper waits until another person confirms it. A later answer replaces one that still waits.
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [isAsked],

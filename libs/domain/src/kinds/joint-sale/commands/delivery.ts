@@ -55,15 +55,15 @@ interface Weighed {
   readonly corrects?: string;
 }
 
-/** A former member still hands over what it promised, and its deliveries can still be corrected. */
+/** Requires a member of the association. An enterprise that has promised or delivered already may have left since. */
 const takesPart: SaleRule<Weighed, MemberLookups> = (sale, command, known) =>
   participants(sale).has(command.data.enterpriseId)
     ? enterpriseRefusal(known.enterprise.state)
     : requiresMembership(command, sale, known);
 
 /**
- * The grade must be in the contract, and the value of everything that was delivered a valid amount. A delivery of a
- * grade that only an earlier contract had can be removed.
+ * Checks the grade and the quantity. The grade must be in the contract. A removal may name any grade of the sale, since
+ * the delivery may date from an earlier contract. All deliveries together must not be worth too large an amount.
  */
 const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, corrects } }) => {
   const isRemoved = quantity.value === '0';
@@ -80,11 +80,11 @@ const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, cor
   );
 };
 
-/** The corrected delivery must exist. A correction can move it to another member, but a removal must name its own. */
+/** The wrong delivery must exist. A correction may name another member, but a removal must name the same member. */
 const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
   if (data.corrects === undefined) return undefined;
-  const wrong = deliveries.get(data.corrects);
-  const isFound = wrong && (wrong.enterpriseId === data.enterpriseId || data.quantity.value !== '0');
+  const wrongDelivery = deliveries.get(data.corrects);
+  const isFound = wrongDelivery && (wrongDelivery.enterpriseId === data.enterpriseId || data.quantity.value !== '0');
   return isFound ? undefined : noSuch('delivery', 'corrects');
 };
 
@@ -92,44 +92,52 @@ const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
  * Once the buyer has judged a lot, a correction must keep its grade, and at least the quantity that the buyer accepted.
  */
 const fitsTheResult: SaleRule<Weighed> = (sale, { data }) => {
-  const sent = data.corrects ? findLotWithDelivery(sale, data.corrects) : undefined;
-  if (!sent) return undefined;
-  const { lotId, lot } = sent;
+  const containingLot = data.corrects ? findLotWithDelivery(sale, data.corrects) : undefined;
+  if (!containingLot) return undefined;
+  const { lotId, lot } = containingLot;
   if (!lot.result) return undefined;
-  const corrected = lotsAfterCorrection(sale, { ...data, deliveryId: 'corrected' }).get(lotId);
-  if (!corrected || data.grade !== lot.grade) return refusal('LOT_JUDGED', { field: 'corrects' });
+  const correctedLot = lotsAfterCorrection(sale, { ...data, deliveryId: 'corrected' }).get(lotId);
+  if (!correctedLot || data.grade !== lot.grade) return refusal('LOT_JUDGED', { field: 'corrects' });
   const { accepted } = lot.result;
-  return sumGradedQuantities(corrected.deliveries).lt(accepted.value)
+  return sumGradedQuantities(correctedLot.deliveries).lt(accepted.value)
     ? refusal('BELOW_ACCEPTED', { accepted })
     : undefined;
 };
 
-/** The member of the corrected delivery. It is looked up only when the correction is recorded. */
+/** The member for which the wrong delivery was recorded. It is looked up for the recording, not the confirmation. */
 type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> };
 
 /** Whether a correction moves a delivery to this member, or raises its part of what the buyer pays for a lot. */
 function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: Weighed): boolean {
-  const wrong = sale.deliveries.get(corrects);
-  if (!wrong) return false;
+  const wrongDelivery = sale.deliveries.get(corrects);
+  if (!wrongDelivery) return false;
   const isJudged = findLotWithDelivery(sale, corrects)?.lot.result !== undefined;
-  return wrong.enterpriseId !== enterpriseId || (isJudged && new Decimal(quantity.value).gt(wrong.quantity.value));
+  return (
+    wrongDelivery.enterpriseId !== enterpriseId ||
+    (isJudged && new Decimal(quantity.value).gt(wrongDelivery.quantity.value))
+  );
 }
 
-/** The member that gains can't confirm what others lose, and the member that loses a delivery can't record that. */
+/**
+ * Checks who handles a correction that costs other members something. This rule runs twice. The person who records the
+ * correction must never have acted for the member of the wrong delivery. The person who confirms it (`confirmed` is
+ * then set) must be an officer who does not act for the member that gains.
+ */
 const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
   if (!takesFromOthers(sale, command.data)) return undefined;
   if (command.data.confirmed) {
-    const refused = requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known);
-    return refused ? refusal('OFFICER_NEEDED') : undefined;
+    const officerRefusal = requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known);
+    return officerRefusal ? refusal('OFFICER_NEEDED') : undefined;
   }
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };
 
+/** If a consortium owns the sale and bears the risk of advances, they count against its limit on spending. */
 const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known) => {
   if (!ownerRisksAdvances(sale)) return undefined;
-  const replaced = sale.deliveries.get(data.corrects ?? '')?.advance.minor ?? 0;
-  return saleSpendingRefusal(sale, advanceFor(sale, data).minor - replaced, known);
+  const replacedAdvance = sale.deliveries.get(data.corrects ?? '')?.advance.minor ?? 0;
+  return saleSpendingRefusal(sale, advanceFor(sale, data).minor - replacedAdvance, known);
 };
 
 type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
@@ -139,24 +147,28 @@ type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'credi
  * @param part makes the ids distinct if one command records several deliveries
  */
 export function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing, part = ''): JointSaleEvent {
-  const wrong = sale.deliveries.get(weighing.corrects ?? '');
-  const earlierAdvance = wrong?.advance ?? money(0, sale.currency);
+  const wrongDelivery = sale.deliveries.get(weighing.corrects ?? '');
+  const earlierAdvance = wrongDelivery?.advance ?? money(0, sale.currency);
   const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
-  const undone = amount.minor < 0 && ifSet({ undoes: wrong?.creditId });
-  const credited = { amount, creditId: newId('credit', id, part), ...undone };
+  const undoneCredit = amount.minor < 0 && ifSet({ undoes: wrongDelivery?.creditId });
+  const advanceCredit = { amount, creditId: newId('credit', id, part), ...undoneCredit };
   // A corrected weight keeps the plots, unless the correction names others.
-  const origin = wrong?.plots && { plots: [...wrong.plots] };
+  const origin = wrongDelivery?.plots && { plots: [...wrongDelivery.plots] };
   return {
     type: 'SaleDelivered',
-    data: { ...origin, ...weighing, deliveryId: newId('delivery', id, part), ...credited },
+    data: { ...origin, ...weighing, deliveryId: newId('delivery', id, part), ...advanceCredit },
   };
 }
 
 /** Takes a delivery and its advance away from the member for which it was recorded by mistake. */
-export function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
-  const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrong;
+export function removedEvent(corrects: string, wrongDelivery: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
+  const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrongDelivery;
   const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
-  const reversal = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance), ...ifSet({ undoes }) };
+  const reversal = {
+    quantity: { ...wrongDelivery.quantity, value: '0' },
+    amount: negateMoney(advance),
+    ...ifSet({ undoes }),
+  };
   return {
     type: 'SaleDelivered',
     data: { saleId, enterpriseId, grade, weighedAt, corrects, consent, ...ids, ...reversal },
@@ -179,8 +191,8 @@ export const RecordSaleDelivery = memberSaleCommand({
   binds: true,
   witnesses: ['INSPECTOR', 'COORDINATOR'],
   lookupsOf: ({ deliveries }, association, data) => {
-    const wrong = deliveries.get(data?.['corrects'] as string);
-    return wrong ? { wrongMember: enterpriseStream(association, wrong.enterpriseId) } : {};
+    const wrongDelivery = deliveries.get(data?.['corrects'] as string);
+    return wrongDelivery ? { wrongMember: enterpriseStream(association, wrongDelivery.enterpriseId) } : {};
   },
   rules: [
     isContracted,
@@ -195,12 +207,12 @@ export const RecordSaleDelivery = memberSaleCommand({
   ],
   decide: (command, sale) => {
     const { corrects = '', ...weighing } = command.data;
-    const wrong = sale.deliveries.get(corrects);
-    if (!wrong || wrong.enterpriseId === weighing.enterpriseId)
+    const wrongDelivery = sale.deliveries.get(corrects);
+    if (!wrongDelivery || wrongDelivery.enterpriseId === weighing.enterpriseId)
       return accept(deliveredEvent(sale, command, command.data));
     return accept(
       deliveredEvent(sale, command, { ...weighing, movedFrom: corrects }),
-      removedEvent(corrects, wrong, weighing),
+      removedEvent(corrects, wrongDelivery, weighing),
     );
   },
 });

@@ -16,6 +16,7 @@ export const ExcuseSalePromise = memberSaleCommand({
     isExcused: { ...described(isExcused, 'Whether it is excused. False withdraws an earlier excuse.'), default: true },
   },
   mandate: 'COMMIT',
+  // A person with one of the `witnesses` roles records the excuse, and it waits until another person confirms it.
   binds: true,
   witnesses: ['COORDINATOR', 'MEDIATOR'],
   rules: [notInOwnMatter, isContracted, isNotShared],

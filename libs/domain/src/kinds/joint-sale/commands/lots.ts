@@ -34,7 +34,7 @@ import { mayRecordResults, saleCommand } from './sale-command';
 /** The id of the lot that this command sends. */
 export const newLotId = defineIdKind('lot');
 
-const inLot = named(
+const lotDeliverySchema = named(
   'LotDelivery',
   'A delivery in a lot.',
   objectSchema({
@@ -66,11 +66,11 @@ function lotRefusal(sale: Sale, sending: Sending) {
 
 const canBeSent: SaleRule<Sending> = (sale, { data }) => {
   const { lotId, deliveries } = data;
-  // Without deliveries, a lot is dissolved. So it must exist.
+  // An empty list of deliveries dissolves a lot, so such a command must name an existing lot.
   const isNewLot = lotId === undefined && deliveries.length > 0;
-  const refused = isNewLot ? undefined : lotRefusal(sale, data);
-  if (refused) return refused;
-  const seen = new Set<string>();
+  const invalidLot = isNewLot ? undefined : lotRefusal(sale, data);
+  if (invalidLot) return invalidLot;
+  const seenDeliveryIds = new Set<string>();
   // The first delivery sets the grade of the lot.
   let grade: string | undefined;
   return findFirstRefusal(deliveries, ({ deliveryId, quantity }, index) => {
@@ -79,14 +79,15 @@ const canBeSent: SaleRule<Sending> = (sale, { data }) => {
     if (!delivery) return noSuch('delivery', field);
     grade ??= delivery.grade;
     if (delivery.grade !== grade) return refusal('WRONG_GRADES', { grades: grade, field });
-    if (seen.has(deliveryId) || isSent(sale, deliveryId, lotId)) return refusal('IN_A_LOT', { field });
-    seen.add(deliveryId);
+    if (seenDeliveryIds.has(deliveryId) || isSent(sale, deliveryId, lotId)) return refusal('IN_A_LOT', { field });
+    seenDeliveryIds.add(deliveryId);
     return quantityRefusal(sale, quantity, `${field}.quantity`) ?? largeQuantityRefusal(quantity, `${field}.quantity`);
   });
 };
 
 /**
- * If the second weighing counts, a gain for one member is a loss for the others in the lot. So none of them may do it.
+ * Refuses second weights from a person who acts for a selling member, if the terms share the proceeds by those weights.
+ * A higher weight for one member is then a loss for the others in the lot.
  */
 const isWeighedByOthers: SaleRule<Sending> = (sale, command, known) =>
   sale.terms.countedWeight === 'SECOND' && command.data.deliveries.some(({ quantity }) => quantity)
@@ -100,7 +101,7 @@ export const SendSaleLot = saleCommand({
   fields: {
     lotId: optional(idSchema, 'The lot to change. Absent for a new one.'),
     reference: described(nameSchema, 'The number of its waybill.'),
-    deliveries: described(listSchema(inLot, 500), 'All deliveries in the lot. Empty to dissolve it.'),
+    deliveries: described(listSchema(lotDeliverySchema, 500), 'All deliveries in the lot. Empty to dissolve it.'),
   },
   allowed: [requiresRole('INSPECTOR', 'COORDINATOR')],
   rules: [canBeSent, isWeighedByOthers],
@@ -119,18 +120,18 @@ const isSentByAnother: SaleRule<Judged> = ({ lots, delegates }, { actor, data })
   return lot ? secondPersonRefusal(actor, { by: lot.sentBy, delegates }) : noSuch('lot', 'lotId');
 };
 
-function calculateBill(sale: Sale, judged: Judged) {
-  const { grade, correctedContract, contract } = getOrThrow(sale.lots, judged.lotId);
-  return calculateLotBill(sale, grade, correctedContract ?? contract ?? requireContract(sale), judged);
+function calculateBill(sale: Sale, lotResult: Judged) {
+  const { grade, correctedContract, contract } = getOrThrow(sale.lots, lotResult.lotId);
+  return calculateLotBill(sale, grade, correctedContract ?? contract ?? requireContract(sale), lotResult);
 }
 
 const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const { lotId, accepted, deduction } = data;
   const lot = getOrThrow(sale.lots, lotId);
   const { worth, owed } = calculateBill(sale, data);
-  const refused =
+  const invalidFigure =
     quantityRefusal(sale, accepted, 'accepted', { zero: true }) ?? moneyRefusal(worth, deduction, 'deduction');
-  if (refused) return refused;
+  if (invalidFigure) return invalidFigure;
   if (accepted && quantityToDecimal(accepted).gt(sumGradedQuantities(lot.deliveries)))
     return refusal('MORE_THAN_DELIVERED');
   if ((deduction?.minor ?? 0) > worth.minor) return refusal('ABOVE_WORTH');
@@ -153,9 +154,10 @@ export const RecordSaleLotResult = saleCommand({
     const { owed, buyerId } = calculateBill(sale, data);
     const amount = roundMoney(owed, sale.currency);
     const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-    const takenBack = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
-    const difference = lot.result && takenBack.length === 0 ? subtractMoney(amount, lot.result.amount) : amount;
+    const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
+    // If this buyer was billed for the lot before, it is charged only the change.
+    const difference = lot.result && reversalEvents.length === 0 ? subtractMoney(amount, lot.result.amount) : amount;
     const charge = { buyerId, amount, chargeId: newId('charge', id), difference, dueAt };
-    return accept(...takenBack, { type: 'SaleLotJudged', data: { ...data, ...charge } });
+    return accept(...reversalEvents, { type: 'SaleLotJudged', data: { ...data, ...charge } });
   },
 });

@@ -19,7 +19,7 @@ import { saleCommand } from './sale-command';
 
 type Confirmed = Command<MovedBetween & { readonly saleId: string; readonly consent: Consent }>;
 
-/** Each moved delivery takes two events, which have to fit in one append with the parts of all members. */
+/** The most deliveries that can move. Each takes two events, which must fit in one append with a new sharing. */
 const mostDeliveries = 50;
 
 const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
@@ -29,14 +29,14 @@ const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
   return isTooLong ? refusal('TOO_MANY_DELIVERIES', { most: mostDeliveries }) : undefined;
 };
 
-/** The same events as if the promises and each delivery were corrected one by one. */
+/** Gives the promise to the right member, moves each delivery to that member, and empties the wrong promise. */
 function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
   const { saleId, enterpriseId, fromEnterpriseId, consent } = command.data;
   const ofRightMember = { saleId, enterpriseId, consent };
-  const deliveries = listMemberDeliveries(sale, fromEnterpriseId).flatMap(([movedFrom, wrong]) => {
-    const { grade, quantity, weighedAt, plots } = wrong;
+  const deliveries = listMemberDeliveries(sale, fromEnterpriseId).flatMap(([movedFrom, wrongDelivery]) => {
+    const { grade, quantity, weighedAt, plots } = wrongDelivery;
     const weighing = { ...ofRightMember, grade, quantity, weighedAt, movedFrom, ...ifSet({ plots: plots?.slice() }) };
-    return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrong, weighing)];
+    return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrongDelivery, weighing)];
   });
   return [
     { type: 'SalePromised', data: { ...ofRightMember, promised: [...sale.promises.get(fromEnterpriseId, [])] } },
@@ -52,7 +52,7 @@ function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
 function withMove(sale: Sale, { enterpriseId, fromEnterpriseId }: MovedBetween, events: readonly JointSaleEvent[]) {
   const promises = sale.promises.mapKeys((id) => (id === fromEnterpriseId ? enterpriseId : id));
   return events.reduce<Sale>(
-    (moved, event) => (event.type === 'SaleDelivered' ? withDelivery(moved, event.data) : moved),
+    (movedSale, event) => (event.type === 'SaleDelivered' ? withDelivery(movedSale, event.data) : movedSale),
     { ...sale, promises },
   );
 }
@@ -60,8 +60,8 @@ function withMove(sale: Sale, { enterpriseId, fromEnterpriseId }: MovedBetween, 
 function carryOut(command: Confirmed, sale: Sale, known: MemberLookups) {
   const events = movingEvents(command, sale);
   if (!isSharedAgain(sale, command.data)) return accept(...events);
-  const moved = withMove(sale, command.data, events);
-  const sharing = ShareSaleProceeds.decide(command, moved, known as MemberLookups & AccountLookups);
+  const movedSale = withMove(sale, command.data, events);
+  const sharing = ShareSaleProceeds.decide(command, movedSale, known as MemberLookups & AccountLookups);
   return accept(...events, ...sharing.events);
 }
 

@@ -27,8 +27,8 @@ import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
 
 const buyerIsActive: PolicyOn<SupplierLookups> = (...args) => {
-  const refusal = supplierIsActive(...args);
-  return refusal && { ...refusal, field: 'buyerId' };
+  const supplierRefusal = supplierIsActive(...args);
+  return supplierRefusal && { ...supplierRefusal, field: 'buyerId' };
 };
 
 const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
@@ -36,6 +36,7 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
   buyerIsActive,
 ];
 
+/** An offer's dates must be in the future, unless it withdraws an offer or corrects only the contract's prices. */
 const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, { data, now }) => {
   // An offer can be withdrawn after it has expired.
   if (data.prices.length === 0) return undefined;
@@ -44,7 +45,10 @@ const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, {
   return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
 };
 
-/** A contract that rests on a corrected offer is proposed again, which only a coordinator may do. */
+/**
+ * Checks the correction of an offer. `corrects` is the id of the buyer whose offer was wrong. If a contract rests on
+ * that offer, the correction proposes the contract again, which only a coordinator may do.
+ */
 const canCorrectOffer: SaleRule<PriceList & { readonly corrects?: string }, AssociationLookups> = (
   sale,
   command,
@@ -66,8 +70,8 @@ const contractTerms = ({ buyerId, prices, exchange, deliveryDueAt }: Omit<Offer,
 ];
 
 /**
- * The corrected offer takes the place of a contract that waits. An approved contract stands until another one is
- * approved.
+ * Proposes a contract from the corrected offer, if the proposed or approved contract rests on the wrong offer. A
+ * contract that waits for approval is rejected. An approved contract stands until the new one is approved.
  */
 function proposeAgain(
   sale: Sale,
@@ -77,14 +81,15 @@ function proposeAgain(
   const { saleId, proposed, contract } = sale;
   if (data.corrects === undefined || (proposed ?? contract)?.buyerId !== data.corrects) return [];
   const reason = 'The offer was corrected.';
-  // A new contract that waits corrects nothing, even if its own offer is corrected.
+  // The new proposal corrects the approved contract. If it replaces a waiting proposal, it corrects whatever that
+  // proposal corrected, which may be nothing.
   const corrects = proposed ? proposed.corrects : contract?.contractId;
-  const isAgreed = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
-  const isNeeded = !isAgreed && poolValue(sale, offer).minor > 0;
+  const isApprovedAlready = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
+  const needsNewContract = !isApprovedAlready && poolValue(sale, offer).minor > 0;
   const events: JointSaleEvent[] = [];
   if (proposed)
     events.push({ type: 'SaleContractRejected', data: { saleId, contractId: proposed.contractId, reason } });
-  if (isNeeded) events.push(contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason));
+  if (needsNewContract) events.push(contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason));
   return events;
 }
 
@@ -120,8 +125,9 @@ export const RecordSaleOffer = saleCommand({
 const verifierRoleRefusal = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
 
 /**
- * Gate prices must be noted by an officer who acts for no selling member, if there is one. If all of them sell, the
- * sale would never get a buyer. One of them notes the prices then, and the gain stays unverified.
+ * Gate prices must be noted by an officer who acts for no selling member, if there is one. If every officer acts for a
+ * selling member, any of them may note the prices, since the sale could otherwise never get a contract. The gain then
+ * stays unverified.
  */
 const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) => {
   const hasImpartialOfficer = listOfficers(known, command.now).some(
@@ -155,7 +161,7 @@ export const NoteGatePrices = saleCommand({
   decide: ({ data: { wrongNotedAt: corrects, ...data } }, { gatePrices, offers, proposed, contract }) => {
     const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (corrects ?? data.notedAt));
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
-    const mark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
-    return accept({ type: 'GatePricesNoted', data: { ...data, ...ifSet({ corrects }), ...mark } });
+    const correctionMark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
+    return accept({ type: 'GatePricesNoted', data: { ...data, ...ifSet({ corrects }), ...correctionMark } });
   },
 });

@@ -30,25 +30,27 @@ const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefine
 
 /** Whoever recorded or corrected costs above the association's limit for one person can't also share the proceeds. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = (sale, { actor }, { association }) => {
-  const sumOwn = (costs: Iterable<Cost>) => sumBy([...costs], ({ by, amount }) => (by === actor ? amount.minor : 0));
-  const ownCosts = Math.max(sumOwn(sale.costs.values()), sumOwn(sale.replacedCosts ?? []));
+  const sumCostsOfActor = (costs: Iterable<Cost>) =>
+    sumBy([...costs], ({ by, amount }) => (by === actor ? amount.minor : 0));
+  const ownCosts = Math.max(sumCostsOfActor(sale.costs.values()), sumCostsOfActor(sale.replacedCosts ?? []));
   return ownCosts > getRules(association).costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
 
 /**
- * The terms may let members keep advances above what they earned. This says who bears that amount, as far as no earlier
- * sharing has covered it: the buyer or the free reserve if they paid the advances, and otherwise the association.
+ * Decides who bears the advances that members keep above what they earned, which the terms may allow. `sale.borne` is
+ * the part that earlier sharings have covered. The rest falls on the buyer or the free reserve if they paid the
+ * advances. What they don't cover is the association's loss.
  */
 function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
   const { currency, terms } = sale;
-  const uncovered = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
-  const fromBuyer = terms.advancesFrom === 'BUYER' ? uncovered : 0;
+  const uncoveredMinor = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
+  const fromBuyer = terms.advancesFrom === 'BUYER' ? uncoveredMinor : 0;
   const fromReserve =
-    terms.advancesFrom === 'RESERVE' ? Math.min(uncovered, Math.max(0, freeReserve(account.state))) : 0;
+    terms.advancesFrom === 'RESERVE' ? Math.min(uncoveredMinor, Math.max(0, freeReserve(account.state))) : 0;
   return {
     fromBuyer: money(fromBuyer, currency),
     fromReserve: money(fromReserve, currency),
-    lost: money(uncovered - fromBuyer - fromReserve, currency),
+    lost: money(uncoveredMinor - fromBuyer - fromReserve, currency),
   };
 }
 
@@ -79,7 +81,10 @@ export const ShareSaleProceeds = saleCommand({
   },
 });
 
-/** After a change, `shared` is absent, but members keep their latest `share` until the proceeds are shared again. */
+/**
+ * Refuses to verify a gain if the sale has changed since the proceeds were shared. Such a change removes `sale.shared`.
+ * So the latest sharing is recognised by the `share` in the members' credits, which stays.
+ */
 const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
   const isLatest = sale.credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
   return isLatest && (!sale.shared || isGainOutdated(sale)) ? refusal('GAIN_OUTDATED') : undefined;
@@ -102,7 +107,7 @@ export const VerifySaleGain = saleCommand({
   decide: recordAs('SaleGainVerified'),
 });
 
-/** A gain that a later change has outdated still waits, until the proceeds are shared again. */
+/** The gain must be that of the latest final sharing, and be undecided. It can be rejected even if it is outdated. */
 const gainWaits: SaleRule<{ readonly shareId: string }> = ({ credits, shared }, { data }) => {
   const isLatest = credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
   return isLatest && !shared?.isVerified && !shared?.isRejected ? undefined : noSuch('gain', 'shareId');
@@ -115,6 +120,7 @@ export const RejectSaleGain = saleCommand({
   isStep: true,
   fields: { shareId: described(idSchema, 'The distribution.') },
   allowed: [requiresRole('VERIFIER')],
+  // The person who shared the proceeds has proposed the gain, and may withdraw it.
   findProposer: ({ shared }) => shared?.by,
   rules: [isNoDelegate, gainWaits],
   decide: recordAs('SaleGainRejected'),

@@ -79,8 +79,8 @@ const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
   gradesRefusal(sale.terms.grades, promised, { field: 'promised' }) ??
   findFirstRefusal(promised, ({ quantity, leastPrice }, index) => {
     const field = `promised.${index}.quantity`;
-    const refused = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
-    return refused ?? moneyRefusal(sale, leastPrice, `promised.${index}.leastPrice`);
+    const invalidQuantity = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
+    return invalidQuantity ?? moneyRefusal(sale, leastPrice, `promised.${index}.leastPrice`);
   });
 
 export const PromiseToSell = memberSaleCommand({
@@ -120,6 +120,7 @@ export const CorrectSalePromise = memberSaleCommand({
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
+  // The member can't correct a binding promise itself. A coordinator records the correction.
   witnesses: ['COORDINATOR'],
   rules: [notInOwnMatter, isContracted, noContractWaits, isNotShared, hasSomethingToCorrect, isValidPromise],
   decide: recordAs('SalePromised'),
@@ -137,6 +138,7 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
     const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
     return isOpen ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
   },
+  // A promise on a signed paper that still waits for confirmation is rejected too.
   rejects: ({ command }) => command === PromiseToSell.type,
 });
 
@@ -153,4 +155,5 @@ const cancelJointSale = saleCommand({
     accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(totalCost(sale), sale.currency) } }),
 });
 
+/** Once a contract is approved, a second person has to approve the cancellation. */
 export const CancelJointSale = undoneByTwo(cancelJointSale, (sale: Sale) => sale.contract);

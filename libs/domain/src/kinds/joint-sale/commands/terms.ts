@@ -16,8 +16,8 @@ import type { Sale } from '../state';
 import { mayApproveContracts, saleCommand } from './sale-command';
 
 /**
- * Once quantities or prices were given, the unit must stay. Its decimals can still rise, since that changes none of
- * them.
+ * Checks the target and its unit. The unit must stay once the sale has quantities or prices, which includes signed
+ * papers that wait for confirmation (`words`). The number of decimals can still rise, since that changes no figure.
  */
 const hasValidMeasure: SaleRule<CorrectedTerms> = (sale, { data: { target, unitDecimals } }) => {
   const { item, promises, words, offers, gatePrices } = sale;
@@ -48,27 +48,28 @@ const hasValidGrades: SaleRule<CorrectedTerms> = ({ terms, promises, contract },
  * that members rely on can change while a proposed contract waits.
  */
 const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
-  const corrected = withCorrectedTerms(sale, command.data);
-  if (!changesWhatMembersRelyOn(sale, corrected)) return undefined;
-  if (!isEqual(corrected.terms.grades, sale.terms.grades) && !sale.words.isEmpty()) return refusal('PAPERS_WAIT');
+  const correctedSale = withCorrectedTerms(sale, command.data);
+  if (!changesWhatMembersRelyOn(sale, correctedSale)) return undefined;
+  if (!isEqual(correctedSale.terms.grades, sale.terms.grades) && !sale.words.isEmpty()) return refusal('PAPERS_WAIT');
   return noContractWaits(sale, command, known);
 };
 
 /**
- * Once goods are handed over, people can tell who would gain by another way of sharing. Who pays the advances can still
- * change, as long as nobody has borne any and the book's owner gets no new risk.
+ * Refuses to change how losses are shared once goods are handed over, because people can then tell who would gain. Who
+ * pays the advances can still change, if nobody has borne a loss from them yet and the sale's owner gets no new risk.
  */
 const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
   const hasUnconfirmedDelivery = sale.words.some(({ command }) => command === 'RecordSaleDelivery');
   if (sale.deliveries.isEmpty() && !hasUnconfirmedDelivery) return undefined;
-  const corrected = withCorrectedTerms(sale, data);
-  const isSourceOpen = sale.borne === 0 && (ownerRisksAdvances(sale) || !ownerRisksAdvances(corrected));
+  const correctedSale = withCorrectedTerms(sale, data);
+  const canChangeAdvanceSource = sale.borne === 0 && (ownerRisksAdvances(sale) || !ownerRisksAdvances(correctedSale));
   const field = sharingTerms.find(
-    (term) => corrected.terms[term] !== sale.terms[term] && !(term === 'advancesFrom' && isSourceOpen),
+    (term) => correctedSale.terms[term] !== sale.terms[term] && !(term === 'advancesFrom' && canChangeAdvanceSource),
   );
   return field && refusal('TERM_RELIED_ON', { field });
 };
 
+/** If a consortium owns the sale, corrected advances must stay within its limit on spending. */
 const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { data }, known) =>
   data.correctsAdvances ? correctedAdvancesRefusal(sale, withCorrectedTerms(sale, data), known) : undefined;
 
@@ -78,8 +79,8 @@ const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { d
  */
 function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
   if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
-  const published = progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn);
-  return published.data.progress === progress.told ? [] : [published];
+  const progressEvent = progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn);
+  return progressEvent.data.progress === progress.told ? [] : [progressEvent];
 }
 
 const correctSaleTerms = saleCommand({
@@ -90,13 +91,13 @@ const correctSaleTerms = saleCommand({
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
   rules: [hasValidMeasure, hasValidGrades, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
   decide: ({ id, data }, sale) => {
-    const corrected = withCorrectedTerms(sale, data);
-    if (isEqual([corrected.terms, corrected.item], [sale.terms, sale.item])) return accept();
-    const advances = data.correctsAdvances ? correctAdvances(sale, corrected, id) : [];
+    const correctedSale = withCorrectedTerms(sale, data);
+    if (isEqual([correctedSale.terms, correctedSale.item], [sale.terms, sale.item])) return accept();
+    const advances = data.correctsAdvances ? correctAdvances(sale, correctedSale, id) : [];
     return accept<JointSaleEvent>(
       { type: 'SaleTermsCorrected', data },
       ...advances,
-      ...progressEvents(sale, corrected),
+      ...progressEvents(sale, correctedSale),
     );
   },
 });
