@@ -39,7 +39,8 @@ function progressEvent(round: Round): RoundEvent {
 function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const round = requireExisting(state);
   const { roundId } = round;
-  // The deadline of an order by phone is named after its id among the unconfirmed commands (`words`).
+  // An order by phone binds its member unless the member objects in time. Until then it waits among the unconfirmed
+  // commands (`words`), and its id there is the name of its deadline.
   if (round.words.has(name)) return [unopposedOrder(round, name)];
   if (name === progressDeadline) return [progressEvent(round)];
   if (name === 'order') return [{ type: 'OrderRoundFailed', data: { roundId } }];
@@ -79,5 +80,6 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
+  // The state can be stored as plain JSON. The 5 is the version of that form, which must rise when the state changes.
   snapshot: plainSnapshot(5),
 };

@@ -9,6 +9,7 @@ import { listChangedArticles, applyBasketCorrection, type BasketCorrection } fro
 import { getOrderedQuantity, getReceivedQuantity, sumTakenQuantities, getTakenQuantity } from './rules/quantities';
 import { isInOrder, type Round } from './state';
 
+/** Describes the order for the articles with these codes: what is ordered, who gets it, and what is left over. */
 function describeOrder(round: Round, articles: Articles, codes: readonly string[], member: EnterpriseId): Values {
   const { order, terms } = round;
   const takenByAll = sumTakenQuantities(round);
@@ -32,16 +33,19 @@ function describeOrder(round: Round, articles: Articles, codes: readonly string[
   return { orderLines, freight: order?.freight, orderTotal: order?.total, missedMinimum };
 }
 
-/** Empty if the basket has left the order since the correction was recorded. */
-export function listOrderChanges(round: Round, articles: Articles, entered: BasketCorrection): FieldChange[] {
-  if (!isInOrder(round.baskets.get(entered.enterpriseId)) || round.allotting) return [];
-  const correction = { ...entered, lines: wantedLines(entered.lines) };
+/**
+ * Tries out a basket's correction, and lists how the order would change. The list is empty if the basket has left the
+ * order since the correction was recorded, or while articles are still being allotted to the baskets.
+ */
+export function listOrderChanges(round: Round, articles: Articles, enteredCorrection: BasketCorrection): FieldChange[] {
+  if (!isInOrder(round.baskets.get(enteredCorrection.enterpriseId)) || round.allotting) return [];
+  const correction = { ...enteredCorrection, lines: wantedLines(enteredCorrection.lines) };
   const { corrected, events } = applyBasketCorrection(round, articles, correction);
-  const after = events.reduce(
+  const roundAfter = events.reduce(
     (state, event) => (event.type === 'ArticleAllotted' ? withAllotment(state, event.data) : state),
     corrected,
   );
   const codes = listChangedArticles(round, correction);
-  const describe = (state: Round) => describeOrder(state, articles, codes, entered.enterpriseId);
-  return listChanges(describe(round), describe(after), {});
+  const describe = (state: Round) => describeOrder(state, articles, codes, enteredCorrection.enterpriseId);
+  return listChanges(describe(round), describe(roundAfter), {});
 }

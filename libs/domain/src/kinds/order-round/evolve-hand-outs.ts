@@ -1,5 +1,6 @@
 // How hand-outs and returned empties change the state of a round. Each entry names the person who recorded it (`by`)
-// until it is billed, because that person must not bill it.
+// until it is billed, because that person must not bill it. Empties are returned packaging, such as crates.
+// `withFigureRecorder` also notes the person for each article whose figures the entry changes.
 import { Map } from 'immutable';
 import { ifSet, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { RoundData } from './events';
@@ -22,15 +23,16 @@ export function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
   return { ...round, baskets, numbered: number };
 }
 
+/** Stores what a member took. An `unsigned` quantity is the part that the member neither ordered nor signed for. */
 export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: PersonId): Round {
   const { enterpriseId, lines } = data;
-  const unsigned = byArticle(data.unsigned ?? []);
-  const stated = byArticle(lines).map(({ article, quantity }): HandedOut => ({
+  const unsignedByArticle = byArticle(data.unsigned ?? []);
+  const newEntries = byArticle(lines).map(({ article, quantity }): HandedOut => ({
     quantity,
     by,
-    ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
+    ...ifSet({ unsigned: unsignedByArticle.get(article)?.quantity }),
   }));
-  const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+  const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(newEntries) ?? newEntries);
   const changedLines = lines.filter(
     ({ article, quantity }) => quantity !== getTakenQuantity(round, enterpriseId, article),
   );
@@ -39,18 +41,18 @@ export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>
 
 export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
   const { enterpriseId, lines } = data;
-  const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
-  const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-  const unlistedCodes = [...stated.keys()].filter((code) => round.extras?.has(code));
+  const newEntries = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
+  const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(newEntries) ?? newEntries);
+  const unlistedCodes = [...newEntries.keys()].filter((code) => round.extras?.has(code));
   return { ...withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
 }
 
 /** The person who confirms entries becomes their recorder, so that the first recorder can bill them. */
 export function withConfirmation(round: Round, data: RoundData<'RoundHandOutConfirmed'>, by: PersonId): Round {
   const replaceRecorder = (entries: Entries, confirmedLines: readonly ArticleQuantity[]): Entries => {
-    const confirmed = byArticle(confirmedLines);
+    const confirmedByArticle = byArticle(confirmedLines);
     return entries.update(data.enterpriseId, (lines) =>
-      lines?.map((line, code) => (confirmed.has(code) ? { ...line, by } : line)),
+      lines?.map((line, code) => (confirmedByArticle.has(code) ? { ...line, by } : line)),
     );
   };
   return {

@@ -1,4 +1,7 @@
-// How each event changes the state of a round.
+// How each event changes the state of a round. Members' baskets become one order, whose articles are then allotted:
+// each member gets its share of an article. These shares are the "plan". They are allotted again after the receipt if
+// other quantities arrive. A "paper" is a supplier's invoice or credit note. A "waiver" is an amount that a member need
+// not pay ahead.
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
@@ -64,6 +67,7 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
   };
 }
 
+/** Notes the articles that remain to be allotted. Each gets an `ArticleAllotted` of its own, which `done` counts. */
 const pendingAllotment = (stage: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
   articles.length > 0 ? { of: stage, articles, done: 0 } : undefined;
 
@@ -78,7 +82,8 @@ export const withOrder = (round: Round, { lines, goods, freight, total }: OrderF
 });
 
 /**
- * Late goods also go to a member whose hand-out was recorded before they came. So its hand-out rises to its new share.
+ * Raises the recorded hand-outs of an article to the members' new shares. So goods that arrive late also go to a member
+ * whose hand-out was recorded before they came.
  */
 function raiseHandOuts({ handOuts }: Round, article: string, quantities: Map<EnterpriseId, string>): Round['handOuts'] {
   return handOuts.map((lines, member) =>
@@ -94,8 +99,9 @@ export function withAllotment(round: Round, data: RoundData<'ArticleAllotted'>):
   const { article, of: stage, shares, othersStay } = data;
   const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
   const earlierPlan = round.replanned.get(article) ?? round.allotted.get(article);
+  // With `othersStay`, the members that the event does not list keep their earlier shares.
   const plan = othersStay && earlierPlan ? earlierPlan.merge(quantities) : quantities;
-  // After a corrected basket, articles are shared anew in one append, so none of them waits.
+  // `allotting` is absent after the correction of a basket, because all its articles are allotted in one append.
   const { articles = [], done = 0 } = round.allotting ?? {};
   const allotting = done + 1 < articles.length ? { of: stage, articles, done: done + 1 } : undefined;
   if (stage === 'ORDER') return { ...round, allotted: round.allotted.set(article, plan), allotting };
@@ -103,7 +109,7 @@ export function withAllotment(round: Round, data: RoundData<'ArticleAllotted'>):
   return { ...round, replanned: round.replanned.set(article, plan), allotting, handOuts };
 }
 
-/** The goods of a basket that is taken out after the order become leftovers. */
+/** Removes a member's shares when its basket is taken out after the order. Its goods become leftovers. */
 const withoutPlan = (round: Round, member: EnterpriseId): Round => ({
   ...round,
   allotted: round.allotted.map((shares) => shares.delete(member)),
@@ -141,17 +147,17 @@ function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
     ...(unsigned > 0 && { unsigned }),
   };
   const billing = orThrow(round.billing, 'the billing of a member’s invoice');
-  const billed = {
+  const billedRound = {
     ...round,
     billing: { ...billing, done: billing.done + 1 },
     bills: round.bills.set(enterpriseId, bill),
   };
-  if (memberInvoice.taxes.length === 0) return billed;
+  if (memberInvoice.taxes.length === 0) return billedRound;
   const itemId = partId('item', memberInvoice.billingId, enterpriseId);
-  return { ...billed, taxedItems: (round.taxedItems ?? Map()).set(itemId, calculateGrossAmounts(memberInvoice)) };
+  return { ...billedRound, taxedItems: (round.taxedItems ?? Map()).set(itemId, calculateGrossAmounts(memberInvoice)) };
 }
 
-/** A second person has seen the receipt, by approving an invoice or by billing. */
+/** Clears the mark of a corrected receipt. A second person has seen it, by approving an invoice or by billing. */
 const withCheckedReceipt = (round: Round): Round =>
   round.receipt ? { ...round, receipt: omit(round.receipt, ['isRecounted']) } : round;
 
@@ -201,9 +207,9 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   }),
   BasketSet: (round, event) => {
     const { enterpriseId, lines, goods, limit, waiver, byPhone } = event.data;
-    const waived = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
+    const withNewWaiver = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
     const basket = { enterpriseId, lines, goods: goods.minor, limit: limit.minor, ...ifSet({ byPhone }) };
-    const next = withBasket(waived, basket, event.eventId);
+    const next = withBasket(withNewWaiver, basket, event.eventId);
     if (round.order) return withoutPlan(next, enterpriseId);
     // Only a changed amount counts towards publishing the progress. Otherwise a step could be published after just one
     // member has really changed its part.
@@ -213,9 +219,9 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundPricesChanged: (round, { data }) => withNewerPrices(round, data),
   BasketRepriced: (round, event) => {
     const { enterpriseId, lines, goods, limit, changes } = event.data;
-    const earlier = round.repricing?.baskets.get(enterpriseId);
-    const basket = { ...earlier, enterpriseId, lines, changes, goods: goods.minor, limit: limit.minor };
-    const progress = goods.minor === earlier?.goods ? round.progress : withChangedPart(round.progress, event);
+    const earlierBasket = round.repricing?.baskets.get(enterpriseId);
+    const basket = { ...earlierBasket, enterpriseId, lines, changes, goods: goods.minor, limit: limit.minor };
+    const progress = goods.minor === earlierBasket?.goods ? round.progress : withChangedPart(round.progress, event);
     return { ...withBasket(round, basket, event.eventId), progress };
   },
   BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
@@ -246,9 +252,19 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundHandOutConfirmed: (round, { data, metadata }) => withConfirmation(round, data, metadata.actor),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy, command } }) => {
     const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
+    // `grounds` are the reasons why a second person has to approve the invoice.
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
-    const seen = command === 'ApproveOwnFirmChange' && { isSeenByTwo: true as const };
-    const invoice = { owed, lines, freight: freight.minor, ...ifSet({ freeLines }), recordedBy, ...approval, ...seen };
+    // An entry that favours the officer's own firm is recorded by the command with which a second person approves it.
+    const seenByTwo = command === 'ApproveOwnFirmChange' && { isSeenByTwo: true as const };
+    const invoice = {
+      owed,
+      lines,
+      freight: freight.minor,
+      ...ifSet({ freeLines }),
+      recordedBy,
+      ...approval,
+      ...seenByTwo,
+    };
     return corrects === undefined ? withPaper(round, invoice) : withWaitingCorrection(round, invoice, corrects);
   },
   // Only the last of the invoices can wait for approval.

@@ -26,16 +26,19 @@ function committedFacts(
   { data: { enterpriseId: enterprise }, eventId }: { data: { enterpriseId: EnterpriseId }; eventId: string },
   after: Round,
 ): NewFact[] {
-  const earlier = requireExisting(before).baskets.get(enterprise);
+  const earlierBasket = requireExisting(before).baskets.get(enterprise);
   const basket = after.baskets.get(enterprise);
   const binding = isInOrder(basket);
-  if (!binding && !earlier?.statedIn) return [];
+  if (!binding && !earlierBasket?.statedIn) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
-  const ids = factIds('committed', eventId, earlier?.statedIn);
+  const ids = factIds('committed', eventId, earlierBasket?.statedIn);
   return [roundFact(after, { fact: 'committed', enterprise, quantity: basketQuantity(1), value, binding, ...ids })];
 }
 
-/** The member's whole saving in the round. A correction states it again, as zero if nothing is covered any more. */
+/**
+ * States the member's whole saving in the round. `covered` is the value of its goods that have a price to compare with,
+ * and `alone` is what they would have cost it alone. A corrected bill states the saving again, even if it is then zero.
+ */
 function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData<'RoundMemberBilled'>): NewFact[] {
   const { covered, alone, saving } = sums;
   if (covered === 0 && !round.bills.get(enterprise)?.sums.covered) return [];
@@ -47,7 +50,8 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
 }
 
 /**
- * A tie says which members took goods together. It is stated with the first invoices, so only then can it be corrected.
+ * Corrects the `tie`, the fact that says which members took goods together. Before the first invoices there is no tie
+ * to correct.
  */
 function correctedTie(round: Round): NewFact[] {
   const tookGoods = (basket: Basket) =>
@@ -66,10 +70,14 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
-    const ended = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
-    const noAnswer = roundFact(after, { fact: 'responded', enterprise: ended.data.enterpriseId, response: 'NONE' });
+    const endOfWrongBasket = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
+    const noAnswer = roundFact(after, {
+      fact: 'responded',
+      enterprise: endOfWrongBasket.data.enterpriseId,
+      response: 'NONE',
+    });
     return [
-      ...committedFacts(before, ended, after),
+      ...committedFacts(before, endOfWrongBasket, after),
       noAnswer,
       ...committedFacts(before, event, after),
       ...correctedTie(after),

@@ -1,6 +1,7 @@
 // Says which events open and close a proposal for a second person, and what that person is shown: the values `before`
 // it, and its `effects`. This covers versions of a supply agreement, baskets that officers enter, and suppliers'
-// invoices.
+// invoices. A "paper" of a round is a supplier's invoice or credit note. `changesOfPapers` is about something else:
+// commands that wait for confirmation, by their type. A field that is set to `undefined` there is not shown.
 import { indexBy, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { Values } from '../../framework/changes';
 import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
@@ -40,40 +41,40 @@ export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
   lapsed: { SupplyTermsLapsed: versionIdOf },
 };
 
-/** A basket that an officer entered stands beside the one that it would replace. */
+/** Shows the member's saved basket as the value before the change, beside the basket that an officer entered. */
 const savedBasket = {
   before: ({ enterpriseId }: { readonly enterpriseId?: unknown }, { baskets }: Round) => ({
     lines: baskets.get(enterpriseId as EnterpriseId)?.lines,
   }),
 };
 
-/** The invoice that the waiting paper credits, and the paper that its approval voids. */
+/** Names the invoice that a waiting credit note is for, and the wrong paper that a waiting correction replaces. */
 function describeRelatedPapers({ invoices }: Round, credits: string | undefined): Values {
-  const replaced = invoices.at(-1)?.replaces?.paper.owed;
+  const replacedPaper = invoices.at(-1)?.replaces?.paper.owed;
   return {
     credits: invoices.find(({ owed }) => owed.invoiceId === credits)?.owed.number,
-    replacedNumber: replaced?.number,
-    replacedTotal: replaced?.total,
+    replacedNumber: replacedPaper?.number,
+    replacedTotal: replacedPaper?.total,
   };
 }
 
 /**
- * Each line of a credit note stands beside its invoice, and each line of an invoice beside what was received and
- * agreed.
+ * Returns the figures that a paper's lines are compared with. For a credit note, they are those of the invoice that it
+ * `credits`. For an invoice, they are the received quantities and the prices of the order.
  */
 export function describeFormerPrices(
   { lines = [], credits = '' }: { readonly lines?: readonly { readonly article: string }[]; readonly credits?: string },
   round: Round,
 ): Values {
-  const credited = standingPapers(round).get(credits);
-  const invoiced = indexBy(credited?.lines ?? [], 'article');
+  const creditedInvoice = standingPapers(round).get(credits);
+  const invoiced = indexBy(creditedInvoice?.lines ?? [], 'article');
   return {
     lines: lines.map(({ article }) => ({
       article,
       quantity: invoiced.get(article)?.quantity ?? getReceivedQuantity(round, article),
       unitPrice: (invoiced.get(article) ?? round.order?.lines.get(article))?.unitPrice,
     })),
-    freight: credited ? money(credited.freight, round.currency) : round.order?.freight,
+    freight: creditedInvoice ? money(creditedInvoice.freight, round.currency) : round.order?.freight,
   };
 }
 
@@ -116,14 +117,14 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     PhoneOrderRecorded: savedBasket,
     RoundInvoiceRecorded: {
       leftOut: ['agreementId', 'beyondOrder', 'excess', 'corrects'],
-      // Both amounts are about all papers of the round.
+      // `invoiced` is the sum of all papers of the round, and `difference` is how far it is above the agreed sum.
       effects: ({ freight, excess, agreed, ...paper }, round) => {
         const { currency } = agreed;
         const difference = excess?.minor ?? calculateInvoiceNet({ ...paper, freight: freight.minor }) - agreed.minor;
         const sums = { invoiced: money(agreed.minor + difference, currency), difference: money(difference, currency) };
         return { ...sums, ...describeRelatedPapers(round, paper.credits) };
       },
-      // The waiting paper is the last one.
+      // The waiting paper is the last of the round's invoices. It is left out, so that it is not compared with itself.
       before: (paper, round) => describeFormerPrices(paper, { ...round, invoices: round.invoices.slice(0, -1) }),
     },
   },

@@ -9,13 +9,18 @@ import { isDepositOnly } from './extras/articles';
 import { listTakenQuantities } from './rules/quantities';
 import { listTakerBaskets, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
+/**
+ * Translates a round into the facts behind members' results: who took goods (`tookPart`), when the goods arrived
+ * (`happened`), and what each member's bill is compared with (`compared`). In a bill's `sums`, `covered` is the value
+ * of the goods that have a price to compare with, and `alone` is what those goods would have cost the member alone.
+ */
 export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
   ArticleAllotted: (_before, _event, round) => receiptFacts(round),
   RoundGoodsHandedOut: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
   RoundTakingAnswered: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
   RoundOrderSkipped: (_before, _event, round) => receiptFacts(round),
-  // A crate may have become goods with a price, or the other way round.
+  // A changed extra article may have turned from a mere deposit into goods, or back. That changes who took goods.
   RoundExtraSet: (before, { data }, round) =>
     before.status !== 'ABSENT' && before.extras?.has(data.code) ? receiptFacts(round) : [],
   BasketMoved: (_before, { data }, round) =>
@@ -34,22 +39,24 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
 };
 
 /**
- * A relief takes off what a bill exceeds the basket's limit by. The bill's `saving` counts it only up to the shared
- * lines (`OTHER`). This calculates the compared goods' share of the rest. What only takes back tax lowers no cost.
+ * Calculates how much a relief lowers the cost of the compared goods, beyond what the bill's `saving` includes. A
+ * relief is a negative line that cuts a bill down to the basket's limit. The saving includes it up to the amount of the
+ * shared charges (`OTHER`). The part that only offsets the supplier's tax lowers no cost. The compared goods get their
+ * share of the rest, by value.
  */
 function calculateFurtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
   const sumKind = (wantedKind: string) => sumMinor(lines.filter(({ kind }) => kind === wantedKind));
-  const beyondShared = -sumKind('RELIEF') - Math.max(0, sumKind('OTHER')) - sumKind('SUPPLIER_TAX');
-  return beyondShared > 0 && covered > 0 ? Math.round(beyondShared * (covered / goods)) : 0;
+  const furtherRelief = -sumKind('RELIEF') - Math.max(0, sumKind('OTHER')) - sumKind('SUPPLIER_TAX');
+  return furtherRelief > 0 && covered > 0 ? Math.round(furtherRelief * (covered / goods)) : 0;
 }
 
 const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });
 
-/** Who gets goods is known once all that arrived is allotted. */
+/** States when the goods arrived and who gets any. It states nothing until all that arrived is allotted. */
 function receiptFacts(round: Round): ResultFact[] {
   if (!round.receipt || round.allotting) return [];
-  const taking = listTakerBaskets(round).map((basket) => takingFact(round, basket));
-  return [{ fact: 'happened', action: actionOf(round), at: round.receipt.receivedAt }, ...taking];
+  const takingFacts = listTakerBaskets(round).map((basket) => takingFact(round, basket));
+  return [{ fact: 'happened', action: actionOf(round), at: round.receipt.receivedAt }, ...takingFacts];
 }
 
 function takingFact(round: Round, basket: Basket): ResultFact {

@@ -15,8 +15,9 @@ import type { RoundData, RoundEvent } from './events';
 import type { Owed } from './events/billing';
 
 /**
- * Connects rounds with their agreements and with accounts, as a table of reactions without state: orders count towards
- * the ceiling, the invoice is owed to the supplier, and members owe their bills.
+ * Turns the events of a round into commands on its supply agreement and on accounts. Orders count towards the
+ * agreement's ceiling, the invoice is owed to the supplier, and members owe their bills. A "waiver" is an amount that a
+ * member need not pay ahead, which its account has to know.
  */
 export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-settlement', {
   BasketSet: ({ data }) => (data.waiver ? noteWaiver(data.enterpriseId, actionOf(data)) : []),
@@ -45,6 +46,7 @@ const actionOf = ({ roundId }: OfRound): Action => ({ kind: 'orderRound', id: ro
 const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId?: string }): Reaction[] =>
   agreementId === undefined ? [] : [{ type: 'CountRoundOrder', data: { agreementId, roundId } }];
 
+/** A long job, such as billing all members, takes several appends. An event with `goesOn` asks for the next one. */
 const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
 
@@ -71,7 +73,8 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
     dueAt,
     ...(unsigned > 0 && { unsigned }),
   };
-  // Empties correct no bill, so what a dispute took off the bill does not use them up.
+  // A refund for empties is posted as an item of its own. As a correction of the bill, it would be offset against what
+  // a dispute has taken off that bill.
   if (data.isForEmpties ?? hasOnlyEmpties(memberInvoice)) return postDebt(member, debt);
   const isRevision = corrects !== undefined;
   const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;

@@ -20,7 +20,7 @@ export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' |
 
 export interface Basket {
   readonly enterpriseId: EnterpriseId;
-  /** From 1, in the order in which baskets first had lines or a hand-out. Zero until then. It decides ties. */
+  /** Baskets are numbered from 1 when they first get lines or a hand-out, and have 0 until then. It breaks ties. */
   readonly number: number;
   readonly lines: readonly BasketLine[];
   /** The value of its lines at list prices. */
@@ -28,10 +28,11 @@ export interface Basket {
   /** The most that it can cost without tax. */
   readonly limit: number;
   readonly leftOut?: true;
-  /** Set if an officer entered it without a paper. Only such a basket can be replaced in the same way. */
+  /** Set if an officer entered it without a paper. An order by phone can replace only such a basket. */
   readonly byPhone?: true;
   /**
-   * What newer prices did to its lines since the member last answered. Those that don't count are not among `lines`.
+   * What newer prices did to its lines since the member last answered. A line that does not count after such a change
+   * is only here, and not among `lines`.
    */
   readonly changes?: readonly LineChange[];
   /** The event that stated the member's commitment last. */
@@ -78,7 +79,8 @@ export interface SupplierInvoice {
   readonly isSeenByTwo?: true;
   readonly isForLateGoods?: true;
   /**
-   * While it waits: the paper that it corrects. That one is still owed, and gets its place back if this one is voided.
+   * Set while this paper waits for approval as a correction: the wrong paper, and its index among the round's invoices.
+   * The wrong paper is still owed, and returns to that index if the correction is voided.
    */
   readonly replaces?: { readonly paper: SupplierInvoice; readonly place: number };
 }
@@ -93,20 +95,20 @@ export interface MemberBill {
   readonly unsigned?: number;
 }
 
-/** What the free lines of an invoice are shared by. */
+/** The weights by which members share an invoice's free lines, which are its lines that are no articles. */
 type LineSharing = Omit<NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>[number], 'invoiceId'>;
 
 export type RoundExtra = Extra & { readonly recordedBy: PersonId };
 
 export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;
-  /** No member knows this id, so it can shift the steps of `progress`. */
+  /** The id of the opening event. No member knows it, so it is used to blur the published steps of `progress`. */
   readonly openedIn: EventId;
   /** The deadline with which it was opened. Absent if it has not been moved. */
   readonly firstClosesAt?: Instant;
   /** Commands from signed papers and orders by phone that another person still has to confirm. */
   readonly words: UnconfirmedCommands;
-  /** When the orders by phone among the `words` bind, by their ids. Only those of which the member was told. */
+  /** When each order by phone becomes binding, by its id among the `words`. It is set once the member was told. */
   readonly phoneOrdersBindAt?: Map<string, Instant>;
   readonly progress: Progress;
   readonly baskets: Map<EnterpriseId, Basket>;
@@ -114,12 +116,12 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly waivers?: Waivers;
   /** The highest number of a basket. */
   readonly numbered: number;
-  /** Present while baskets remain to be brought under a newer list. They stand here as they were. */
+  /** Present while a newer price list is being applied. It holds the baskets that still have the former prices. */
   readonly repricing?: { readonly formerListId: string; readonly baskets: OrderedMap<EnterpriseId, Basket> };
   readonly order?: Order;
   /** The members' shares of the order. */
   readonly allotted: Allotments;
-  /** Only the articles that were allotted again after the receipt. */
+  /** The members' shares of what arrived, only for the articles that were allotted again after the receipt. */
   readonly replanned: Allotments;
   /** Present while articles remain to be allotted. */
   readonly allotting?:
@@ -131,9 +133,9 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
   /** The articles that are not on the price list, or have another price, by their codes. */
   readonly extras?: OrderedMap<string, RoundExtra>;
-  /** What members are asked to confirm, beyond what they take. */
+  /** The further quantities that members are asked to confirm, by member and article. They are not taken yet. */
   readonly asked?: Map<EnterpriseId, Map<string, Required<Omit<HandedOut, 'unsigned'>>>>;
-  /** What members last said no to. */
+  /** The asked quantities that each member declined last. */
   readonly declined?: Map<EnterpriseId, readonly ArticleQuantity[]>;
   /** Who changed a price or a quantity of each article since the last billing. */
   readonly recorders?: Map<string, readonly PersonId[]>;
@@ -196,7 +198,7 @@ export function withLeftOut(round: Round, members: readonly EnterpriseId[]): Rou
   return { ...withoutWaivers, baskets };
 }
 
-/** Whether a paper is an invoice of the round's supplier for goods. One with only lines that are no articles is not. */
+/** Whether a paper is an invoice of the round's supplier for goods. An invoice with only free lines is not. */
 export const isForGoods = ({ supplierId }: Round, { owed, lines, freeLines }: SupplierInvoice): boolean =>
   owed.supplierId === supplierId && !owed.credits && (lines.length > 0 || !freeLines);
 
@@ -210,24 +212,25 @@ export function withPaper(round: Round, paper: SupplierInvoice): Round {
 
 /** Removes a paper. If members have shared its free lines, the weights are kept for a paper that takes its place. */
 export function withoutPaper(round: Round, invoiceId: string): Round {
-  const removed = round.invoices.find(({ owed }) => owed.invoiceId === invoiceId);
+  const removedPaper = round.invoices.find(({ owed }) => owed.invoiceId === invoiceId);
   const invoices = round.invoices.filter(({ owed }) => owed.invoiceId !== invoiceId);
-  if (!removed) return { ...round, invoices, isUnbilled: true };
+  if (!removedPaper) return { ...round, invoices, isUnbilled: true };
   // The weights of a credit note are those of its invoice.
-  const weightedId = removed.owed.credits ?? invoiceId;
+  const weightedId = removedPaper.owed.credits ?? invoiceId;
   const weights = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === weightedId);
-  const voidedSharing = weights && { paper: removed, ...omit(weights, ['invoiceId']) };
+  const voidedSharing = weights && { paper: removedPaper, ...omit(weights, ['invoiceId']) };
   return {
     ...round,
     invoices,
-    ...(removed.isForLateGoods && { hasLateGoods: true }),
+    ...(removedPaper.isForLateGoods && { hasLateGoods: true }),
     ...(voidedSharing && { voidedSharings: [...(round.voidedSharings ?? []), voidedSharing] }),
     isUnbilled: true,
   };
 }
 
 /**
- * The round with a correction that waits. All figures show it in place of the wrong paper, and none can be billed yet.
+ * Puts a correction that waits for approval in place of the wrong paper. The round's figures then include the
+ * correction, but can't be billed yet.
  */
 export function withWaitingCorrection(round: Round, correction: SupplierInvoice, corrects: string): Round {
   const place = round.invoices.findIndex(({ owed }) => owed.invoiceId === corrects);
@@ -237,14 +240,16 @@ export function withWaitingCorrection(round: Round, correction: SupplierInvoice,
 
 /** The round after a paper was voided. If that was a waiting correction, the paper that it corrected stands again. */
 export function withVoidedPaper(round: Round, invoiceId: string): Round {
-  const rest = withoutPaper(round, invoiceId);
+  const withoutVoided = withoutPaper(round, invoiceId);
   const replaces = round.invoices.find(({ owed }) => owed.invoiceId === invoiceId)?.replaces;
-  if (!replaces) return rest;
+  if (!replaces) return withoutVoided;
   const { paper, place } = replaces;
-  const sharings = rest.voidedSharings?.filter((sharing) => sharing.paper.owed.invoiceId !== paper.owed.invoiceId);
+  const sharings = withoutVoided.voidedSharings?.filter(
+    (sharing) => sharing.paper.owed.invoiceId !== paper.owed.invoiceId,
+  );
   return {
-    ...rest,
-    invoices: [...rest.invoices.slice(0, place), paper, ...rest.invoices.slice(place)],
+    ...withoutVoided,
+    invoices: [...withoutVoided.invoices.slice(0, place), paper, ...withoutVoided.invoices.slice(place)],
     ...(sharings && { voidedSharings: sharings }),
     ...(paper.isForLateGoods && { hasLateGoods: undefined }),
   };
