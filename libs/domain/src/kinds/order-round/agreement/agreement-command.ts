@@ -1,4 +1,5 @@
-// Defines commands on a supply agreement.
+// The helpers that define commands on a supply agreement. `command` defines one command, and `approval` defines a pair
+// that approves or rejects a proposal. Both add the field `agreementId`, and refuse a missing or ended agreement.
 import { noSuch } from '../../../framework/refusals';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { commandsOn } from '../../../joint-action/commands-on';
@@ -11,6 +12,6 @@ export const { command, approval } = commandsOn<Agreement, AgreementEvent, 'agre
   idDescription: 'The agreement, as `supplyAgreements` lists it.',
   stream: supplyAgreementStream,
   notFound: noSuch('supply agreement', 'agreementId'),
-  // New terms can be proposed for an agreement that has ended.
+  // New terms can be proposed for an agreement that has ended. Commands stay possible while such a proposal waits.
   isUnderway: ({ status, proposed }) => (status === 'ACTIVE' || proposed ? undefined : refusal('AGREEMENT_ENDED')),
 });

@@ -94,7 +94,10 @@ export const EndSupplierInterest = command({
   decide: recordAs('SupplierInterestEnded'),
 });
 
-/** Records nothing if the round's present amount is counted already, so it can be sent again. */
+/**
+ * Counts what a round costs towards the agreement's ceiling, which limits the orders of any 365 days. The command
+ * records nothing if the round's present amount is counted already, so it can be sent again.
+ */
 const CountRoundOrder = command({
   type: 'CountRoundOrder',
   description: 'The system counts the order of a round towards the ceiling of its agreement.',
@@ -106,9 +109,13 @@ const CountRoundOrder = command({
     if (state.status === 'ABSENT' || !state.order) return accept();
     const { orderedAt, goods, freight } = state.order;
     const invoicedBeyondOrder = sumBy(state.invoices, ({ owed }) => owed.beyondOrder?.minor ?? 0);
-    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor + Math.max(0, invoicedBeyondOrder);
-    if (minor === (orders.get(data.roundId)?.minor ?? 0)) return accept();
-    return accept({ type: 'RoundOrderCounted', data: { ...data, orderedAt, amount: money(minor, goods.currency) } });
+    const minorToCount =
+      state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor + Math.max(0, invoicedBeyondOrder);
+    if (minorToCount === (orders.get(data.roundId)?.minor ?? 0)) return accept();
+    return accept({
+      type: 'RoundOrderCounted',
+      data: { ...data, orderedAt, amount: money(minorToCount, goods.currency) },
+    });
   },
 });
 

@@ -1,5 +1,6 @@
 // The events and the terms of a supply agreement. A "price alone" is what a member would pay for an article without the
-// association. Savings are measured against it, so it needs evidence.
+// association. Savings are measured against it, so it needs evidence. `personal` and `evidenceAbout` mark fields that
+// are encrypted with the key of the party whose id is in the named field.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, named, optional, personal, type EventOf } from '@jointly/kernel';
 import {
@@ -67,11 +68,14 @@ export const agreementCodeSchema = Type.String({
 
 export const versionNumberSchema = integerBetween(1, 1_000_000);
 
-/** The version that came with evidence of its prices alone, its list, and the date of that evidence. */
+/**
+ * Names the evidence for prices alone: the version that came with it, that version's price list, and the date of the
+ * evidence.
+ */
 const proofSchema = objectSchema({ version: versionNumberSchema, priceListId: idSchema, quotedAt: instantSchema });
 export type PriceProof = Static<typeof proofSchema>;
 
-/** Limits an event to a size that every store accepts. */
+/** The most unproven articles that an event can list. This keeps the event at a size that every store accepts. */
 export const mostUnproven = 1000;
 
 export const unprovenField = {
@@ -81,22 +85,22 @@ export const unprovenField = {
   ),
 };
 
-const ofAgreement = { agreementId: idSchema, supplierId: supplierIdSchema };
-const ofVersion = { ...ofAgreement, version: versionNumberSchema };
+const agreementIds = { agreementId: idSchema, supplierId: supplierIdSchema };
+const versionIds = { ...agreementIds, version: versionNumberSchema };
 const reason = personal(reasonSchema, 'supplierId');
 
 export const SupplyTermsProposed = defineEvent(
   'SupplyTermsProposed',
   'A price list and terms were proposed as the next version of a supply agreement.',
   {
-    ...ofVersion,
+    ...versionIds,
     code: agreementCodeSchema,
     priceListId: idSchema,
     terms: supplyTermsSchema,
     evidence: evidenceAbout('supplierId'),
     reason: optional(reason),
     pricesAlone: optional(objectSchema({ quotedAt: instantSchema, evidence: evidenceAbout('supplierId') })),
-    /** What savings against the list's prices alone count as. */
+    /** STANDALONE if evidence proves the list's prices alone, and otherwise BENCHMARK. Savings are classed by it. */
     basis: baselineBasisSchema,
     earlierProof: optional(proofSchema, 'Set if the evidence of an earlier version proves its prices alone.'),
     ...unprovenField,
@@ -107,39 +111,43 @@ export const SupplyTermsProposed = defineEvent(
 export const SupplyTermsApproved = defineEvent(
   'SupplyTermsApproved',
   'Another person approved a version of a supply agreement. After the last approval, new rounds use it.',
-  { ...ofVersion, approvalsOutstanding: countSchema },
+  { ...versionIds, approvalsOutstanding: countSchema },
 );
 
 export const SupplyTermsRejected = defineEvent(
   'SupplyTermsRejected',
   'A proposed version of a supply agreement was rejected.',
-  { ...ofVersion, reason },
+  { ...versionIds, reason },
 );
 
 export const SupplyTermsLapsed = defineEvent(
   'SupplyTermsLapsed',
   'A proposed version of a supply agreement was replaced by a newer one, or the agreement ended before its approval.',
-  ofVersion,
+  versionIds,
 );
 
 export const SupplyAgreementEnded = defineEvent(
   'SupplyAgreementEnded',
   'A supply agreement was ended. Orders that are placed go on.',
-  { ...ofAgreement, reason },
+  { ...agreementIds, reason },
 );
 
-const conflict = { agreementId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') };
+const conflictOfInterestFields = {
+  agreementId: idSchema,
+  personId: personIdSchema,
+  reason: personal(reasonSchema, 'personId'),
+};
 
 export const SupplierInterestStated = defineEvent(
   'SupplierInterestStated',
   'An officer stated a personal interest in the supplier of an agreement.',
-  conflict,
+  conflictOfInterestFields,
 );
 
 export const SupplierInterestEnded = defineEvent(
   'SupplierInterestEnded',
   'Another officer found that an interest in the supplier of an agreement does not exist, or not any more.',
-  conflict,
+  conflictOfInterestFields,
 );
 
 export const RoundOrderCounted = defineEvent(

@@ -24,47 +24,60 @@ interface Proposal {
 }
 type Lookups = PriceListLookups & { readonly provenList?: StreamState<PriceListState> };
 
-/** Terms can't be extended on older evidence. Otherwise one paper would prove prices for ever. */
+/**
+ * A version that extends the terms can't rely on evidence older than this. Otherwise one quote would prove prices for
+ * ever.
+ */
 const oldestDaysToExtend = 366;
 
 const findProvenVersion = (state: AgreementState) =>
   state.status === 'ABSENT' ? undefined : [state.proposed, state.approved].find((version) => version?.proof);
 
-/** Looks up the list that the latest evidence was given for. */
+/** Names the price list that the latest evidence was given for, so that the command gets it as `provenList`. */
 export function withProvenList(state: AgreementState, association: AssociationId): Record<string, StreamId> {
   const proof = findProvenVersion(state)?.proof;
   return proof ? { provenList: priceListStream(association, proof.priceListId) } : {};
 }
 
-/** The evidence for a price alone also proves a lower one, since that claims a smaller saving. */
-const isProvenBy = ({ priceAlone, unit }: Article, proven: Article | undefined): boolean =>
-  proven?.priceAlone !== undefined &&
-  proven.unit === unit &&
-  new Decimal(priceAlone?.amount ?? 0).lte(proven.priceAlone.amount);
+/**
+ * Whether the article's price alone is at most the proven one. A lower price claims a smaller saving, so the evidence
+ * covers it too.
+ */
+const isProvenBy = ({ priceAlone, unit }: Article, provenArticle: Article | undefined): boolean =>
+  provenArticle?.priceAlone !== undefined &&
+  provenArticle.unit === unit &&
+  new Decimal(priceAlone?.amount ?? 0).lte(provenArticle.priceAlone.amount);
 
+/**
+ * Finds the evidence of an earlier version that also proves this one, and lists the articles that it does not cover.
+ * Returns undefined if that evidence is too old, covers no article, or leaves too many articles unproven.
+ */
 function findEarlierProof({ association, now, data }: Proposal, state: AgreementState, known: Lookups) {
-  const earlier = findProvenVersion(state);
+  const provenVersion = findProvenVersion(state);
   const { provenList } = known;
   // Another list was looked up if the agreement changed in the same moment.
-  if (!earlier?.proof || provenList?.stream !== priceListStream(association, earlier.proof.priceListId))
+  if (!provenVersion?.proof || provenList?.stream !== priceListStream(association, provenVersion.proof.priceListId))
     return undefined;
-  const isExtended = data.terms.expiresAt > earlier.terms.expiresAt;
-  if (isExtended && daysAfter(earlier.proof.quotedAt, oldestDaysToExtend) < now) return undefined;
+  const isExtended = data.terms.expiresAt > provenVersion.terms.expiresAt;
+  if (isExtended && daysAfter(provenVersion.proof.quotedAt, oldestDaysToExtend) < now) return undefined;
   const provenArticles = articlesOf({ priceList: provenList });
   const articlesWithPriceAlone = articlesOf(known).filter(({ priceAlone }) => priceAlone !== undefined);
-  const unproven = [
+  const unprovenCodes = [
     ...articlesWithPriceAlone.filterNot((article, code) => isProvenBy(article, provenArticles.get(code))).keys(),
   ];
-  if (unproven.length === articlesWithPriceAlone.size || unproven.length > mostUnproven) return undefined;
-  return { earlierProof: earlier.proof, ...(unproven.length > 0 && { unprovenArticles: unproven }) };
+  if (unprovenCodes.length === articlesWithPriceAlone.size || unprovenCodes.length > mostUnproven) return undefined;
+  return { earlierProof: provenVersion.proof, ...(unprovenCodes.length > 0 && { unprovenArticles: unprovenCodes }) };
 }
 
-/** The fields of a proposed version that say what its savings count as. */
+/**
+ * Decides whether savings under a proposed version count as STANDALONE or BENCHMARK. Returns the event's fields for
+ * that.
+ */
 export function basisFields(proposal: Proposal, state: AgreementState, known: Lookups) {
   const { pricesAlone } = proposal.data;
   const mostDaysOld = orThrow(oldestDays.STANDALONE, 'the age limit for evidence of prices alone');
-  const isRecent = pricesAlone && daysAfter(pricesAlone.quotedAt, mostDaysOld) >= proposal.now;
-  if (isRecent) return { basis: 'STANDALONE' as const };
+  const hasRecentEvidence = pricesAlone && daysAfter(pricesAlone.quotedAt, mostDaysOld) >= proposal.now;
+  if (hasRecentEvidence) return { basis: 'STANDALONE' as const };
   const proof = findEarlierProof(proposal, state, known);
   return proof ? { basis: 'STANDALONE' as const, ...proof } : { basis: 'BENCHMARK' as const };
 }

@@ -1,4 +1,6 @@
-// A coordinator proposes a price list and terms. The first proposal for a supplier makes its agreement.
+// A coordinator proposes a price list and terms as the next version of the supply agreement with a supplier. The first
+// proposal for a supplier creates the agreement. A "price alone" is what a member would pay without the association.
+// The "ceiling" is the most that the orders of any 365 days may cost.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -35,7 +37,7 @@ import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent, type Suppl
 import { basisFields, withProvenList } from './proof';
 import { agreementIdOf, type AgreementState } from './state';
 
-const proposal = objectSchema({
+const proposalSchema = objectSchema({
   supplierId: supplierIdSchema,
   code: described(agreementCodeSchema, 'The agreement’s code. With MILL, its rounds are MILL-1, MILL-2 and so on.'),
   priceListId: described(idSchema, 'The supplier’s price list. The agreement and its rounds are in the list’s book.'),
@@ -54,15 +56,15 @@ const proposal = objectSchema({
   ),
   reason: optional(reasonSchema, 'Why this supplier is chosen. Required if the ceiling is above `sealedBidsAbove`.'),
 });
-type Input = Static<typeof proposal>;
+type Input = Static<typeof proposalSchema>;
 type Lookups = AssociationLookups & SupplierLookups & PriceListLookups;
 type Rule = Policy<Input, AgreementState, Lookups>;
 
 /** For an existing agreement, the proposer must have no interest in the supplier, and must use the same code. */
 const fitsAgreement: Rule = (command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
-  const refused = hasNoConflict(state, command, known);
-  if (refused) return refused;
+  const conflictRefusal = hasNoConflict(state, command, known);
+  if (conflictRefusal) return conflictRefusal;
   return state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code });
 };
 
@@ -94,7 +96,10 @@ const highCeilingHasReason: Rule = ({ data: { terms, reason } }, _state, { assoc
   return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
 };
 
-/** Freight by weight needs all weights. Otherwise the articles that have one would pay all the freight. */
+/**
+ * Refuses terms that share freight by weight if an article has no weight. Otherwise the articles that have a weight
+ * would pay all the freight.
+ */
 export function weightRefusal(terms: SupplyTerms, articles: Articles): Refusal | undefined {
   const isSharedByWeight = terms.freightBy === 'WEIGHT' && terms.freight.minor > 0;
   if (!isSharedByWeight) return undefined;
@@ -105,7 +110,7 @@ export function weightRefusal(terms: SupplyTerms, articles: Articles): Refusal |
 
 const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => weightRefusal(terms, articlesOf(known));
 
-/** Ends the proposal that waits, if there is one. */
+/** Builds the event that ends the version which waits for approval, if there is one. */
 export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
   if (state.status === 'ABSENT' || !state.proposed) return [];
   const { agreementId, supplierId, proposed } = state;
@@ -123,7 +128,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     priceList: priceListStream(command.association, command.data.priceListId),
   }),
   lookupsOf: withProvenList,
-  input: proposal,
+  input: proposalSchema,
   policies: [
     requiresRole('COORDINATOR'),
     isNotClusterAgent,
@@ -142,7 +147,8 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
       agreementId: agreementIdOf(data.supplierId, bookOfCommand(data)),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
       ...basisFields(command, state, known),
-      // As for an award, one approval is enough in a consortium. Its members limit what each round may cost.
+      // `known.owner` is set if the agreement belongs to a consortium. One approval is enough there, since the
+      // consortium's members limit what each round may cost.
       approvalsNeeded: known.owner || data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
     };
     return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });

@@ -1,4 +1,6 @@
-// The state of a supply agreement: its approved and its proposed version, and what was ordered under it.
+// The state of a supply agreement, which holds the prices and terms under which rounds order from one supplier. Prices
+// and terms change by versions: one person proposes a version, and others approve it. The state also has what the
+// rounds have ordered.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { daysAfter, ifSet, orThrow, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
@@ -14,9 +16,11 @@ interface Version {
   readonly version: number;
   readonly priceListId: string;
   readonly terms: SupplyTerms;
+  /** STANDALONE if `proof` exists, and otherwise BENCHMARK. Savings are classed by it. */
   readonly basis: BaselineBasis;
   /** The evidence for what members would pay without the association. Absent if those prices are not proven. */
   readonly proof?: PriceProof;
+  /** The codes of the articles that `proof` does not cover. */
   readonly unprovenArticles?: string[];
   readonly proposedBy: PersonId;
   readonly approvedBy: readonly PersonId[];
@@ -37,17 +41,17 @@ export interface Agreement {
   readonly conflicts: readonly PersonId[];
   /** Goods and freight of each round's order, in minor units. */
   readonly orders: Map<string, { readonly orderedAt: Instant; readonly minor: number }>;
-  /** Present while its rounds open by themselves. */
+  /** The schedule by which rounds open automatically. Absent if a coordinator opens each round. */
   readonly rhythm?: Rhythm | undefined;
 }
 export type AgreementState = Agreement | Absent;
 export type AgreementLookups = { readonly agreement: StreamState<AgreementState> };
 
-/** A supplier has one agreement in each book. */
+/** Derives an agreement's id. A supplier has one agreement in each book: the association's, or a consortium's. */
 export const agreementIdOf = (supplierId: string, book?: string): string =>
   ownedId(partId('agreement', supplierId, ''), book);
 
-/** The id follows from the agreement and the number, so that no number is used twice. */
+/** Derives a round's id from its agreement and its number, so that no number is used twice. */
 export const roundIdOf = (agreementId: string, number: number): string =>
   ownedId(partId('round', agreementId, String(number)), bookOf(agreementId));
 
@@ -66,6 +70,7 @@ const withoutProposal = (agreement: Agreement): Agreement => ({ ...agreement, pr
 
 export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
   SupplyTermsProposed: {
+    // `creates` marks an event that may be the first of its stream. Later proposals find an existing agreement.
     creates: ({ data, metadata: { actor: proposedBy } }, state) => {
       const { agreementId, supplierId, code, version, priceListId, terms, basis, approvalsNeeded } = data;
       const newAgreement = {

@@ -1,5 +1,6 @@
 // A member fills its basket with what it wants to order in a round. The basket binds the member from the deadline on.
-// An officer can also enter a basket from a signed paper, which another person then confirms.
+// An officer can also enter a basket from a signed paper, which another person then confirms. Rules see that
+// confirmation as the same command with `data.confirmed` set.
 import {
   accept,
   Decimal,
@@ -57,8 +58,8 @@ export const shownVersionField = {
 };
 
 /**
- * The round must still have the prices that the member saw. A confirmed paper needs no check, since a round can't take
- * newer prices that would change a waiting paper.
+ * Refuses a basket if the round has taken newer prices than the member saw. A confirmed paper needs no check, since a
+ * round can't take newer prices that would change a waiting paper.
  */
 export const isAtShownPrices: RoundRule<OnBehalf & { readonly version?: number }> = (round, { data }) =>
   data.confirmed || (data.version ?? round.version) === round.version ? undefined : refusal('PRICES_CHANGED');
@@ -68,26 +69,28 @@ export type BasketRule = RoundRule<
   MemberLookups
 >;
 
-/** A paper that was recorded in time can be confirmed until the order is placed. */
+/** Baskets can be entered until the deadline. A paper from before it can be confirmed until the order is placed. */
 const basketsAreOpen: BasketRule = ({ status }, { data }) =>
   status === 'OPEN' || (status === 'CLOSED' && data.confirmed) ? undefined : refusal('BASKETS_CLOSED');
 
 const hasRoom: BasketRule = (round, { data }) => roomRefusal(round, [data]);
 
+/** Checks the quantities of one line. Both must be multiples of the article's `step`, and not too large. */
 function lineRefusal(
   { quantity, most = quantity }: BasketLine,
   article: Article,
   linePath: string,
 ): Refusal | undefined {
   const { code, name, unit, step, priceAlone } = article;
-  const wanted = millionths(quantity);
-  const accepted = millionths(most);
+  const wantedMillionths = millionths(quantity);
+  const acceptedMillionths = millionths(most);
   const stepSize = millionths(step);
-  if (wanted % stepSize !== 0n || accepted % stepSize !== 0n) {
-    const field = `${linePath}.${wanted % stepSize === 0n ? 'most' : 'quantity'}`;
+  if (wantedMillionths % stepSize !== 0n || acceptedMillionths % stepSize !== 0n) {
+    const field = `${linePath}.${wantedMillionths % stepSize === 0n ? 'most' : 'quantity'}`;
     return refusal('NOT_WHOLE_STEPS', { code, name, step: { value: step, unit }, field });
   }
-  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, name, field: `${linePath}.most` });
+  if (acceptedMillionths < wantedMillionths)
+    return refusal('MOST_BELOW_QUANTITY', { code, name, field: `${linePath}.most` });
   return (
     largeQuantityRefusal({ value: most, unit }, `${linePath}.quantity`) ??
     (priceAlone && partRefusal(minorAt(priceAlone, most), `${linePath}.quantity`))
@@ -104,6 +107,7 @@ const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(roun
 export const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
   lines.filter(({ quantity, most = quantity }) => most !== '0');
 
+/** A delegate's mandate may be limited to an amount. The most that the basket can cost must be within it. */
 const isCoveredByMandate: BasketRule = (round, command, known) => {
   const limit = () => new Decimal(basketLimit(round, articlesOf(known), wantedLines(command.data.lines)));
   return isWithinMandate('COMMIT', limit)(round, command, known);
@@ -118,10 +122,10 @@ export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, isA
  * After the order is placed, a basket can only be emptied, and not by its own member. Once the goods have arrived, a
  * hand-out must first record that the member took none of them.
  */
-const isOpenOrTakenOut: BasketRule = (round, command, known) => {
-  // The lines are read last, since `viewerActions` asks without them.
-  const isByOfficer = round.order && determineConsent(command, known, 'COMMIT').how !== 'DELEGATE';
-  if (!isByOfficer || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
+const isOpenOrEmptiedByOfficer: BasketRule = (round, command, known) => {
+  // The lines are read last, since `viewerActions` runs this rule without them to find out which forms to offer.
+  const isByOfficerAfterOrder = round.order && determineConsent(command, known, 'COMMIT').how !== 'DELEGATE';
+  if (!isByOfficerAfterOrder || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
   const basket = round.baskets.get(command.data.enterpriseId);
   if (!isInOrder(basket)) return refusal('NO_BASKET');
   const hasGoods =
@@ -160,19 +164,21 @@ export const SetBasket = memberRoundCommand({
   description:
     'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. After the order, a coordinator can only empty a basket that the member never ordered, and its goods become leftovers. It takes two people unless the member’s own delegate does it.',
   fields: { ...basketInput, ...shownVersionField },
+  // A delegate needs the mandate COMMIT. With `binds`, a basket from a signed paper waits for a second person. With
+  // `replacesUnconfirmed`, a new basket rejects the member's papers that still wait.
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: true,
-
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
-  rules: [isMember, isOpenOrTakenOut, isAtShownPrices, hasRoom, hasValidLines, isCoveredByMandate],
+  rules: [isMember, isOpenOrEmptiedByOfficer, isAtShownPrices, hasRoom, hasValidLines, isCoveredByMandate],
   decide: ({ now, data }, round, known) => accept(basketSetEvent(round, data, now, known)),
 });
 
 export const DropBasket = leavingCommand({
   type: 'DropBasket',
   description: 'The system empties the basket of a member that left the association before the deadline.',
+  // `ends` returns the events that end what the former member still has open.
   ends: (round, { enterpriseId, leftAt }) => {
     // A basket binds from the deadline on, so it stays if the member left later.
     const isUnbound = round.status === 'OPEN' || (round.status === 'CLOSED' && leftAt < round.closesAt);
@@ -180,5 +186,6 @@ export const DropBasket = leavingCommand({
     if (!isUnbound || !hasLines) return [];
     return [{ type: 'BasketDropped', data: { roundId: round.roundId, enterpriseId } }];
   },
+  // The member's papers that wait for confirmation are rejected too, unless the round was called off.
   rejects: (_paper, round) => !isCalledOff(round),
 });

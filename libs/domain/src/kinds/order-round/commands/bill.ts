@@ -1,4 +1,5 @@
-// A treasurer bills the members, and bills them again after a correction.
+// A treasurer bills the members of an order round for the goods that they took, and bills them again after a
+// correction. Most rules here make sure that two people have seen every quantity and price that is billed.
 import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, defineIdKind, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
@@ -16,7 +17,7 @@ import { exceedsAgreed } from '../rules/invoice-approval';
 import { noInvoiceWaits } from './invoice-rules';
 import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
-const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
+const hasUnbilledChanges: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
 
 const billingFields = {
   isBeforeInvoice: optional(
@@ -30,23 +31,27 @@ const billingFields = {
 };
 
 /**
- * Whoever records the supplier's invoice is a second witness of what arrived. To bill without an invoice, the biller
- * has to be that witness, and so must not have recorded the receipt.
+ * Requires the supplier's invoice, since whoever records it is a second witness of what arrived. To bill without an
+ * invoice, the biller has to be that witness, and so must not have recorded the receipt.
  */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
   if (!awaitsInvoice(round, getRoundArticles(round, known))) return undefined;
+  // `billing.awaited` is set if the last billing was made without the invoice too.
   const mayBillWithoutInvoice = data.isBeforeInvoice || round.hasLateGoods || round.billing?.awaited;
   if (!mayBillWithoutInvoice) return refusal('INVOICE_MISSING');
   return requireReceipt(round).recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
 
-/** The receipt may have been corrected after the last invoice was compared with it. */
+/**
+ * Refuses the billing if the invoices ask for more than the received goods are worth at agreed prices, unless a second
+ * person approved that. This is checked again here, since the receipt may have been corrected after the last invoice.
+ */
 const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
   if (!exceedsAgreed(round, getRoundArticles(round, known), invoiceTolerance)) return undefined;
   const lastInvoice = round.invoices.findLast(({ owed }) => !owed.credits);
   if (lastInvoice?.approval !== 'GIVEN') return refusal('INVOICE_ABOVE_RECEIPT');
-  // An approved invoice may ask for more than was agreed. But its approver did not see a later count.
+  // The invoice's approver did not see a later count of the goods. So the person who counted again must not bill.
   return round.receipt?.isRecounted && round.receipt.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
 
@@ -69,7 +74,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
   rules: [
     isReceived,
     isNotBusy,
-    hasChanged,
+    hasUnbilledChanges,
     noInvoiceWaits,
     hasInvoice,
     isInvoicedAsAgreed,

@@ -34,7 +34,10 @@ function listUnbilled(entriesByMember: Round['empties'], { isEmpties }: { readon
   return entries;
 }
 
-/** Lists the unbilled entries of treasurers. The list is empty if one treasurer has none, since that one can bill. */
+/**
+ * Lists the unbilled entries that treasurers recorded. The list is empty if some treasurer recorded no entry, since
+ * that treasurer can bill without any confirmation.
+ */
 export function entriesToConfirm({ handOuts, empties }: Round, treasurers: ReadonlySet<PersonId>) {
   const unbilled = [...listUnbilled(handOuts, { isEmpties: false }), ...listUnbilled(empties, { isEmpties: true })];
   const entries = unbilled.filter(({ by }) => treasurers.has(by));
@@ -42,11 +45,14 @@ export function entriesToConfirm({ handOuts, empties }: Round, treasurers: Reado
   return recorders.size === treasurers.size ? entries : [];
 }
 
-/** The quantities are named, so that nobody confirms what was changed after they looked. */
+/**
+ * Each entry must have been recorded by another person, and must still have the quantity that the input states. So
+ * nobody confirms what was changed after they looked.
+ */
 const areRecordedByOthers: RoundRule<{ readonly entries: readonly Entry[] }> = (round, { actor, data }) =>
   findFirstRefusal(data.entries, ({ enterpriseId, article, quantity, isEmpties }) => {
-    const recorded = (isEmpties ? round.empties : round.handOuts)?.get(enterpriseId)?.get(article);
-    const by = recorded?.quantity === quantity ? recorded.by : undefined;
+    const recordedEntry = (isEmpties ? round.empties : round.handOuts)?.get(enterpriseId)?.get(article);
+    const by = recordedEntry?.quantity === quantity ? recordedEntry.by : undefined;
     return secondPersonRefusal(actor, by ? { by } : refusal('HAND_OUT_CHANGED'));
   });
 

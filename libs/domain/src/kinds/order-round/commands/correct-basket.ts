@@ -1,4 +1,5 @@
-// Corrects a basket after the order was placed. The order and the members' parts follow.
+// Corrects a member's basket after the order was placed. The order is then calculated again, and the changed articles
+// are shared anew among all baskets.
 import { accept, described, groupBy, inputRefusal } from '@jointly/kernel';
 import type { MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
@@ -41,35 +42,41 @@ const isInPlacedOrder: CorrectionRule = ({ order, baskets }, { data }) => {
 };
 
 /**
- * All changed articles must be shared anew in one append, whose size is counted in lines of an invoice. Each article is
- * shared twice, as ordered and as received. Four shares are as large as one line, and so each basket adds half a line.
- * The article's second event adds four.
+ * Whether the events that share these articles anew fit in one append to the log. The size of an append is counted in
+ * lines of an invoice. Each article is shared twice, as ordered and as received. Four shares are as large as one line,
+ * so each basket adds half a line. The article's second event adds four lines.
  */
 function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
-  const claims = groupBy(
+  const linesByArticle = groupBy(
     listCountingBaskets(round).flatMap(({ lines }) => lines),
     ({ article }) => article,
   );
-  return firstThatFit(codes, (code) => (claims.get(code)?.length ?? 0) / 2 + 4).length === codes.length;
+  return firstThatFit(codes, (code) => (linesByArticle.get(code)?.length ?? 0) / 2 + 4).length === codes.length;
 }
 
-const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
-  const refused = basketRefusal(round, articlesOf(known), data.lines);
-  if (refused) return refused;
+/** The corrected basket must be valid, have lines, and differ from the present one. */
+const isValidAndDifferent: CorrectionRule = (round, { data }, known) => {
+  const invalidLinesRefusal = basketRefusal(round, articlesOf(known), data.lines);
+  if (invalidLinesRefusal) return invalidLinesRefusal;
   if (wantedLines(data.lines).length === 0) return refusal('BASKET_EMPTIED');
-  const changed = listChangedArticles(round, withoutEmptyLines(data));
-  if (changed.length === 0) return inputRefusal('lines', 'must differ from the present ones');
-  return fitsOneAppend(round, changed) ? undefined : refusal('BASKET_CORRECTION_TOO_LONG');
+  const changedCodes = listChangedArticles(round, withoutEmptyLines(data));
+  if (changedCodes.length === 0) return inputRefusal('lines', 'must differ from the present ones');
+  return fitsOneAppend(round, changedCodes) ? undefined : refusal('BASKET_CORRECTION_TOO_LONG');
 };
 
-/** Once goods were handed out or billed, only a hand-out changes what a member pays for. */
+/**
+ * Once goods were handed out or billed, the corrected basket must still accept the goods that are planned for the
+ * member. Only a hand-out can then lower what the member pays for.
+ */
 const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
   const { enterpriseId: member } = data;
-  const accepted = listAcceptedQuantities(withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member));
+  const acceptedQuantities = listAcceptedQuantities(
+    withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member),
+  );
   if (!isPlanFixed(round)) return undefined;
   return findFirstRefusal(listChangedArticles(round, withoutEmptyLines(data)), (code) => {
     const article = getOrThrow(articlesOf(known), code);
-    const isCovered = heaviestFor(article, accepted.get(code) ?? '0').gte(plannedFor(round, member, code));
+    const isCovered = heaviestFor(article, acceptedQuantities.get(code) ?? '0').gte(plannedFor(round, member, code));
     if (isCovered || round.handOuts.get(member)?.has(code)) return undefined;
     return refusal('BASKET_BELOW_GOODS', { code, name: article.name });
   });
@@ -77,12 +84,16 @@ const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
 
 const sumNetCost = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>): number => goods.minor + freight.minor;
 
-/** A dearer order stays within the limits of a new one. A cheaper one may fall below the supplier's minimum. */
+/**
+ * Checks the corrected order. If it costs more than before, it must meet the same limits as a new order. If it costs
+ * less, it may fall below the supplier's minimum.
+ */
 const leavesValidOrder: CorrectionRule = (round, { data, now }, known) => {
   const order = calculateCorrectedOrder(round, articlesOf(known), withoutEmptyLines(data));
   if (order.lines.length === 0) return refusal('NOTHING_STAYS_ORDERED');
   if (sumNetCost(order) <= sumNetCost(round.order ?? order)) return undefined;
   const agreement = requireExisting((known as typeof known & AgreementLookups).agreement.state);
+  // The corrected order replaces the present one, which must not count towards the agreement's ceiling as well.
   const agreementWithoutRound = { ...agreement, orders: agreement.orders.delete(round.roundId) };
   return (
     orderRefusal(round, order, agreementWithoutRound, now) ??
@@ -96,11 +107,13 @@ export const CorrectBasket = memberRoundCommand({
     'A coordinator or treasurer corrects a basket after the order was placed, with a signed paper as evidence. The order, its prices and its freight follow. Goods that have arrived stay ordered, and are shared anew unless some were handed out or billed. It takes two people.',
   fields: { lines: described(basketLinesSchema, 'All lines that the member really meant to order, 200 at most.') },
   mandate: 'COMMIT',
+  // Only a person with one of the roles in `witnesses` records this, never the member. With `binds`, the record waits
+  // for a second person. With `replacesUnconfirmed`, it rejects the member's papers that still wait.
   binds: true,
   witnesses: ['COORDINATOR', 'TREASURER'],
   replacesUnconfirmed: true,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
-  rules: [notInOwnMatter, isInPlacedOrder, isNotBusy, isAnotherBasket, coversPlannedGoods, leavesValidOrder],
+  rules: [notInOwnMatter, isInPlacedOrder, isNotBusy, isValidAndDifferent, coversPlannedGoods, leavesValidOrder],
   decide: ({ data }, round, known) =>
     accept<RoundEvent>(
       { type: 'BasketCorrected', data: { ...data, ...pricedBasket(round, articlesOf(known), data.lines) } },

@@ -1,4 +1,6 @@
-// Approves and voids the suppliers' invoices and credit notes ("papers") of a round.
+// Approves and voids the suppliers' invoices and credit notes ("papers") of an order round. A paper's `approval` is
+// AWAITED while it waits for a second person, and GIVEN afterwards. Its `owed` has its id, its supplier and its amount.
+// If the paper corrects a wrong one, `replaces` names that one.
 import { takeRightWhile } from 'es-toolkit';
 import { accept, described, optional, orThrow } from '@jointly/kernel';
 import { getRules, mayKeepBooks, mayVoidInvoice, undoneByTwo } from '../../../authority';
@@ -32,6 +34,7 @@ export const ApproveRoundInvoice = roundCommand({
   type: 'ApproveRoundInvoice',
   description:
     'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
+  // `isStep` means that the command has no mutation. People send it by deciding on the proposal.
   isStep: true,
   fields: { ...invoiceIdField, reason: optional(reasonSchema, 'Why it is correct although it differs.') },
   allowed: mayKeepBooks,
@@ -39,8 +42,10 @@ export const ApproveRoundInvoice = roundCommand({
   decide: ({ data }, round) => {
     // Only the last paper can wait for approval.
     const { owed, replaces } = requireLastPaper(round);
-    const approved: RoundEvent = { type: 'RoundInvoiceApproved', data: { ...owed, ...data } };
-    return replaces ? accept<RoundEvent>(paperVoidedEvent(replaces.paper, replacedReason), approved) : accept(approved);
+    const approvedEvent: RoundEvent = { type: 'RoundInvoiceApproved', data: { ...owed, ...data } };
+    return replaces
+      ? accept<RoundEvent>(paperVoidedEvent(replaces.paper, replacedReason), approvedEvent)
+      : accept(approvedEvent);
   },
 });
 
@@ -66,10 +71,13 @@ const isNotReliedOn: InvoiceRule = (round, { data: { invoiceId } }, known) => {
   return isReliedOn ? refusal('RELIED_ON') : undefined;
 };
 
-/** The wrong paper may have to stand again, so the others stay as they are until its correction is decided. */
+/**
+ * While a correction waits for approval, no other paper can be voided. The correction may be rejected, and the paper
+ * that it corrects must then count as before.
+ */
 const noOtherCorrectionWaits: InvoiceRule = ({ invoices }, { data }) => {
-  const last = invoices.at(-1);
-  return last?.replaces && last.owed.invoiceId !== data.invoiceId ? refusal('CORRECTION_WAITS') : undefined;
+  const lastPaper = invoices.at(-1);
+  return lastPaper?.replaces && lastPaper.owed.invoiceId !== data.invoiceId ? refusal('CORRECTION_WAITS') : undefined;
 };
 
 export const canBeVoided: InvoiceRule = (round, command, known) =>
@@ -90,6 +98,7 @@ const voidRoundInvoice = roundCommand({
   },
 });
 
+/** The command above, which waits for a second officer if a second person had approved the paper. */
 export const VoidRoundInvoice = undoneByTwo(
   voidRoundInvoice,
   (round: Round, { invoiceId }) => findInvoice(round, invoiceId)?.approval === 'GIVEN',

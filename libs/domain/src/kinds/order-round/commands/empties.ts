@@ -1,4 +1,5 @@
-// A member returns empties, and gets their deposit back with the next billing.
+// A member returns empties, such as bottles or crates, and gets their deposit back with the next billing. The empties
+// may come from this round or from earlier rounds of the same supply agreement.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, optional, refuse, type Command } from '@jointly/kernel';
@@ -31,7 +32,7 @@ import {
   type RoundRule,
 } from './round-command';
 
-/** The most articles of one member, so that its corrections still fit in one invoice. */
+/** The most articles that one member can return in a round. A correction of all of them still fits in one invoice. */
 const mostArticles = 100;
 
 const emptiesFields = {
@@ -45,7 +46,7 @@ const emptiesFields = {
 type Empties = FieldValues<typeof emptiesFields>;
 type EmptiesRule = RoundRule<Empties, MemberLookups>;
 
-/** A former member can return what it took. */
+/** An enterprise with a numbered basket can return empties even after it has left. Any other must be a member. */
 const mayTakePart: EmptiesRule = (round, command, known) =>
   round.baskets.get(command.data.enterpriseId)?.number
     ? undefined
@@ -57,7 +58,7 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
     return refusal('HAND_OUT_TOO_LONG', { most: mostArticles, each: mostArticles, field: 'lines' });
   return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, article, field) => {
     const { code, name, deposit } = article;
-    // The empties of a listed article are returned under its own code, at whatever price it was taken.
+    // An extra with `basedOn` is a listed article at another price. Its empties are returned under the listed code.
     if (!deposit || round.extras?.get(code)?.basedOn) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
     if (!isFromEarlierRounds && new Decimal(quantity).gt(takenAtAnyPrice(round, enterpriseId, code)))
       return refusal('MORE_EMPTIES_THAN_TAKEN', { name });
@@ -69,15 +70,15 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
 
 /** A member can return only the empties that it holds. An earlier entry can always be lowered. */
 const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
-  const nearby = listNearbyRounds(round, known);
+  const nearbyRounds = listNearbyRounds(round, known);
   return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
     const most = Decimal.max(
-      calculateHeldEmpties(round, nearby, enterpriseId, code),
+      calculateHeldEmpties(round, nearbyRounds, enterpriseId, code),
       getReturnedEmpties(round, enterpriseId, code),
     );
-    const held = { value: most.toFixed(), unit };
+    const heldQuantity = { value: most.toFixed(), unit };
     return most.lt(quantity)
-      ? refusal('MORE_EMPTIES_THAN_HELD', { name, held, field: `${field}.quantity` })
+      ? refusal('MORE_EMPTIES_THAN_HELD', { name, held: heldQuantity, field: `${field}.quantity` })
       : undefined;
   });
 };
@@ -103,8 +104,8 @@ export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typ
     const addedArticles = findFormerArticles(presentRound, command, known).map((extra) => ({ roundId, ...extra }));
     // The lines are checked here and not in `rules`, because they need these added articles.
     const round = addedArticles.reduce((state, extra) => withExtra(state, extra, command.actor), presentRound);
-    const refused = hasValidLines(round, command, known) ?? areHeld(round, command, known);
-    if (refused) return refuse(refused);
+    const emptiesRefusal = hasValidLines(round, command, known) ?? areHeld(round, command, known);
+    if (emptiesRefusal) return refuse(emptiesRefusal);
     const additions = addedArticles.map((data): RoundEvent => ({ type: 'RoundExtraSet', data }));
     return accept<RoundEvent>(...additions, { type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } });
   },

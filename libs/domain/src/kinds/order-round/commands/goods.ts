@@ -1,4 +1,6 @@
-// Records the receipt of a round's goods. It lists only the quantities that differ from the order.
+// Records what arrived of a round's order. The receipt lists only the quantities that differ from the order. The "plan"
+// says how much of each article each member gets. If less or more arrives, the plan of that article is calculated
+// again.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
@@ -26,8 +28,8 @@ const isOrdered: RoundRule = (round) => {
 };
 
 /**
- * The sender must not have recorded an invoice that no second person has seen. Otherwise one person could record an
- * invoice, and then the goods that justify it.
+ * The person who sends the command must not have recorded an invoice that no second person has seen. Otherwise one
+ * person could record an invoice, and then the goods that justify it.
  */
 export const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
   invoices.some(({ recordedBy, approval, isSeenByTwo }) => recordedBy === actor && !approval && !isSeenByTwo)
@@ -46,18 +48,20 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
  * Lists the articles that have to be shared among the baskets again, because their quantity has changed. Once goods
  * were handed out or billed, the plan is fixed. Only articles that were short and came late are shared again then.
  */
-function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
+function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Articles): string[] {
+  // An article came late if less of it had arrived than was ordered, and the new count is higher.
   const cameLate = (code: string): boolean =>
-    Decimal.min(getOrderedQuantity(before, code), getReceivedQuantity(after, code)).gt(
-      getReceivedQuantity(before, code),
+    Decimal.min(getOrderedQuantity(roundBefore, code), getReceivedQuantity(roundAfter, code)).gt(
+      getReceivedQuantity(roundBefore, code),
     );
   // A surplus of counted goods is not shared, but a higher weight is.
   const quantityToShare = (round: Round, code: string): Decimal => {
     const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : getOrderedQuantity(round, code);
     return Decimal.min(limit, getReceivedQuantity(round, code));
   };
-  const hasChanged = (code: string): boolean => !quantityToShare(before, code).eq(quantityToShare(after, code));
-  return [...requireOrder(before).lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
+  const hasChanged = (code: string): boolean =>
+    !quantityToShare(roundBefore, code).eq(quantityToShare(roundAfter, code));
+  return [...requireOrder(roundBefore).lines.keys()].filter(isPlanFixed(roundBefore) ? cameLate : hasChanged).sort();
 }
 
 export const RecordRoundReceipt = roundCommand({
@@ -83,12 +87,12 @@ export const RecordRoundReceipt = roundCommand({
   decide: ({ data, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
-    const received = { ...round, receipt: { receivedAt, recordedBy, differences } };
-    const replanned = articlesToReplan(round, received, articlesOf(known));
+    const roundWithReceipt = { ...round, receipt: { receivedAt, recordedBy, differences } };
+    const replanned = articlesToReplan(round, roundWithReceipt, articlesOf(known));
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
       { type: 'RoundReceiptRecorded', data: { ...data, supplierId: round.supplierId, lines, replanned } },
-      ...allotmentEvents({ ...received, allotting }, articlesOf(known)),
+      ...allotmentEvents({ ...roundWithReceipt, allotting }, articlesOf(known)),
     );
   },
 });

@@ -1,5 +1,6 @@
 // Records what members took where it differs from the plan: weighed goods, leftovers and replacements. A member that
-// takes more than its basket accepts signs a slip, or is asked to confirm the goods.
+// takes more than its basket accepts signs a slip, or is asked to confirm the goods. The "plan" is each member's
+// calculated share of the goods that arrived.
 import { Type, type Static } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, named, optional, orThrow, type Refusal, type StreamState } from '@jointly/kernel';
@@ -35,7 +36,7 @@ import {
 } from './round-command';
 
 /**
- * The most lines in one command (`most`), and the most articles of one member (`each`). The second is low enough that a
+ * `most` limits the lines in one command, and `each` limits the articles of one member. `each` is so low that a
  * correction, which takes back and restates every line, still fits in one invoice.
  */
 const handOutLimits = { most: 3000, each: 240 };
@@ -69,7 +70,10 @@ type HandOut = Static<typeof handOutSchema>;
 export type Enterprises = Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
 type HandOutRule = RoundRule<HandOut, Enterprises>;
 
-/** The members with the whole quantities that they take of the stated articles. */
+/**
+ * Lists each member's total quantities of the stated articles. With `isAdded`, these include what the member took
+ * before.
+ */
 const listWholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[] =>
   members.map(({ enterpriseId, lines }) => ({
     enterpriseId,
@@ -79,7 +83,10 @@ const listWholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[]
     })),
   }));
 
-/** A former member still gets what it ordered, and what it took can be corrected. */
+/**
+ * Each enterprise must be a member, unless it has a basket in the order or an earlier hand-out. So a former member
+ * still gets what it ordered, and what it took can be corrected.
+ */
 const areMembers: HandOutRule = (round, { data: { members } }, known) =>
   membersRefusal(members, 'members', (id, field) => {
     if (isInOrder(round.baskets.get(id)) || round.handOuts.has(id)) return undefined;
@@ -100,6 +107,7 @@ const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   return isTooLong ? refusal('HAND_OUT_TOO_LONG', handOutLimits) : undefined;
 };
 
+/** Refuses a quantity that has too many decimals, is too large, or is worth too much. */
 export function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field: string): Refusal | undefined {
   const { unit, priceAlone = listPriceOf(article) } = article;
   return (
@@ -114,18 +122,26 @@ const hasValidLines: HandOutRule = (round, { data }, known) =>
     linesRefusal(getRoundArticles(round, known), lines, `members.${index}.lines`, quantityRefusal),
   );
 
-/** Other hand-outs are checked at the billing, since goods can pass from one member to another in two entries. */
+/**
+ * Refuses added leftovers if members would then take more than arrived. Other hand-outs are checked only at the
+ * billing, since goods can pass from one member to another in two separate entries.
+ */
 const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, known) => {
   if (!isAdded) return undefined;
-  const taken = sumTakenQuantities(round);
-  const added = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
-  for (const { article, quantity } of added) taken.set(article, Decimal.sum(quantity, taken.get(article) ?? 0));
-  return findFirstRefusal(added, ({ article }) =>
-    overdrawnRefusal(round, getOrThrow(getRoundArticles(round, known), article), getOrThrow(taken, article)),
+  const takenByCode = sumTakenQuantities(round);
+  // `sharesCharges` is true for goods of this round's delivery. The receipt does not count goods from the shelf.
+  const addedLines = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
+  for (const { article, quantity } of addedLines)
+    takenByCode.set(article, Decimal.sum(quantity, takenByCode.get(article) ?? 0));
+  return findFirstRefusal(addedLines, ({ article }) =>
+    overdrawnRefusal(round, getOrThrow(getRoundArticles(round, known), article), getOrThrow(takenByCode, article)),
   );
 };
 
-/** Among several members, the refusal points to the line, so that the officer sees who has to sign. */
+/**
+ * Refuses a hand-out that needs a signed slip and has none. With several members, the refusal points to the line, so
+ * that the officer sees who has to sign.
+ */
 const hasSlips: HandOutRule = (round, { data }, known) => {
   if (data.evidence || data.asksMember) return undefined;
   return findFirstRefusal(listWholeTakings(round, data), ({ enterpriseId, lines }, index) => {
@@ -138,7 +154,7 @@ const hasSlips: HandOutRule = (round, { data }, known) => {
   });
 };
 
-/** Checks a hand-out that is recorded together with its unlisted article. */
+/** Checks a hand-out that `RecordRoundExtra` records together with an article that is not on the price list. */
 export const handOutRefusal: HandOutRule = (round, command, known) =>
   findFirstRefusal([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(round, command, known));
 
@@ -149,6 +165,7 @@ export function handOutEvents(round: Round, data: HandOut, known: RoundLookups):
     // Among several members, the evidence counts only for those that need a slip.
     const isSigned = !!evidence && (members.length === 1 || !!findLineToSign(round, articles, enterpriseId, lines));
     const events = takingEvents(round, articles, { enterpriseId, lines, isSigned, evidence, isAdded });
+    // `reliesOn` names the lookups that an event depends on. It leaves out the enterprises of the other members.
     return events.map((event) => ({ ...event, reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`] }));
   });
 }

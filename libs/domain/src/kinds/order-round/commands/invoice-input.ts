@@ -30,7 +30,7 @@ import { withoutPaper, type Round } from '../state';
 import { findInvoice } from './deciding-invoices';
 import type { RoundLookups } from './round-command';
 
-const restatedSchema = named(
+const restatedLineSchema = named(
   'RestatedLine',
   'A line of a supplier’s invoice as it stands. What is left out is as expected, or as it was before a credit note.',
   objectSchema({
@@ -53,7 +53,7 @@ export const invoiceFields = {
     'A paper that was entered wrongly. It is voided once this one counts. Its dates stay unless new ones are given.',
   ),
   lines: described(
-    Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
+    Type.Array(restatedLineSchema, { maxItems: articleLimits.inList, default: [] }),
     'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
   ),
   freight: optional(amountSchema, 'The whole freight without tax, if it differs from the order or the invoice.'),
@@ -82,9 +82,9 @@ export const findSender = (round: Round, data: Pick<InvoiceInput, 'credits' | 's
 export function readPaper(round: Round, articles: Articles, data: InvoiceInput) {
   const credited = findCredited(round, data);
   const isFromRoundSupplier = findSender(round, data) === round.supplierId;
-  const expected = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
+  const expectedInvoice = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const before = credited ?? nothingInvoiced;
-  const after = applyStatedFigures(round, articles, credited ?? expected, data);
+  const after = applyStatedFigures(round, articles, credited ?? expectedInvoice, data);
   return {
     credited,
     before,
@@ -94,19 +94,21 @@ export function readPaper(round: Round, articles: Articles, data: InvoiceInput) 
 }
 export type PaperReading = ReturnType<typeof readPaper>;
 
-/** Removes the paper that the input corrects, if any. The new paper is judged as if that one did not exist. */
+/** Returns the round without the paper that the input corrects, if any. The new paper is checked against this round. */
 export function withoutCorrected(round: Round, data: InvoiceInput): Round {
-  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  // Rules also run before a form is filled in, to find out whether to offer it. `data` then throws if a missing field
+  // is read. A plain copy returns undefined instead.
   const { corrects } = { ...data };
   return corrects === undefined ? round : withoutPaper(round, corrects);
 }
 
 /**
- * Finds the papers that a correction replaces: one that is owed (`counted`), and one that is `waiting` for approval.
+ * Finds the papers that a correction replaces. `counted` is a paper that is owed already, and `waiting` is one that
+ * waits for approval. Both exist if the input corrects a correction that still waits.
  */
 export function findReplaced(round: Round, { corrects = '' }: InvoiceInput) {
-  const corrected = findInvoice(round, corrects);
-  return corrected?.approval === 'AWAITED'
-    ? { counted: corrected.replaces?.paper, waiting: corrected }
-    : { counted: corrected, waiting: undefined };
+  const correctedPaper = findInvoice(round, corrects);
+  return correctedPaper?.approval === 'AWAITED'
+    ? { counted: correctedPaper.replaces?.paper, waiting: correctedPaper }
+    : { counted: correctedPaper, waiting: undefined };
 }

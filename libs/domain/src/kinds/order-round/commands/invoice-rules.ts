@@ -35,11 +35,14 @@ type InvoiceRule = RoundRule<InvoiceInput, InvoiceLookups>;
 export const noInvoiceWaits: RoundRule = ({ invoices }) =>
   invoices.at(-1)?.approval === 'AWAITED' ? refusal('INVOICE_WAITS') : undefined;
 
+/** A correction voids the wrong paper, so the rules for voiding that paper apply. */
 const canBeCorrected: InvoiceRule = (round, command, known) => {
-  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  // Rules also run before a form is filled in, to find out whether to offer it. `data` then throws if a missing field
+  // is read. A plain copy returns undefined instead.
   const { corrects: invoiceId } = { ...command.data };
-  const refused = invoiceId === undefined ? undefined : canBeVoided(round, { ...command, data: { invoiceId } }, known);
-  return refused && { ...refused, field: 'corrects' };
+  const voidingRefusal =
+    invoiceId === undefined ? undefined : canBeVoided(round, { ...command, data: { invoiceId } }, known);
+  return voidingRefusal && { ...voidingRefusal, field: 'corrects' };
 };
 
 const hasKnownSender: InvoiceRule = (round, command, known) => {
@@ -49,15 +52,16 @@ const hasKnownSender: InvoiceRule = (round, command, known) => {
 };
 
 /**
- * A supplier uses each number once. But the parts of a paper for several rounds share it, and a correction may keep it.
+ * Refuses a number that the supplier has used before. There are two exceptions: a paper that covers several rounds has
+ * the same number in each of them, and a correction may keep the number of the paper that it replaces.
  */
 const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const papersOfSender = round.invoices
     .map(({ owed }) => owed)
     .filter(({ supplierId }) => supplierId === findSender(round, data));
   const isNewPart = data.isPart && papersOfSender.every(({ number }) => number !== data.number);
-  const { counted, waiting } = findReplaced(round, data);
-  const keepsNumber = compact([counted, waiting]).some(
+  const { counted: owedPaper, waiting: waitingPaper } = findReplaced(round, data);
+  const keepsNumber = compact([owedPaper, waitingPaper]).some(
     ({ owed }) => owed.number === data.number && owed.supplierId === findSender(round, data),
   );
   return isNewPart || keepsNumber ? undefined : usedNumberRefusal(data.number, papersOfSender, known);
@@ -83,8 +87,11 @@ const hasValidLines: InvoiceRule = (round, { data }, known) =>
 
 /** All invoices of the round, with this paper, must add up to an amount that is not too large. */
 const hasValidSum: InvoiceRule = (round, { data }, known) => {
-  const { after } = readPaper(round, getRoundArticles(round, known), data);
-  return amountRefusal(new Decimal(sumBy([combineRecordedInvoices(round), after], calculateInvoiceNet)), 'lines');
+  const { after: invoiceAfterPaper } = readPaper(round, getRoundArticles(round, known), data);
+  return amountRefusal(
+    new Decimal(sumBy([combineRecordedInvoices(round), invoiceAfterPaper], calculateInvoiceNet)),
+    'lines',
+  );
 };
 
 const hasValidFigures: InvoiceRule = (round, command, known) => {
@@ -100,17 +107,22 @@ const hasValidFigures: InvoiceRule = (round, command, known) => {
 
 /**
  * The printed total must be the sum of the lines, apart from rounding. For a credit note, it must be the amount by
- * which the invoice falls. An invoice of nothing only says that goods which await one are free.
+ * which the invoice falls. A further invoice that charges nothing is accepted only while goods still await an invoice.
+ * It then records that those goods are free.
  */
 const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
-  const { credited, after, grossChange } = readPaper(round, getRoundArticles(round, known), data);
-  if (credited && (grossChange >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
-  const isEmpty = grossChange === 0 && !after.freeLines && round.invoices.length > 0;
+  const {
+    credited: creditedInvoice,
+    after: invoiceAfterPaper,
+    grossChange,
+  } = readPaper(round, getRoundArticles(round, known), data);
+  if (creditedInvoice && (grossChange >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
+  const isEmpty = grossChange === 0 && !invoiceAfterPaper.freeLines && round.invoices.length > 0;
   if (isEmpty && !awaitsInvoice(round, getRoundArticles(round, known))) return refusal('ROUND_INVOICED');
   // Each taxed line may be off by one minor unit. A credit note has only the lines that it changes, and the freight.
-  const roundingTolerance = credited
-    ? Math.min(countTaxedLines(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
-    : countTaxedLines(round, after);
+  const roundingTolerance = creditedInvoice
+    ? Math.min(countTaxedLines(round, creditedInvoice), data.lines.length + 1) + (data.freeLines?.length ?? 0)
+    : countTaxedLines(round, invoiceAfterPaper);
   if (Math.abs(data.total.minor - Math.abs(grossChange)) <= roundingTolerance) return undefined;
   return refusal('WRONG_TOTAL', { sum: money(Math.abs(grossChange), round.currency) });
 };

@@ -38,22 +38,24 @@ import { roundCommand, withRound } from './round-command';
 export const newRoundInvoiceId = defineIdKind('roundInvoice');
 
 /**
- * Builds what is owed to the supplier for the paper. A correction keeps the wrong paper's dates, unless it has new
- * ones.
+ * Builds what is owed to the supplier for the paper. A correction keeps the dates of the wrong paper, unless the input
+ * has new dates.
  */
 function buildOwed(
   round: Round,
   { id, now, data }: Command<InvoiceInput & { readonly roundId: string }>,
   { before, after, grossChange }: PaperReading,
-  corrected: SupplierInvoice | undefined,
+  correctedPaper: SupplierInvoice | undefined,
 ): Owed {
   const { terms, salesTax, currency } = round;
   // The amounts of a credit note are negative.
   const total = grossChange < 0 ? 0 - data.total.minor : data.total.minor;
+  // An association that is registered for tax gets the tax back. The tax is the total less the change of the net
+  // amount.
   const recoveredTax = salesTax === undefined ? 0 : total - calculateInvoiceNet(after) + calculateInvoiceNet(before);
   return {
-    invoicedAt: corrected?.owed.invoicedAt ?? now,
-    dueAt: corrected?.owed.dueAt ?? dueByTerms(terms.payment, requireReceipt(round).receivedAt, now),
+    invoicedAt: correctedPaper?.owed.invoicedAt ?? now,
+    dueAt: correctedPaper?.owed.dueAt ?? dueByTerms(terms.payment, requireReceipt(round).receivedAt, now),
     ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence', 'corrects']),
     invoiceId: newRoundInvoiceId(id),
     supplierId: findSender(round, data),
@@ -63,25 +65,26 @@ function buildOwed(
 }
 
 /** Whether the agreement's rounds would cost more than its ceiling with this addition, in minor units. */
-function passesCeiling({ terms }: Round, addition: number, now: Instant, known: AgreementLookups): boolean {
+function wouldExceedCeiling({ terms }: Round, addition: number, now: Instant, known: AgreementLookups): boolean {
   const agreement = requireExisting(known.agreement.state);
   const { ceiling } = agreement.approved?.terms ?? terms;
   return addition > 0 && orderedInLastYear(agreement, now) + addition > ceiling.minor;
 }
 
 /**
- * Voids the papers that the new one replaces, and records it. A paper that is owed stays while its correction waits.
+ * Builds the events that void the replaced papers and record the new one. If the new paper needs approval, a replaced
+ * paper that is owed stays until that approval.
  */
 function recordingEvents(
   paper: Omit<RoundData<'RoundInvoiceRecorded'>, 'corrects' | 'evidence'>,
   { evidence }: InvoiceInput,
-  { counted, waiting }: ReturnType<typeof findReplaced>,
+  { counted: owedPaper, waiting: waitingPaper }: ReturnType<typeof findReplaced>,
 ): RoundEvent[] {
   const needsApproval = paper.grounds.length > 0;
   const events: RoundEvent[] = [];
-  if (waiting) events.push(paperVoidedEvent(waiting, replacedReason));
-  if (counted && !needsApproval) events.push(paperVoidedEvent(counted, replacedReason));
-  const pendingCorrection = counted && needsApproval && { corrects: counted.owed.invoiceId };
+  if (waitingPaper) events.push(paperVoidedEvent(waitingPaper, replacedReason));
+  if (owedPaper && !needsApproval) events.push(paperVoidedEvent(owedPaper, replacedReason));
+  const pendingCorrection = owedPaper && needsApproval && { corrects: owedPaper.owed.invoiceId };
   events.push({ type: 'RoundInvoiceRecorded', data: { ...paper, ...pendingCorrection, evidence } });
   return events;
 }
@@ -101,25 +104,27 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
   rules: newPaperRules,
   decide: (command, presentRound, known) => {
     const { now, actor: recorder, data } = command;
-    const replaced = findReplaced(presentRound, data);
+    const replacedPapers = findReplaced(presentRound, data);
     const round = withoutCorrected(presentRound, data);
     const { agreementId, currency } = round;
     const articles = getRoundArticles(round, known);
     const reading = readPaper(round, articles, data);
     const { credited, after: invoice } = reading;
-    const owed = buildOwed(round, command, reading, replaced.waiting ?? replaced.counted);
+    const owed = buildOwed(round, command, reading, replacedPapers.waiting ?? replacedPapers.counted);
 
     const roundWithPaper = withPaper(round, { ...invoice, owed, recordedBy: recorder });
-    const refused = roundSpendingRefusal(presentRound, roundWithPaper, known);
-    if (refused) return refuse(refused);
+    const spendingRefusal = roundSpendingRefusal(presentRound, roundWithPaper, known);
+    if (spendingRefusal) return refuse(spendingRefusal);
 
+    // This is what the paper adds to the round's cost beyond the order. It counts towards the agreement's ceiling.
     const beyondOrder = amountBeyondOrder(roundWithPaper, articles) - amountBeyondOrder(round, articles);
+    // The grounds are the reasons why a second person has to approve the paper. Without any, it is owed at once.
     const grounds = approvalGrounds(roundWithPaper, articles, {
       recorder,
       tolerance: getRules(known.association).invoiceTolerance,
       credited,
-      exceedsCeiling: passesCeiling(round, beyondOrder, now, known),
-      correctsApproved: replaced.counted?.approval === 'GIVEN',
+      exceedsCeiling: wouldExceedCeiling(round, beyondOrder, now, known),
+      correctsApproved: replacedPapers.counted?.approval === 'GIVEN',
       creditsApproved: findInvoice(round, data.credits ?? '')?.approval === 'GIVEN',
     });
     const paper = {
@@ -134,6 +139,6 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
       ...(beyondOrder !== 0 && { agreementId, beyondOrder: money(beyondOrder, currency) }),
       grounds,
     };
-    return accept(...recordingEvents(paper, data, replaced));
+    return accept(...recordingEvents(paper, data, replacedPapers));
   },
 });

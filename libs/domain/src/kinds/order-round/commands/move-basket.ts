@@ -23,7 +23,8 @@ const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
 };
 
 /**
- * Bills a move at once in a round that was billed. If other changes wait, a treasurer bills the move with them instead.
+ * Builds the events that bill the move at once, if the round was billed already. If other changes are unbilled, there
+ * are no events, and a treasurer bills the move together with those changes.
  */
 function rebillingEvents({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
   if (!round.billing || round.isUnbilled) return [];
@@ -49,7 +50,7 @@ export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof
     const consent = findConsent(command.data);
     // The move is only recorded at first. It is carried out once a second person has confirmed it.
     if (!consent) return recordMove(command, round);
-    const moved = { type: 'BasketMoved' as const, data: { roundId, enterpriseId, fromEnterpriseId, consent } };
-    return accept(moved, ...rebillingEvents(command, round, known));
+    const movedEvent = { type: 'BasketMoved' as const, data: { roundId, enterpriseId, fromEnterpriseId, consent } };
+    return accept(movedEvent, ...rebillingEvents(command, round, known));
   },
 });

@@ -1,4 +1,5 @@
-// A round takes newer prices, and members say whether they accept those that are higher.
+// An order round that is not ordered yet switches to newer prices of its supply agreement. Lower prices apply at once.
+// A basket line that costs more becomes a "waiting line", which counts only if its member accepts the new price.
 import { accept, Decimal, described, refuse } from '@jointly/kernel';
 import { withAccount } from '../../../accounts/member-record/allowance';
 import { coordinatorsOnly, isWithinMandate, requiresMembership, type MemberLookups } from '../../../authority';
@@ -34,11 +35,11 @@ const versionField = {
 };
 
 const isNewestVersion: RoundRule<FieldValues<typeof versionField>, AgreementLookups> = (round, { data }, known) => {
-  const { approved } = requireExisting(known.agreement.state);
-  if (!approved) return refusal('AGREEMENT_ENDED');
-  if (approved.version <= round.version) return refusal('NO_NEWER_PRICES');
-  if (round.closesAt > approved.terms.expiresAt) return refusal('NO_AGREED_PRICES');
-  return data.version === approved.version ? undefined : refusal('NOT_THE_NEWEST_PRICES');
+  const { approved: approvedVersion } = requireExisting(known.agreement.state);
+  if (!approvedVersion) return refusal('AGREEMENT_ENDED');
+  if (approvedVersion.version <= round.version) return refusal('NO_NEWER_PRICES');
+  if (round.closesAt > approvedVersion.terms.expiresAt) return refusal('NO_AGREED_PRICES');
+  return data.version === approvedVersion.version ? undefined : refusal('NOT_THE_NEWEST_PRICES');
 };
 
 export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typeof versionField>({
@@ -51,12 +52,12 @@ export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typ
   allowed: coordinatorsOnly,
   rules: [isNotOrdered, isNotBusy, isNewestVersion],
   decide: ({ association }, round, known) => {
-    const { approved } = requireExisting(known.agreement.state);
-    if (!approved) return refuse(refusal('AGREEMENT_ENDED'));
-    const lists = lookUpLists(known, association, [...listComparedListIds(round), approved.priceListId]);
-    const refused = takingRefusal(round, approved, lists);
-    if (refused) return refuse(refused);
-    const data = buildPricesChanged(round, approved, lists);
+    const { approved: approvedVersion } = requireExisting(known.agreement.state);
+    if (!approvedVersion) return refuse(refusal('AGREEMENT_ENDED'));
+    const lists = lookUpLists(known, association, [...listComparedListIds(round), approvedVersion.priceListId]);
+    const newerPricesRefusal = takingRefusal(round, approvedVersion, lists);
+    if (newerPricesRefusal) return refuse(newerPricesRefusal);
+    const data = buildPricesChanged(round, approvedVersion, lists);
     return accept<RoundEvent>(
       { type: 'RoundPricesChanged', data },
       ...repricingEvents(withNewerPrices(round, data), lists),
@@ -77,21 +78,24 @@ type AnswerRule = RoundRule<PriceAnswer, MemberLookups>;
 /** The member's basket with the waiting lines that it accepts. */
 export function linesAfterAnswer({ baskets }: Round, { enterpriseId, accepts }: PriceAnswer): BasketLine[] {
   const basket = baskets.get(enterpriseId);
-  const accepted = linesAwaitingYes(basket).filter(({ article }) => accepts.includes(article));
-  return [...(basket?.lines ?? []), ...accepted.map(asLine)];
+  const acceptedLines = linesAwaitingYes(basket).filter(({ article }) => accepts.includes(article));
+  return [...(basket?.lines ?? []), ...acceptedLines.map(asLine)];
 }
 
 const namesWaitingLines: AnswerRule = (round, { data }, known) => {
-  const waiting = linesAwaitingYes(round.baskets.get(data.enterpriseId)).map(({ article }) => article);
-  if (waiting.length === 0) return refusal('NO_LINE_WAITS');
+  const waitingCodes = linesAwaitingYes(round.baskets.get(data.enterpriseId)).map(({ article }) => article);
+  if (waitingCodes.length === 0) return refusal('NO_LINE_WAITS');
   return (
     findFirstRefusal(data.accepts, (code, index) =>
-      waiting.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${index}` }),
+      waitingCodes.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${index}` }),
     ) ?? basketRefusal(round, articlesOf(known), linesAfterAnswer(round, data))
   );
 };
 
-/** Any delegate who may order can say no, since that adds nothing to the basket. */
+/**
+ * If the member accepts lines, the most that its basket can then cost must be within the delegate's mandate. Declining
+ * all lines adds nothing to the basket, so it needs no such check.
+ */
 const isCoveredByMandate: AnswerRule = (round, command, known) => {
   const limit = () => new Decimal(basketLimit(round, articlesOf(known), linesAfterAnswer(round, command.data)));
   return command.data.accepts.length > 0 ? isWithinMandate('COMMIT', limit)(round, command, known) : undefined;
@@ -105,6 +109,8 @@ export const AnswerNewPrices = memberRoundCommand({
     'A member says which of its waiting lines it orders at the round’s new prices. It can do so until the order is placed, also after the deadline. It takes two people unless the member’s own delegate does it.',
   fields: answerFields,
   mandate: 'COMMIT',
+  // With `binds`, an answer from a signed paper waits for a second person. With SAME_MATTER, a new answer rejects only
+  // the member's earlier answers that still wait, and none of its other papers.
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
   lookupsOf: (round, association, data) =>

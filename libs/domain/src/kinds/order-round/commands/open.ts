@@ -1,4 +1,6 @@
-// Opens a round, changes its deadline and its collection, and cancels it.
+// Opens an order round, changes its deadline or the time and place to collect its goods, and cancels it. In a round,
+// members fill baskets from one supplier's price list, and the baskets become one order. The rounds of a supply
+// agreement are numbered from 1.
 import type { Static } from '@sinclair/typebox';
 import { pick, pickBy } from 'es-toolkit';
 import {
@@ -31,7 +33,7 @@ import { inheritPlaces } from '../rules/places';
 import type { RoundState } from '../state';
 import { isNotBusy, isNotOrdered, roundCommand } from './round-command';
 
-const opening = objectSchema({
+const openingSchema = objectSchema({
   ...roundFields,
   number: described(
     roundFields.number,
@@ -39,7 +41,7 @@ const opening = objectSchema({
   ),
   title: optional(nameSchema, 'Its title, such as "November supplies". Absent for its reference, such as MILL-17.'),
 });
-type Opening = Static<typeof opening>;
+type Opening = Static<typeof openingSchema>;
 type Lookups = AssociationLookups & ClusterLookups & AgreementLookups & { readonly previous: StreamState<RoundState> };
 type Rule = Policy<Opening, RoundState, Lookups>;
 
@@ -54,6 +56,7 @@ const hasAgreedPrices: Rule = ({ data, now }, _state, { agreement: { state } }) 
   return state.approved ? deadlineRefusal(state.approved.terms, data.closesAt, now) : refusal('NO_AGREED_PRICES');
 };
 
+/** The round with this number must not exist yet, and the round before it must exist. */
 const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) =>
   status === 'ABSENT' && (data.number === 1 || previous.state.status !== 'ABSENT')
     ? undefined
@@ -71,12 +74,12 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     agreement: supplyAgreementStream(association, data.agreementId),
     previous: orderRoundStream(association, roundIdOf(data.agreementId, data.number - 1)),
   }),
-  input: opening,
+  input: openingSchema,
   policies: [requiresRole('COORDINATOR'), ...openingRules],
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee = '0', salesTax = '0' } = rules;
-    // The association takes a fee only in its own book.
+    // `known.owner` is set if the round belongs to a consortium. The association takes a fee only in its own rounds.
     const fee = known.owner ? '0' : purchaseFee;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
     const { version, priceListId, terms, basis, unprovenArticles } = orThrow(
@@ -101,7 +104,8 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
 });
 
 /**
- * This records nothing where a coordinator would be refused, such as when the round exists. So it can be sent again.
+ * Opens a repeating round when its time has come. If a rule for opening fails, for example because the round exists,
+ * the command records nothing and is not refused. So it can be sent again.
  */
 export const OpenDueRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
   ...OpenOrderRound,
@@ -140,9 +144,9 @@ export const ChangeRoundCollection = roundCommand({
   fields: collectionFields,
   allowed: [requiresRole('COORDINATOR')],
   decide: ({ data }, round) => {
-    const changed = pickBy(data, (value, field) => value !== round[field]);
-    if (Object.keys(changed).length === 0) return accept();
-    return accept({ type: 'RoundCollectionChanged', data: { ...changed, roundId: data.roundId } });
+    const changedFields = pickBy(data, (value, field) => value !== round[field]);
+    if (Object.keys(changedFields).length === 0) return accept();
+    return accept({ type: 'RoundCollectionChanged', data: { ...changedFields, roundId: data.roundId } });
   },
 });
 

@@ -1,4 +1,5 @@
-// A coordinator turns the baskets into one order.
+// A coordinator turns the members' baskets into one order to the supplier. The ordered goods are then shared
+// ("allotted") among the baskets.
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
 import { findFirstRefusal } from '../../../framework/first-refusal';
@@ -45,10 +46,11 @@ const orderingFields = {
   ),
 };
 
-export const basketsAreBinding: RoundRule = ({ status, words: unconfirmed, repricing }) => {
+/** The baskets must be final: the deadline has passed, and no basket waits to be repriced or confirmed. */
+export const basketsAreBinding: RoundRule = ({ status, words: unconfirmedBaskets, repricing }) => {
   if (repricing) return refusal('ROUND_BUSY');
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
-  return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
+  return unconfirmedBaskets.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
 
 const namesBasketsAndArticles: RoundRule<FieldValues<typeof orderingFields>> = ({ baskets }, { data }, known) =>
@@ -59,7 +61,7 @@ const namesBasketsAndArticles: RoundRule<FieldValues<typeof orderingFields>> = (
     articlesOf(known).has(code) ? undefined : refusal('ARTICLE_NOT_LISTED', { code, field: `roundUp.${index}` }),
   );
 
-/** The refusal for an order that the supplier would not take, or that nobody has approved. */
+/** Refuses an order that is empty, below the supplier's minimum, or above what the agreement allows in 365 days. */
 export function orderRefusal(
   { terms }: Round,
   { goods, freight }: OrderFigures,
@@ -92,20 +94,23 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
       leftOut.map(({ enterpriseId }) => enterpriseId),
     );
     const order = calculateRoundOrder(round, articlesOf(known), sumArticleDemands(round), roundUp);
-    const ordered = withOrder(round, order, now);
-    const refused =
+    const orderedRound = withOrder(round, order, now);
+    const figuresRefusal =
       orderRefusal(round, order, requireExisting(known.agreement.state), now) ??
-      roundSpendingRefusal(round, ordered, known);
-    if (refused) return refuse(refused);
+      roundSpendingRefusal(round, orderedRound, known);
+    if (figuresRefusal) return refuse(figuresRefusal);
     return accept<RoundEvent>(
       ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
       { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
-      ...allotmentEvents(ordered, articlesOf(known)),
+      ...allotmentEvents(orderedRound, articlesOf(known)),
     );
   },
 });
 
-/** One append has a limited size, so large rounds record their members' parts in batches. This records the next one. */
+/**
+ * Records the next batch of a large change. One append to the log has a limited size, so a large round records its
+ * repriced baskets, its allotments and its members' invoices in batches. The round is "busy" until the last batch.
+ */
 export const ContinueRound = roundCommand({
   type: 'ContinueRound',
   description:

@@ -1,5 +1,7 @@
-// An officer enters a basket without a paper. It binds once the member or a second person confirms it, or a day after
-// the member was sent a message about it. Until then it waits among the round's unconfirmed commands (`words`).
+// An officer enters a basket that a member ordered by phone, without a signed paper. The basket binds once the member
+// or a second person confirms it, or a day after the member was sent a message about it. Until then it waits in
+// `round.words`, which holds the unconfirmed commands by their `wordId`. The field `said` of such a command is its
+// input.
 import { accept, described, type Deadline } from '@jointly/kernel';
 import {
   toConfirmedConsent,
@@ -25,7 +27,9 @@ export const isByPhone = ({ said: input }: UnconfirmedCommand): boolean => input
 
 /** An order by phone never replaces a basket that the member entered or signed, even an empty or unconfirmed one. */
 const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
-  const hasPaper = words.some((unconfirmed) => unconfirmed.enterpriseId === enterpriseId && !isByPhone(unconfirmed));
+  const hasPaper = words.some(
+    (unconfirmedCommand) => unconfirmedCommand.enterpriseId === enterpriseId && !isByPhone(unconfirmedCommand),
+  );
   const basket = baskets.get(enterpriseId);
   return hasPaper || (basket && !basket.byPhone) ? refusal('MEMBER_HAS_ANSWERED') : undefined;
 };
@@ -44,7 +48,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
   lookups: withRoundMember,
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
-  decide: ({ id, data: { version: _shown, ...data } }, round, known) =>
+  decide: ({ id, data: { version: _shownVersion, ...data } }, round, known) =>
     accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
       type: 'PhoneOrderRecorded',
       data: { wordId: newWordId(id), ...data, ...pricedBasket(round, articlesOf(known), data.lines) },
@@ -60,13 +64,17 @@ export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typ
   lookups: withRoundMember,
   allowed: [systemOnly],
   decide: ({ data: { enterpriseId, ...data }, now }, { words, phoneOrdersBindAt }, { enterprise }) => {
-    const unconfirmed = words.get(data.wordId);
+    const unconfirmedCommand = words.get(data.wordId);
     const isFirstMessage =
-      unconfirmed?.enterpriseId === enterpriseId && isByPhone(unconfirmed) && !phoneOrdersBindAt?.has(data.wordId);
+      unconfirmedCommand?.enterpriseId === enterpriseId &&
+      isByPhone(unconfirmedCommand) &&
+      !phoneOrdersBindAt?.has(data.wordId);
     // A message to the officer who entered the order shows it to nobody else.
-    const counts =
-      isFirstMessage && unconfirmed.recordedBy !== data.personId && actsFor(enterprise.state, data.personId, now);
-    return counts ? accept({ type: 'PhoneOrderTold', data }) : accept();
+    const startsTimeToObject =
+      isFirstMessage &&
+      unconfirmedCommand.recordedBy !== data.personId &&
+      actsFor(enterprise.state, data.personId, now);
+    return startsTimeToObject ? accept({ type: 'PhoneOrderTold', data }) : accept();
   },
 });
 
@@ -74,11 +82,11 @@ export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typ
 export const phoneOrderDeadlines = ({ words, phoneOrdersBindAt }: Round): Deadline[] =>
   [...(phoneOrdersBindAt ?? [])].flatMap(([name, due]) => (words.has(name) ? { name, due } : []));
 
-/** The order that nobody has rejected in time becomes the member's basket. */
+/** Builds the event that makes an order by phone the member's basket, after nobody has rejected it in time. */
 export function unopposedOrder({ words }: Round, wordId: string): RoundEvent {
-  const unconfirmed = getOrThrow(words, wordId);
+  const unconfirmedCommand = getOrThrow(words, wordId);
   return {
     type: 'BasketSet',
-    data: { ...(unconfirmed.said as RoundData<'BasketSet'>), consent: toConfirmedConsent(unconfirmed) },
+    data: { ...(unconfirmedCommand.said as RoundData<'BasketSet'>), consent: toConfirmedConsent(unconfirmedCommand) },
   };
 }

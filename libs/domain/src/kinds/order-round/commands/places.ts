@@ -1,4 +1,5 @@
-// A coordinator names the places to collect, and each member collects at one of them.
+// A coordinator names the places at which members collect the goods of a round, and each member collects at one of
+// them. A round with several places has them in `places`. A round with one place has only the text `pickUp`.
 import { isEqual } from 'es-toolkit';
 import { accept, described, ifSet, named, optional } from '@jointly/kernel';
 import { requiresMembership, requiresRole, isNotClusterAgent, type MemberLookups } from '../../../authority';
@@ -34,15 +35,21 @@ const hasDistinctPlaces: RoundRule<{ readonly places: readonly EnteredPlace[] }>
 
 const longestPickUp = 200;
 
-/** One place becomes the round's `pickUp`. Several places replace the `pickUp` that named the only one. */
-function collectionWith(round: Round, entered: readonly EnteredPlace[]) {
-  const onlyPlace = entered.length === 1 ? entered[0] : undefined;
-  if (!onlyPlace) return ifSet({ places: withPlaceIds(round, entered), pickUp: round.places && round.pickUp });
+/**
+ * Returns the round's `places` and `pickUp` after these places are entered. A single place becomes the `pickUp`. If a
+ * round with one place gets several, its `pickUp` is cleared. A round that had several places keeps its `pickUp`.
+ */
+function collectionWith(round: Round, enteredPlaces: readonly EnteredPlace[]) {
+  const onlyPlace = enteredPlaces.length === 1 ? enteredPlaces[0] : undefined;
+  if (!onlyPlace) return ifSet({ places: withPlaceIds(round, enteredPlaces), pickUp: round.places && round.pickUp });
   const description = describePlace(onlyPlace);
   return { pickUp: description.length <= longestPickUp ? description : (onlyPlace.details ?? onlyPlace.name) };
 }
 
-/** The purchase order names `pickUp` unless there is a `deliveryAddress`. The supplier goes on delivering there. */
+/**
+ * Builds the event that saves `pickUp` as the delivery address, before `pickUp` is cleared. The purchase order names
+ * `pickUp` unless there is a `deliveryAddress`, and the supplier should go on delivering there.
+ */
 const keepDeliveryAddress = ({ roundId, pickUp, deliveryAddress }: Round): RoundEvent[] =>
   pickUp && !deliveryAddress ? [{ type: 'RoundCollectionChanged', data: { roundId, deliveryAddress: pickUp } }] : [];
 
@@ -67,14 +74,14 @@ export const SetRoundPlaces = roundCommand({
   },
 });
 
-const choice = { placeId: described(idSchema, 'Where the member collects its goods, as `places` lists it.') };
+const choiceFields = { placeId: described(idSchema, 'Where the member collects its goods, as `places` lists it.') };
 type ChoiceRule = RoundRule<{ readonly placeId: string }, MemberLookups>;
 
 const hasSeveralPlaces: ChoiceRule = ({ places }) => (places ? undefined : refusal('ROUND_HAS_ONE_PLACE'));
 
 const isMember: ChoiceRule = (round, command, known) => requiresMembership(command, round, known);
 
-/** A member that has left still collects what it ordered. */
+/** The enterprise must have a basket or be a member. So a member that has left still collects what it ordered. */
 const takesPart: ChoiceRule = (round, command, known) => {
   const { state } = known.enterprise;
   return 'enterpriseId' in state && round.baskets.has(state.enterpriseId) ? undefined : isMember(round, command, known);
@@ -95,19 +102,19 @@ export const ChooseRoundPlace = memberRoundCommand({
   type: 'ChooseRoundPlace',
   description:
     'A member chooses where it collects, until the goods have arrived. Later rounds keep the choice. One person is enough: it changes no money, rights or evidence.',
-  fields: choice,
+  fields: choiceFields,
   mandate: 'COMMIT',
   rules: [hasSeveralPlaces, takesPart, goodsAreAwaited, isOffered],
   decide: ({ data }, round) => recordChoice(data, round),
 });
 
-const assignment = { enterpriseId: memberIdSchema, ...choice };
+const assignmentFields = { enterpriseId: memberIdSchema, ...choiceFields };
 
-export const AssignRoundPlace = roundCommand<RoundLookups & MemberLookups, typeof assignment>({
+export const AssignRoundPlace = roundCommand<RoundLookups & MemberLookups, typeof assignmentFields>({
   type: 'AssignRoundPlace',
   description:
     'A coordinator, a treasurer or an inspector enters where a member collects, also after the goods have arrived. Later rounds keep it, and the member is told. One person is enough: it changes no money, rights or evidence.',
-  fields: assignment,
+  fields: assignmentFields,
   lookups: withRoundMember,
   allowed: [requiresRole('COORDINATOR', 'TREASURER', 'INSPECTOR'), isNotClusterAgent],
   rules: [hasSeveralPlaces, takesPart, isOffered],

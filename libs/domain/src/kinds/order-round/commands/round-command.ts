@@ -1,4 +1,6 @@
-// Defines commands on a round, with the rules that several of them share.
+// The helpers that define commands on an order round, and the rules that several commands share. A rule returns a
+// refusal, or undefined if the command may go on. "Lookups" are the other streams that a command reads, and `known` has
+// their states.
 import { Decimal, type EnterpriseId, type Refusal, type StreamId } from '@jointly/kernel';
 import type { AssociationLookups, MemberLookups } from '../../../authority';
 import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
@@ -23,7 +25,10 @@ export type RoundRule<Data = unknown, FurtherLookups = unknown> = ActionRule<
   RoundLookups & FurtherLookups
 >;
 
-/** The lookups that follow from a command's input. Their type also has the streams that `lookupsOf` adds. */
+/**
+ * The type of a function that names a command's lookups. The functions below return only the streams that follow from
+ * the input. They are cast, so that their type also has the streams that `lookupsOf` adds from the round's state.
+ */
 type Lookups<Lookup extends (request: never) => unknown, Names extends PropertyKey> = (
   ...request: Parameters<Lookup>
 ) => Record<Names, StreamId>;
@@ -51,6 +56,7 @@ export const {
     const list = (known as Partial<PriceListLookups>).priceList?.state;
     return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
   },
+  // This rule runs before a command's own rules, and refuses commands on a round that has ended.
   isUnderway: (round, { association }, known) => {
     // The price list was not looked up if the round was opened in the same moment.
     if (!('priceList' in (known as object))) return notFound;
@@ -65,28 +71,29 @@ export const isNotOrdered: RoundRule = ({ order }) => (order ? refusal('ROUND_OR
 
 export const isReceived: RoundRule = ({ receipt }) => (receipt ? undefined : refusal('ROUND_NOT_RECEIVED'));
 
+/** A round is busy while it records a large change in batches, such as the invoices of all members. */
 export const isNotBusy: RoundRule = (round) => (isBusy(round) ? refusal('ROUND_BUSY') : undefined);
 
-/** Checks that each line names a listed article once, and then the line itself. */
+/** Checks that each line names a known article, and that no article is repeated. Then it applies `lineRefusal`. */
 export function linesRefusal<Line extends { readonly article: string }>(
   articles: Articles,
   lines: readonly Line[],
   listField: string,
   lineRefusal: (line: Line, article: Article, field: string) => Refusal | undefined,
 ): Refusal | undefined {
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   return findFirstRefusal(lines, (line, index) => {
     const code = line.article;
     const article = articles.get(line.article);
     const field = `${listField}.${index}`;
     if (!article) return refusal('ARTICLE_NOT_LISTED', { code, field: `${field}.article` });
-    if (seen.has(code)) return refusal('ARTICLE_REPEATED', { code, row: index + 1, field: `${field}.article` });
-    seen.add(code);
+    if (seenKeys.has(code)) return refusal('ARTICLE_REPEATED', { code, row: index + 1, field: `${field}.article` });
+    seenKeys.add(code);
     return lineRefusal(line, article, field);
   });
 }
 
-/** Goods that were counted or weighed need not be whole steps, but have no more decimals than their article. */
+/** Refuses a quantity with more decimals than its article has. Counted or weighed goods need not be whole steps. */
 export const decimalsRefusal = (
   { quantity = '0' }: { readonly quantity?: string },
   { unitDecimals: decimals }: Article,
@@ -96,24 +103,24 @@ export const decimalsRefusal = (
     ? refusal('QUANTITY_TOO_FINE', { decimals, field: `${field}.quantity` })
     : undefined;
 
-/** Checks that no member is named twice, and then each member itself. */
+/** Checks that no member is named twice, and applies `memberRefusal` to each member. */
 export function membersRefusal(
   entries: readonly OfMember[],
   list: string,
   memberRefusal: (member: EnterpriseId, field: string) => Refusal | undefined,
 ): Refusal | undefined {
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   return findFirstRefusal(entries, ({ enterpriseId }, index) => {
     const field = `${list}.${index}.enterpriseId`;
-    if (seen.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
-    seen.add(enterpriseId);
+    if (seenKeys.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
+    seenKeys.add(enterpriseId);
     return memberRefusal(enterpriseId, field);
   });
 }
 
 const mostBaskets = 2000;
 
-/** The refusal if the round can't take those of these members that are new to it. */
+/** Refuses if the round would have too many baskets once each of these members has one. */
 export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): Refusal | undefined =>
   baskets.size + entries.filter(({ enterpriseId }) => !baskets.has(enterpriseId)).length > mostBaskets
     ? refusal('ROUND_FULL', { most: mostBaskets })

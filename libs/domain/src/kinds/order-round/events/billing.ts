@@ -1,5 +1,6 @@
 // The events of a round from the arrival of the goods on: the receipt, hand-outs, suppliers' invoices and the billing
-// of the members. A "paper" is a supplier's invoice or credit note.
+// of the members. A "paper" is a supplier's invoice or credit note. `personal` and `evidenceAbout` mark fields that are
+// encrypted with the key of the party whose id is in the named field.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   defineEvent,
@@ -121,12 +122,12 @@ export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an 
 export type ApprovalGround = Static<typeof approvalGroundSchema>;
 
 /** What is owed to the supplier. The amounts of a credit note are negative. */
-const owed = {
+const owedFields = {
   ...ofRound,
   invoiceId: idSchema,
   supplierId: idSchema,
   number: nameSchema,
-  /** For a credit note: the invoice. */
+  /** For a credit note: the id of the invoice that it reduces. */
   credits: optional(idSchema),
   total: moneySchema,
   /** The tax that the association gets back. */
@@ -137,23 +138,27 @@ const owed = {
   agreementId: optional(idSchema),
   beyondOrder: optional(moneySchema),
 };
-export const owedSchema = objectSchema(owed);
+export const owedSchema = objectSchema(owedFields);
 export type Owed = Static<typeof owedSchema>;
 
 export const RoundInvoiceRecorded = defineEvent(
   'RoundInvoiceRecorded',
   'The supplier’s invoice for a round was recorded, or a credit note.',
   {
-    ...owed,
-    /** All lines and the freight of its invoice, as they stand after it. */
+    ...owedFields,
+    /**
+     * All lines of the invoice. For a credit note, the lines and the freight are what remains of the credited invoice.
+     */
     lines: Type.Array(invoicedLineSchema),
     freight: amountSchema,
     freeLines: optional(Type.Array(freeLineSchema)),
-    /** What all papers ask beyond `agreed`, if there are several invoices or free lines. */
+    /**
+     * The amount by which all papers together exceed `agreed`. Only set if there are several invoices or free lines.
+     */
     excess: optional(moneySchema),
     /** The received quantities at agreed prices, with the order's freight. */
     agreed: amountSchema,
-    /** It is owed at once if this is empty. */
+    /** The reasons why a second person has to approve the paper. Without any, the paper is owed at once. */
     grounds: Type.Array(approvalGroundSchema),
     corrects: optional(idSchema, 'If it waits for approval: the paper that stays owed until then.'),
     evidence: evidenceAbout('supplierId'),
@@ -165,11 +170,11 @@ const reason = personal(reasonSchema, 'supplierId');
 export const RoundInvoiceApproved = defineEvent(
   'RoundInvoiceApproved',
   'Another person approved the supplier’s invoice for a round.',
-  { ...owed, reason: optional(reason) },
+  { ...owedFields, reason: optional(reason) },
 );
 
 export const RoundInvoiceVoided = defineEvent('RoundInvoiceVoided', 'The supplier’s invoice for a round was voided.', {
-  ...owed,
+  ...owedFields,
   wasOwed: Type.Boolean(),
   reason,
 });
@@ -179,13 +184,13 @@ const sumsSchema = objectSchema({
   goods: Type.Integer(),
   freight: Type.Integer(),
   fee: Type.Integer(),
-  /** Deposits and shared lines, less empties and what exceeds the most of the basket. */
+  /** Deposits and shares of free lines, less returned empties and any amount above the basket's limit. */
   other: optional(Type.Integer()),
   tax: Type.Integer(),
   total: Type.Integer(),
   /** The value of the goods for which the price of buying alone is known. */
   covered: Type.Integer(),
-  /** What those would have cost alone. */
+  /** What the `covered` goods would have cost if the member had bought them alone. */
   alone: Type.Integer(),
   saving: Type.Integer(),
 });
@@ -195,17 +200,15 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   ...ofRound,
   billingId: idSchema,
   dueAt: instantSchema,
-  /** What freight is shared by. Later billings keep these weights. */
+  /** The freight is shared among the members in proportion to these weights. Later billings keep them. */
   weights: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, weight: Type.String() })),
-  /** What the free lines of each invoice are shared by, in the order of the baskets' numbers. */
+  /** The free lines of each invoice are shared in proportion to these weights, one for each basket by its number. */
   invoiceWeights: optional(
     Type.Array(
       objectSchema({
         invoiceId: idSchema,
         weights: Type.Array(Type.Integer()),
-        /**
-         * The same goods at list prices, which show whether a member takes less later. Earlier versions left it out.
-         */
+        /** Each basket's goods at list prices. They show whether a member takes less later. Absent in older events. */
         listValues: optional(Type.Array(Type.Integer())),
       }),
     ),
@@ -213,13 +216,13 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   /** The members that get a document, in the order of baskets, each with its whole freight in minor units. */
   members: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, freight: Type.Integer() })),
   sums: sumsSchema,
-  /** The invoices less their credit notes, with the one that is awaited. */
+  /** The total of the suppliers' invoices less their credit notes, including an invoice that has not come yet. */
   supplierTotal: moneySchema,
-  /** The cost of the invoice that is awaited, without tax that is paid back. */
+  /** The expected cost of the invoice that has not come yet, without tax that the association gets back. */
   awaited: optional(moneySchema),
   /** The cost that members don't pay, and that the association bears. Negative for a gain. */
   borne: moneySchema,
-  /** The part of that which its reserve pays. */
+  /** The part of `borne` that the association's reserve pays. */
   fromReserve: moneySchema,
   /** What this billing changes in the association's own accounts. */
   change: objectSchema({ borne: moneySchema, fromReserve: moneySchema, tax: moneySchema, fee: moneySchema }),

@@ -1,4 +1,4 @@
-// A basket is corrected after the order was placed, and the order follows.
+// The events of a basket that is corrected after the order was placed. The order is then calculated again.
 import { defineEvent } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
 import { basketFields, orderFields } from './ordering';

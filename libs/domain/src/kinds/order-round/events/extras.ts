@@ -45,7 +45,7 @@ export const RoundExtraSet = defineEvent('RoundExtraSet', 'A round got an articl
   ...extraFields,
   /** All that the supplier delivered of it. Only with the source DELIVERY. */
   received: optional(quantityValueSchema),
-  /** Set if it costs more than before, and no new slips were signed. */
+  /** Set if a correction makes the article cost more, and the members have signed no new slips for it. */
   isRaised: optionalFlag(),
 });
 
@@ -53,7 +53,7 @@ const askedLines = listSchema(articleQuantitySchema, 240);
 
 export const RoundTakingAsked = defineEvent('RoundTakingAsked', 'A member was asked to confirm goods that it took.', {
   ...ofMember,
-  /** What waits for the member, beyond what it takes anyway. */
+  /** The quantities that the member has to confirm. They come on top of what it is recorded to take. */
   lines: askedLines,
 });
 
@@ -85,7 +85,7 @@ export const RoundFigureAccepted = defineEvent(
     article: articleCodeSchema,
     name,
     unit,
-    /** A digest of all that the officer saw. */
+    /** A digest of everything that the officer saw. The acceptance lapses if any of that changes. */
     key: idSchema,
     /** What members take at that price, or beyond what arrived. */
     quantity: quantityValueSchema,
@@ -93,7 +93,7 @@ export const RoundFigureAccepted = defineEvent(
     amount: moneySchema,
     listPrice: optional(unitPriceSchema),
     acceptedById: personIdSchema,
-    /** The members that take it, and for which one of its recorders acts or has acted. */
+    /** The members that take the goods, and for which an officer who recorded the figure acts or has acted. */
     ownFirmIds: listSchema(enterpriseIdSchema, 20),
   },
 );

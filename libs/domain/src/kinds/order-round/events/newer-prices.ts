@@ -1,4 +1,5 @@
-// A round takes a newer version of its agreement, and its baskets follow.
+// The events of an order round that switches to a newer version of its supply agreement. Each basket that the newer
+// prices change then gets an event of its own.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, optional, quantityValueSchema } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, listSchema, objectSchema } from '../../../framework/schemas';

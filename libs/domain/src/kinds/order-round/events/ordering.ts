@@ -1,4 +1,5 @@
-// What happens in a round until its order is placed.
+// The events of an order round from its opening until its order is placed and shared among the members, or until it is
+// called off. A member's "basket" lists what that member wants to order.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, named, optional, personal, quantityValueSchema } from '@jointly/kernel';
 import {
@@ -29,7 +30,9 @@ import { severalPlacesField } from './places';
 export const ofRound = { roundId: idSchema };
 export const ofMember = { ...ofRound, enterpriseId: enterpriseIdSchema };
 
-/** Set on the last event of an append if the members' parts need another append. */
+/**
+ * A large change is written to the log in several appends. This flag is on an append's last event if another follows.
+ */
 export const goesOn = optionalFlag();
 
 export const collectionFields = {
@@ -46,7 +49,10 @@ export const roundFields = {
   ...collectionFields,
 };
 
-/** What a round takes over from its agreement and from the association's rules. Only newer prices change a part of it. */
+/**
+ * The values that a round copies from its agreement and from the association's rules when it opens. Later changes there
+ * don't affect the round, unless it takes newer prices.
+ */
 export const frozenFields = {
   reference: described(
     nameSchema,
@@ -109,7 +115,7 @@ export const BasketSet = defineEvent('BasketSet', 'A member filled, changed or e
   ...basketFields,
   waiver: waiverField,
   consent: consentSchema,
-  /** Set if it was an order by phone. The system is its actor if the member was told and did not object. */
+  /** Set for an order by phone. If the member was told and did not object, the event's actor is the system. */
   byPhone: optionalFlag(),
 });
 
@@ -173,7 +179,10 @@ export const ArticleAllotted = defineEvent('ArticleAllotted', 'One article was s
   article: articleCodeSchema,
   of: enumSchema('Allotted', 'What is shared.', { ORDER: 'What was ordered.', RECEIPT: 'What arrived.' }),
   shares: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, quantity: quantityValueSchema })),
-  /** Set if members that are not listed keep their plan. They left goods that were there for them, and get no more. */
+  /**
+   * Set if members that are not in `shares` keep their earlier share. They left goods uncollected, and so get no late
+   * goods.
+   */
   othersStay: optionalFlag(),
   goesOn,
 });

@@ -3,7 +3,7 @@ import { isPlainObject, mapValues } from 'es-toolkit';
 import { oncePerState } from '@jointly/kernel';
 import type { Articles } from './price-list';
 
-/** An alias that is the code of another article does not count. */
+/** Maps each alias to its article's code, once for each price list. An alias that is an article's code is left out. */
 const codesByAlias = oncePerState((articles: Articles) => {
   const pairs = [...articles.values()].flatMap(({ code, aliases = [] }) =>
     aliases.map((alias) => [alias, code] as const),
@@ -12,13 +12,13 @@ const codesByAlias = oncePerState((articles: Articles) => {
 });
 
 /** The code of the article that has this alias. Any other text is returned as it is. */
-export const resolveArticleCode = (articles: Articles, written: string): string =>
-  codesByAlias(articles).get(written) ?? written;
+export const resolveArticleCode = (articles: Articles, codeOrAlias: string): string =>
+  codesByAlias(articles).get(codeOrAlias) ?? codeOrAlias;
 
 /** The fields of an input that name articles. */
 const namingFields = new Set(['article', 'roundUp', 'basedOn', 'accepts']);
 
-/** The input with codes in place of aliases, at any depth. It is the same object if it has no alias. */
+/** Replaces aliases by codes in a command's input, at any depth. Returns the same object if the input has no alias. */
 export function withCodes<Input>(articles: Articles, input: Input): Input {
   if (codesByAlias(articles).size === 0) return input;
   let hasAlias = false;

@@ -59,7 +59,7 @@ export const trimArticle = (article: Article): Article => ({
   ...(article.section && { section: article.section.trim() }),
 });
 
-/** No member pays more than this for one unit. */
+/** Returns the price of the first tier. No member pays more than this list price for one unit. */
 export const listPriceOf = ({ tiers }: Article): UnitPrice =>
   orThrow(tiers[0], 'the first price of an article').unitPrice;
 
@@ -75,7 +75,10 @@ export function minorAt({ amount, currency }: UnitPrice, quantity: Decimal | str
 
 const trillion = 10n ** 12n;
 
-/** The refusal for an amount above a hundredth of the largest one. Many such amounts are added up later. */
+/**
+ * Refuses an amount that is above a hundredth of the largest allowed amount. The amount is one part of a sum, such as a
+ * line of a bill, and the sum must stay within the limit too.
+ */
 export const partRefusal = (minor: number, field: string): Refusal | undefined =>
   amountRefusal(new Decimal(minor * 100), field);
 
@@ -106,9 +109,10 @@ const hasWholeSteps = ({ step, caseSize, unitDecimals }: Article): boolean =>
   new Decimal(step).decimalPlaces() <= unitDecimals &&
   new Decimal(caseSize).mod(step).isZero();
 
+/** Whether the first tier starts at zero, and each further tier starts at a larger quantity and costs no more. */
 const hasFallingTiers = ({ tiers }: Article): boolean =>
   tiers.every(({ from, unitPrice }, index) => {
-    const before = tiers[index - 1];
-    if (!before) return from === '0';
-    return new Decimal(from).gt(before.from) && new Decimal(unitPrice.amount).lte(before.unitPrice.amount);
+    const previousTier = tiers[index - 1];
+    if (!previousTier) return from === '0';
+    return new Decimal(from).gt(previousTier.from) && new Decimal(unitPrice.amount).lte(previousTier.unitPrice.amount);
   });

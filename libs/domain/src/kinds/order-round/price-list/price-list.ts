@@ -76,6 +76,7 @@ const importSchema = objectSchema({
 type Lookups = AssociationLookups & SupplierLookups;
 type Rule = Policy<Static<typeof importSchema>, PriceListState, Lookups>;
 
+/** A request that continues a list must name an incomplete list of the same supplier, in the same book. */
 const canBeContinued: Rule = ({ data }, state) => {
   if (data.priceListId === undefined) return undefined;
   const isInBook = bookOf(data.priceListId) === bookOfCommand(data);

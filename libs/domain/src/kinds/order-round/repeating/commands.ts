@@ -1,4 +1,6 @@
-// A coordinator lets the rounds of an agreement repeat, skips a week, and stops them.
+// A coordinator lets the rounds of a supply agreement open automatically, skips a week, or stops the repetition. The
+// schedule is called the "rhythm", such as a deadline every second Friday. `acceptWithDueRound` records an event, and
+// also lets a round fall due at once if its time to open has come.
 import { accept, daysAfter, described, later, lookUpFurther, recordAs, type Instant } from '@jointly/kernel';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../authority';
 import { requireExisting, type Absent } from '../../../framework/existing';
@@ -27,11 +29,13 @@ const hasPossibleDates: RhythmRule = (_agreement, { data: { closesAt, everyWeeks
   if (closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
   if (closesAt > daysAfter(now, daysAhead)) return refusal('RHYTHM_TOO_FAR_AHEAD');
   if (daysOpen > 7 * everyWeeks) return refusal('ROUNDS_WOULD_OVERLAP', { most: 7 * everyWeeks });
-  const isDeliveryOff = deliveryAt && (deliveryAt < closesAt || deliveryAt > daysAfter(closesAt, daysAhead));
-  return isDeliveryOff ? refusal('DELIVERY_NOT_AFTER_DEADLINE') : undefined;
+  const isDeliveryOutOfRange = deliveryAt && (deliveryAt < closesAt || deliveryAt > daysAfter(closesAt, daysAhead));
+  return isDeliveryOutOfRange ? refusal('DELIVERY_NOT_AFTER_DEADLINE') : undefined;
 };
 
-/** The first round has no earlier one whose cluster it could take. */
+/**
+ * The input must name an existing cluster, unless the agreement has a round whose cluster the next one can take over.
+ */
 const hasCluster: RhythmRule = ({ agreementId }, { association, data: { clusterId } }, known) => {
   const source = clusterId
     ? clusterStream(association, clusterId)
@@ -41,7 +45,10 @@ const hasCluster: RhythmRule = ({ agreementId }, { association, data: { clusterI
   return clusterId ? noSuch('cluster', 'clusterId') : refusal('FIRST_ROUND_NEEDS_CLUSTER');
 };
 
-/** One rule, so that `viewerActions` leaves out both parts while the form is not filled in. */
+/**
+ * Checks the dates and the cluster. `viewerActions` skips a rule that reads a field of a form which is not filled in.
+ * The two checks are one rule, so that it skips both of them.
+ */
 const isPossible: RhythmRule = (agreement, request, known) =>
   hasPossibleDates(agreement, request, known) ?? hasCluster(agreement, request, known);
 
@@ -58,18 +65,20 @@ export const RepeatRounds = command({
   },
 });
 
-const repeats: ActionRule<Agreement, unknown> = ({ rhythm }) => (rhythm ? undefined : refusal('ROUNDS_DO_NOT_REPEAT'));
+const hasRhythm: ActionRule<Agreement, unknown> = ({ rhythm }) =>
+  rhythm ? undefined : refusal('ROUNDS_DO_NOT_REPEAT');
 
 export const StopRepeatingRounds = command({
   type: 'StopRepeatingRounds',
   description:
     'A coordinator stops the rounds of a supply agreement from opening by themselves. Open rounds go on. One person is enough: nobody owes more because of it.',
   allowed: [requiresRole('COORDINATOR')],
-  rules: [repeats],
+  rules: [hasRhythm],
   allowedWhenClosed: true,
   decide: recordAs('RoundRhythmStopped'),
 });
 
+/** The date must be a future deadline of the rhythm whose round has not fallen due yet. */
 const isComingDate: ActionRule<Agreement, { readonly closesAt: Instant }> = ({ rhythm }, { data, now }) => {
   if (!rhythm) return refusal('ROUNDS_DO_NOT_REPEAT');
   const { closesAt } = data;

@@ -1,4 +1,5 @@
-// What happens to the rhythm by which the rounds of a supply agreement open by themselves.
+// The events of the "rhythm", which is the schedule by which the rounds of a supply agreement open automatically. When
+// its time comes, a round first falls due. It then either gets a number and opens, or is dropped.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, optional, type EventOf } from '@jointly/kernel';
 import { clusterIdSchema, idSchema, instantSchema, integerBetween, nameSchema } from '../../../framework/schemas';

@@ -1,4 +1,5 @@
-// How each event changes the rhythm of a supply agreement.
+// How each event changes the "rhythm" of a supply agreement, which is the schedule by which its rounds open
+// automatically. A "fold" takes the agreement and an event, and returns the changed agreement.
 import { omit } from 'es-toolkit';
 import type { RecordedEvent, RecordedEventOfType } from '@jointly/kernel';
 import type { RhythmEvent } from './events';
@@ -23,11 +24,12 @@ function changeRhythm<ChangingEvent extends Pick<RecordedEvent, 'revision'>>(
   };
 }
 
-/** New prices let the rounds go on, from the first deadline that is still ahead. */
+/** Resumes the rhythm when new prices are approved. Rounds go on from the first deadline that is still ahead. */
 export const withResumedRhythm = changeRhythm<Pick<RecordedEvent, 'revision' | 'recordedAt'>>((_rhythm, event) => ({
   resumedAt: event.recordedAt,
 }));
 
+/** Notes that the round which fell due last has been numbered or dropped, and so waits no more. */
 const withSettledRound = changeRhythm<Event<'DueRoundNumbered' | 'DueRoundDropped'>>(({ lastDue }) =>
   lastDue ? { lastDue: { ...lastDue, isWaiting: false } } : {},
 );

@@ -1,4 +1,5 @@
-// Opens a round that fell due. The agreement first gives it a number, since the round's stream follows from that.
+// Opens a repeating round whose time has come. This takes two commands, which the process at the end of the file sends.
+// `NumberDueRound` first gives the round a number, since the round's id follows from it. `OpenDueRound` then opens it.
 import { range } from 'es-toolkit';
 import { accept, ifSet, lookUpFurther, type AssociationId } from '@jointly/kernel';
 import { bookOwnerCanAct, type AssociationLookups } from '../../../authority';
@@ -30,7 +31,7 @@ function lookUpNewestRounds({ agreementId, orders }: Agreement, association: Ass
   }
 }
 
-/** Records nothing unless this round still waits, so it can be sent again. */
+/** The command records nothing unless this round still waits for its number, so it can be sent again. */
 export const NumberDueRound = command({
   type: 'NumberDueRound',
   description:
@@ -46,14 +47,16 @@ export const NumberDueRound = command({
     const ownerRefusal = bookOwnerCanAct(request, agreement, known);
     if (ownerRefusal) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
     const rounds = lookUpNewestRounds(agreement, association, known);
+    // A round `standsFor` a date if it was opened for the same week, or was moved to the same day.
     if (rounds.some((round) => round.status !== 'CANCELLED' && standsFor(round, data, rhythm.timeZone)))
       return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'WEEK_HAS_ROUND' } });
     if (data.closesAt <= now) return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'TOO_LATE' } });
-    const last = rounds.at(-1);
-    const clusterId = last?.clusterId ?? rhythm.clusterId;
+    const lastRound = rounds.at(-1);
+    const clusterId = lastRound?.clusterId ?? rhythm.clusterId;
     if (!clusterId) throw new Error(`The rhythm of ${agreementId} has no cluster for its first round.`);
-    const collection = ifSet({ deliveryAt: rhythm.lastDue.deliveryAt, pickUp: last ? undefined : rhythm.pickUp });
-    const number = (last?.number ?? 0) + 1;
+    // Only the first round gets the rhythm's `pickUp`. `OpenDueRound` copies it from the previous round for later ones.
+    const collection = ifSet({ deliveryAt: rhythm.lastDue.deliveryAt, pickUp: lastRound ? undefined : rhythm.pickUp });
+    const number = (lastRound?.number ?? 0) + 1;
     return accept({ type: 'DueRoundNumbered', data: { ...data, number, clusterId, ...collection } });
   },
 });

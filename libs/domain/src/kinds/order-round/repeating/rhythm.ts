@@ -1,4 +1,5 @@
-// The dates of rounds that repeat. They are counted in local days, so that a change of the clocks moves none.
+// Calculates the dates of order rounds that repeat. Their schedule is called the "rhythm". Dates are counted in local
+// days, so that a deadline keeps its time of day when the clocks change.
 import { days, ifSet, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { calendarLater, localTime } from '../../../parts/time-zone';
 
@@ -19,7 +20,9 @@ export interface Rhythm extends Series {
   readonly pickUp?: string;
   /** The deadlines whose weeks are skipped. */
   readonly skipped: readonly Instant[];
-  /** When it was set, a skip was taken back, or prices were approved. Nothing is made up for the time before that. */
+  /**
+   * When the rhythm was set, a skip was taken back, or prices were approved. No round opens for a deadline before that.
+   */
   readonly resumedAt: Instant;
   /** The round that fell due last. It waits until it is numbered or dropped. */
   readonly lastDue?: RoundDates & { readonly isWaiting: boolean };
@@ -27,18 +30,21 @@ export interface Rhythm extends Series {
   readonly revision: number;
 }
 
-/** The dates whose deadline is after this time, without an end. Each is counted from the first, so that none drifts. */
+/** Yields, without end, the dates whose deadline is after this time. Each is counted from the first, so none drifts. */
 export function* datesAfter(series: Series, after: Instant): Generator<RoundDates, never> {
   const { closesAt, deliveryAt, everyWeeks, timeZone } = series;
   const periodsPassed = Math.floor(millisecondsBetween(closesAt, after) / days(7 * everyWeeks));
   for (let count = Math.max(0, periodsPassed); ; count++) {
-    const moved = (at: Instant) => calendarLater(at, { days: 7 * everyWeeks * count }, timeZone);
-    const dates = { closesAt: moved(closesAt), ...ifSet({ deliveryAt: deliveryAt && moved(deliveryAt) }) };
+    const shiftByPeriods = (at: Instant) => calendarLater(at, { days: 7 * everyWeeks * count }, timeZone);
+    const dates = {
+      closesAt: shiftByPeriods(closesAt),
+      ...ifSet({ deliveryAt: deliveryAt && shiftByPeriods(deliveryAt) }),
+    };
     if (dates.closesAt > after) yield dates;
   }
 }
 
-/** The dates that have not fallen due, from this time on. Skipped ones are among them. */
+/** Yields the dates from this time on whose rounds have not fallen due yet, including those of skipped weeks. */
 export const comingDates = (rhythm: Rhythm, from: Instant) =>
   datesAfter(rhythm, latest(from, rhythm.lastDue?.closesAt ?? from));
 
@@ -47,7 +53,7 @@ export const calculateOpeningTime = ({ daysOpen, timeZone }: Rhythm, { closesAt 
 
 const toLocalDay = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlainDate();
 
-/** Weeks begin on Monday. */
+/** Whether two times are in the same local week. Weeks begin on Monday. */
 export function isSameWeek(time: Instant, otherTime: Instant, timeZone: string): boolean {
   if (Math.abs(millisecondsBetween(time, otherTime)) > days(8)) return false;
   const first = toLocalDay(time, timeZone);
@@ -55,7 +61,9 @@ export function isSameWeek(time: Instant, otherTime: Instant, timeZone: string):
   return first.weekOfYear === second.weekOfYear;
 }
 
-/** A skip is for a week, so it stays if the weekday or the time is changed. */
+/**
+ * Whether the week of this deadline is skipped. A skip is for a week, so it stays if the weekday or the time changes.
+ */
 export const isSkipped = ({ skipped, timeZone }: Rhythm, { closesAt }: RoundDates): boolean =>
   skipped.some((at) => isSameWeek(at, closesAt, timeZone));
 
@@ -70,5 +78,5 @@ export const standsFor = (round: OpenedRound, { closesAt }: RoundDates, timeZone
   isSameWeek(round.firstClosesAt ?? round.closesAt, closesAt, timeZone) ||
   toLocalDay(round.closesAt, timeZone).equals(toLocalDay(closesAt, timeZone));
 
-/** How many of an agreement's newest rounds are compared with a date. */
+/** How many of an agreement's newest rounds are checked to find out whether a date has a round already. */
 export const roundsCompared = 12;
