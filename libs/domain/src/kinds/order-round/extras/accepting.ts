@@ -26,9 +26,10 @@ function unacceptedRefusal({ kind, article: { code, name, unit }, taken, receive
     : refusal('MORE_THAN_RECEIVED', { code, name, ...quantities });
 }
 
-/** Each figure must have been accepted already, or be accepted with this billing. */
+/** A rule of the billing: each figure must have been accepted already, or be named in the command's `accepts`. */
 export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, known) => {
-  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  // Rules also run before a form is filled in, to find out whether to offer it. `data` then throws if a missing field
+  // is read. A plain copy returns undefined instead.
   const { accepts } = { ...data };
   return findFirstRefusal(listOpenFigures(round, known), (figure) => {
     if (!accepts) return unacceptedRefusal(figure);
@@ -37,10 +38,13 @@ export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, 
   });
 };
 
-/** The event has room for so many. */
+/** The event `RoundFigureAccepted` can list at most this many firms. */
 const mostOwnFirms = 20;
 
-/** Finds the members that get goods at this price, and for which an officer who recorded it acts or has acted. */
+/**
+ * Finds the officers' own firms among the members that get goods at this price. A firm is an officer's own if that
+ * officer recorded the figure, and acts or has acted for the firm.
+ */
 function findOwnFirms(round: Round, figure: RoundFigure, { association }: Command, known: RoundLookups) {
   const extra = round.extras?.get(figure.article.code);
   if (!extra || figure.kind !== 'PRICE') return [];
@@ -52,7 +56,10 @@ function findOwnFirms(round: Round, figure: RoundFigure, { association }: Comman
   return [...streams.keys()].filter((id) => isOwn(firms[id]?.state)).slice(0, mostOwnFirms);
 }
 
-/** Builds an event for each open figure that the command accepts. @throws LookupsMissing */
+/**
+ * Builds an event for each open figure that the command accepts.
+ * @throws LookupsMissing if the members' enterprises are not loaded yet. The executor loads them and decides again.
+ */
 export const acceptanceEvents = (round: Round, command: Command<Accepting>, known: RoundLookups): RoundEvent[] =>
   listOpenFigures(round, known)
     .filter(({ key }) => command.data.accepts?.includes(key))

@@ -16,23 +16,27 @@ export function asArticle(extra: Extra, currency: Currency): Article {
   return { code, name, unit, unitDecimals, step: '1', caseSize: '1', ...figures };
 }
 
-const addExtras = (round: WithExtras, listed: Articles, isWanted: (extra: Extra) => boolean): Articles =>
-  listed.merge(round.extras?.filter(isWanted).map((extra) => asArticle(extra, round.currency)) ?? []);
+const addExtras = (round: WithExtras, listedArticles: Articles, isWanted: (extra: Extra) => boolean): Articles =>
+  listedArticles.merge(round.extras?.filter(isWanted).map((extra) => asArticle(extra, round.currency)) ?? []);
 
-/** The listed articles, and after them those of the round. */
-export const withExtras = (round: WithExtras, listed: Articles): Articles => addExtras(round, listed, () => true);
+/** Returns the articles of the price list, followed by the round's extras. */
+export const withExtras = (round: WithExtras, listedArticles: Articles): Articles =>
+  addExtras(round, listedArticles, () => true);
 
-/** All that members can take or return in a round. */
+/**
+ * Returns all articles that members can take or return in a round. The result is cached for each state of the round.
+ */
 export const getRoundArticles = oncePerState((round: Round, known: PriceListLookups) =>
   withExtras(round, articlesOf(known)),
 );
 
-/** All that can be on a receipt or on a supplier's invoice. */
+/** Lists the articles that can be on a receipt or on a supplier's invoice: the listed ones, and delivered extras. */
 export const listDeliverableArticles = (round: Round, known: PriceListLookups): Articles =>
   addExtras(round, articlesOf(known), ({ source }) => source === 'DELIVERY');
 
 /**
- * Goods from the shelf and leftovers at a lower price bear no freight and no free lines. So they change no other bill.
+ * Whether an article bears a part of the freight and of the supplier's other charges. Only the goods of this round's
+ * delivery do. Goods from the shelf and leftovers at a lower price don't, so they change no other member's bill.
  */
 export const sharesCharges = ({ extras }: Pick<Round, 'extras'>, code = ''): boolean =>
   (extras?.get(code)?.source ?? 'DELIVERY') === 'DELIVERY';
@@ -41,18 +45,24 @@ export const sharesCharges = ({ extras }: Pick<Round, 'extras'>, code = ''): boo
 export const isDepositOnly = ({ extras }: Pick<Round, 'extras'>, code = ''): boolean =>
   extras?.has(code) === true && extras.get(code)?.unitPrice === undefined;
 
-/** The code of the article whose stock these goods come from. */
+/**
+ * Finds the code under which these goods were received. For leftovers, that is the article that they are left over
+ * from.
+ */
 export function findStockCode({ extras }: Pick<Round, 'extras'>, code: string): string {
   const extra = extras?.get(code);
   return extra?.source === 'LEFTOVERS' ? (extra.basedOn ?? code) : code;
 }
 
-/** The same goods with the same deposit get the same code in every round, so that their empties add up. */
+/**
+ * Derives the code of a new extra from its name, unit and deposit. So the same goods get the same code in every round,
+ * and their empties add up.
+ */
 export function newExtraCode({ name, unit, deposit }: Omit<Extra, 'code'>, articles: Articles): string {
   const digest = partId('extra', name.toLowerCase(), `${unit.toLowerCase()} ${deposit?.amount}`);
   // A code looks like +3FA9C1. If an article has it already, the next ones are +3FA9C1-2 and so on.
-  const first = `+${digest.slice(-6).toUpperCase()}`;
-  let code = first;
-  for (let count = 2; articles.has(code); count++) code = `${first}-${count}`;
+  const baseCode = `+${digest.slice(-6).toUpperCase()}`;
+  let code = baseCode;
+  for (let count = 2; articles.has(code); count++) code = `${baseCode}-${count}`;
   return code;
 }

@@ -1,5 +1,5 @@
 // A member that takes more than it ordered can confirm those goods on its phone, instead of signing a slip. Until then
-// they are not billed.
+// they are not billed. This is called a "taking", and `round.asked` has the goods that wait for each member's answer.
 import { Type } from '@sinclair/typebox';
 import { accept, Decimal, described, money, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { requiresRole, type MemberLookups } from '../../../authority';
@@ -39,6 +39,7 @@ const isAsked: RoundRule<OfMember> = ({ asked }, { data }) =>
 
 type Answer = OfMember & { readonly total: { readonly minor: number; readonly currency: string } };
 
+/** The cost must still be the total that the member saw when it answered. */
 const isAsShown: RoundRule<Answer, MemberLookups> = (round, { data: { enterpriseId, total } }, known) => {
   const { minor, currency } = costOfTaking(
     round,
@@ -57,6 +58,7 @@ export const AnswerRoundTaking = memberRoundCommand({
     total: described(amountSchema, 'The `total` that `takingsToConfirm` showed.'),
   },
   mandate: 'COMMIT',
+  // `worth` is the amount that the member commits itself to. A delegate's mandate may be limited to an amount.
   worth: ({ isAccepted, total }) => new Decimal(isAccepted ? total.minor : 0),
   rules: [isAsked, isNotBusy, isAsShown],
   decide: ({ data }, round) =>

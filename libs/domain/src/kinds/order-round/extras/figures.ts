@@ -24,16 +24,20 @@ export interface RoundFigure {
   /** A digest of all that the officer is shown. An acceptance names it, and lapses if any of that changes. */
   readonly key: string;
   readonly article: Article;
+  /** The price on the list, if the extra is a listed article at another price. */
   readonly listPrice: UnitPrice | undefined;
   readonly takers: readonly Taker[];
+  /** The quantity that all members take together. */
   readonly taken: string;
+  /** The quantity that arrived. Only a DIFFERENCE has it. */
   readonly received: string | undefined;
   /** What members take at this price, or beyond what arrived. */
   readonly quantity: string;
   /** The value of that quantity, without tax. */
   readonly amount: Money;
-  /** Those who changed it since the last billing. */
+  /** The officers who changed the figure since the last billing. */
   readonly recorders: readonly PersonId[];
+  /** The officers who accepted the figure as it stands. */
   readonly acceptors: readonly PersonId[];
 }
 
@@ -65,12 +69,12 @@ function buildPriceFigure(
   takers: readonly Taker[],
 ): FigureContent {
   const article = getOrThrow(articles, code);
-  const listed = articles.get(basedOn ?? '');
+  const listedArticle = articles.get(basedOn ?? '');
   const taken = sumDecimalsBy(takers, ({ quantity }) => quantity).toFixed();
   return {
     kind: 'PRICE',
     article,
-    listPrice: listed && listPriceOf(listed),
+    listPrice: listedArticle && listPriceOf(listedArticle),
     takers: [...takers, ...listReturns(round, code)],
     taken,
     received: undefined,
@@ -80,25 +84,32 @@ function buildPriceFigure(
 }
 
 function listFigures(round: Round, articles: Articles): FigureContent[] {
-  const overdrawn = [...sumTakenQuantities(round)].filter(
+  // These are the delivered articles of which members take more than arrived.
+  const overdrawnArticles = [...sumTakenQuantities(round)].filter(
     ([code, taken]) =>
       sharesCharges(round, code) && taken.gt(mostToTake(getOrThrow(articles, code), getReceivedQuantity(round, code))),
   );
-  if (overdrawn.length === 0 && !round.extras) return [];
+  if (overdrawnArticles.length === 0 && !round.extras) return [];
   const takings = listTakings(round);
-  const byCode = groupBy(takings, ({ code }) => code);
-  const byStock = groupBy(takings, ({ code }) => findStockCode(round, code));
+  const takingsByCode = groupBy(takings, ({ code }) => code);
+  const takingsByStockCode = groupBy(takings, ({ code }) => findStockCode(round, code));
   const priceOf = createMemberPriceLookup(round);
   const prices = [...(round.extras?.values() ?? [])].map((extra) =>
-    buildPriceFigure(round, articles, extra, byCode.get(extra.code) ?? []),
+    buildPriceFigure(round, articles, extra, takingsByCode.get(extra.code) ?? []),
   );
-  const differences = overdrawn.map(([code, taken]): FigureContent => {
+  const differences = overdrawnArticles.map(([code, taken]): FigureContent => {
     const article = getOrThrow(articles, code);
     const received = getReceivedQuantity(round, code);
     const quantity = new Decimal(taken).minus(received).toFixed();
     const amount = money(minorAt(priceOf(article).unitPrice, quantity), round.currency);
     const figures = { taken: taken.toFixed(), received, quantity, amount };
-    return { kind: 'DIFFERENCE', article, listPrice: undefined, takers: byStock.get(code) ?? [], ...figures };
+    return {
+      kind: 'DIFFERENCE',
+      article,
+      listPrice: undefined,
+      takers: takingsByStockCode.get(code) ?? [],
+      ...figures,
+    };
   });
   return [...prices.filter(({ takers }) => takers.length > 0), ...differences];
 }
@@ -110,14 +121,17 @@ function buildFigureKey({ roundId, extras }: Round, { kind, article, received, t
   return partId('figure', roundId, JSON.stringify([kind, code, name, unit, prices, received, quantities]));
 }
 
-/** Whether the figure still needs somebody after these people have accepted it. Nobody accepts their own entry. */
+/**
+ * Whether the figure still needs an acceptance after these people have accepted it. Each recorder's entry has to be
+ * accepted by somebody other than that recorder.
+ */
 export function staysOpen({ recorders, acceptors }: RoundFigure, ...newAcceptors: PersonId[]): boolean {
   const allAcceptors = [...acceptors, ...newAcceptors];
   const isAcceptedByAnother = (recorder: PersonId) => allAcceptors.some((acceptor) => acceptor !== recorder);
   return allAcceptors.length === 0 || !recorders.every(isAcceptedByAnother);
 }
 
-/** If two people changed a figure, each of them can accept what the other did. */
+/** Whether this person's acceptance counts. If two people changed a figure, each can accept the other's change. */
 export function mayAccept(figure: RoundFigure, person: PersonId): boolean {
   const { recorders, acceptors } = figure;
   return !acceptors.includes(person) && (!staysOpen(figure, person) || recorders.length > 1);
@@ -132,7 +146,7 @@ function withPeople(round: Round, content: FigureContent): RoundFigure {
   return { ...content, key, recorders, acceptors: lastAcceptance?.key === key ? lastAcceptance.by : [] };
 }
 
-/** Lists the figures that still wait for a second officer. */
+/** Lists the figures that still wait for a second officer. The result is cached for each state of the round. */
 export const figuresToAccept = oncePerState((round: Round, articles: Articles): RoundFigure[] => {
   if (!round.receipt || !round.isUnbilled) return [];
   return listFigures(round, articles)

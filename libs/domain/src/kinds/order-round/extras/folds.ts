@@ -27,77 +27,93 @@ export function withoutBilledRecorders(round: Round): Round {
   const { recorders, extras, handOuts, empties } = round;
   const hasQuantity = (entries: Round['empties'], code: string) =>
     entries?.some((lines) => (lines.get(code)?.quantity ?? '0') !== '0');
-  const unseen = recorders?.filter(
+  const recordersOfUnbilledExtras = recorders?.filter(
     (_people, code) => extras?.has(code) && !hasQuantity(handOuts, code) && !hasQuantity(empties, code),
   );
-  return unseen?.size ? { ...round, recorders: unseen } : omit(round, ['recorders']);
+  return recordersOfUnbilledExtras?.size
+    ? { ...round, recorders: recordersOfUnbilledExtras }
+    : omit(round, ['recorders']);
 }
 
 /**
- * The articles whose count a corrected receipt changes. The first receipt shares a shortage, so it causes no
- * difference.
+ * Lists the articles whose count a corrected receipt changes. The list is empty for the first receipt: a shortage in it
+ * is shared among the members, so that they don't take more than arrived.
  */
 export function recountedArticles(round: Round, lines: RoundData<'RoundReceiptRecorded'>['lines']): string[] {
   if (!round.receipt) return [];
   const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
-  const after = { ...round, receipt: { ...round.receipt, differences } };
+  const recountedRound = { ...round, receipt: { ...round.receipt, differences } };
   const codes = union([...differences.keys()], [...round.receipt.differences.keys()]);
-  return codes.filter((code) => getReceivedQuantity(round, code) !== getReceivedQuantity(after, code));
+  return codes.filter((code) => getReceivedQuantity(round, code) !== getReceivedQuantity(recountedRound, code));
 }
 
+/** Sets how much of an extra arrived. Extras are never ordered, so every quantity above zero differs from the order. */
 function withReceived(round: Round, code: string, received = '0'): Round {
   if (!round.receipt || received === getReceivedQuantity(round, code)) return round;
   const { differences } = round.receipt;
-  const counted = received === '0' ? differences.delete(code) : differences.set(code, received);
-  return { ...round, receipt: { ...round.receipt, differences: counted } };
+  const newDifferences = received === '0' ? differences.delete(code) : differences.set(code, received);
+  return { ...round, receipt: { ...round.receipt, differences: newDifferences } };
 }
 
+/** Marks the whole quantity of this article in every hand-out as not signed for. */
 const asUnsigned = (handOuts: Round['handOuts'], code: string): Round['handOuts'] =>
   handOuts.map((lines) => lines.update(code, (line) => line && { ...line, unsigned: line.quantity }));
 
+/** Adds or corrects an extra. If its price is raised, the slips that members signed for it don't count any more. */
 export function withExtra(round: Round, data: RoundData<'RoundExtraSet'>, recordedBy: PersonId): Round {
   const { code, received, isRaised } = data;
   const extra = { ...omit(data, ['roundId', 'received', 'isRaised']), recordedBy };
-  const next = {
+  const changedRound = {
     ...withReceived(round, code, received),
     extras: (round.extras ?? OrderedMap<string, RoundExtra>()).set(code, extra),
     ...(isRaised && { handOuts: asUnsigned(round.handOuts, code) }),
     isUnbilled: true,
   };
-  return withFigureRecorder(next, [code], recordedBy);
+  return withFigureRecorder(changedRound, [code], recordedBy);
 }
 
+/** Adds goods that a member has to confirm, and forgets what the member last declined. */
 export function withAsked(round: Round, { enterpriseId, lines }: RoundData<'RoundTakingAsked'>, by: PersonId): Round {
-  const stated = Map(lines.map(({ article, quantity }) => [article, { quantity, by }]));
+  const newLines = Map(lines.map(({ article, quantity }) => [article, { quantity, by }]));
   return {
     ...round,
-    asked: (round.asked ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated),
+    asked: (round.asked ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(newLines) ?? newLines),
     ...(round.declined && { declined: round.declined.delete(enterpriseId) }),
   };
 }
 
 export function withoutAsked(round: Round, member: EnterpriseId, codes: readonly string[]): Round {
-  const remaining = round.asked?.get(member)?.deleteAll(codes);
-  if (!round.asked || !remaining) return round;
-  return { ...round, asked: remaining.isEmpty() ? round.asked.delete(member) : round.asked.set(member, remaining) };
+  const remainingLines = round.asked?.get(member)?.deleteAll(codes);
+  if (!round.asked || !remainingLines) return round;
+  return {
+    ...round,
+    asked: remainingLines.isEmpty() ? round.asked.delete(member) : round.asked.set(member, remainingLines),
+  };
 }
 
-/** What the member accepts is added to its hand-out, as if the officer who asked had attached a slip. */
+/**
+ * Applies a member's answer. Accepted goods are added to its hand-out, as if the officer who asked had attached a slip.
+ */
 export function withAnswer(round: Round, data: RoundData<'RoundTakingAnswered'>): Round {
   const { enterpriseId: member, lines, isAccepted } = data;
   const waitingLines = round.asked?.get(member) ?? Map<string, never>();
-  const answered = withoutAsked(round, member, [...waitingLines.keys()]);
-  if (!isAccepted) return { ...answered, declined: (round.declined ?? Map()).set(member, lines) };
+  const answeredRound = withoutAsked(round, member, [...waitingLines.keys()]);
+  if (!isAccepted) return { ...answeredRound, declined: (round.declined ?? Map()).set(member, lines) };
   const earlier = round.handOuts.get(member) ?? Map<string, HandedOut>();
-  const stated = waitingLines.map(({ quantity, by }, code) => ({
+  const newLines = waitingLines.map(({ quantity, by }, code) => ({
     ...earlier.get(code),
     quantity: Decimal.sum(quantity, getTakenQuantity(round, member, code)).toFixed(),
     by,
   }));
-  const next: Round = { ...answered, handOuts: round.handOuts.set(member, earlier.merge(stated)), isUnbilled: true };
-  return waitingLines.reduce((state, { by }, code) => withFigureRecorder(state, [code], by), next);
+  const changedRound: Round = {
+    ...answeredRound,
+    handOuts: round.handOuts.set(member, earlier.merge(newLines)),
+    isUnbilled: true,
+  };
+  return waitingLines.reduce((state, { by }, code) => withFigureRecorder(state, [code], by), changedRound);
 }
 
+/** Notes who accepted a figure. Another `key` means that the figure has changed, so earlier acceptances lapse. */
 export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAccepted'>): Round {
   const { kind, article, key, acceptedById } = data;
   const accepted = (round.accepted ?? Map()).update(`${kind} ${article}`, (earlier) => ({
@@ -107,15 +123,18 @@ export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAcc
   return { ...round, accepted };
 }
 
-/** The round is like one whose order of nothing has arrived. Its baskets and papers bind nobody. */
+/**
+ * Treats the round as if an empty order had been placed and had arrived. All baskets are left out, and the unconfirmed
+ * ones (`words`) are dropped.
+ */
 export function withSkippedOrder(round: Round, at: Instant, recordedBy: PersonId): Round {
-  const nothing = money(0, round.currency);
+  const zeroAmount = money(0, round.currency);
   const members = listCountingBaskets(round).map(({ enterpriseId }) => enterpriseId);
   return {
     ...withLeftOut(round, members),
     status: 'RECEIVED',
     words: Map(),
-    order: { orderedAt: at, lines: Map(), goods: nothing, freight: nothing, total: nothing },
+    order: { orderedAt: at, lines: Map(), goods: zeroAmount, freight: zeroAmount, total: zeroAmount },
     receipt: { receivedAt: at, recordedBy, differences: Map() },
   };
 }

@@ -1,4 +1,6 @@
-// Empties can come back after their article has left the list, or if it was an article of an earlier round only.
+// A member can return empties of an article that this round does not have, because it left the price list or was only
+// in an earlier round. This file finds such an article in the earlier rounds, so that it can be added to this round as
+// an unlisted article (an "extra").
 import { ifSet, lookUpFurther, type AssociationId, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { priceListStream } from '../../../framework/streams';
 import type { Extra } from '../events/extras';
@@ -14,23 +16,30 @@ function asShelfGoods(article: Article): Extra {
   return { code, source: 'SHELF', name, unit, unitDecimals, taxRate, ...ifSet({ unitPrice, deposit, depositTaxRate }) };
 }
 
-interface Returned {
+interface ReturnedArticle {
   readonly association: AssociationId;
   readonly member: EnterpriseId;
   readonly code: string;
 }
 
-/** The article as it was when the member last paid a deposit on it. @throws LookupsMissing */
+/**
+ * Finds the article as it was when the member last paid a deposit on it.
+ * @throws LookupsMissing if that round's price list is not loaded yet. The executor loads it and decides again.
+ */
 export function findFormerArticle(
   round: Round,
-  { association, member, code }: Returned,
+  { association, member, code }: ReturnedArticle,
   known: Record<string, StreamState>,
 ): Extra | undefined {
   const lastRoundWithDeposit = listNearbyRounds(round, known).findLast(
     (nearbyRound) => nearbyRound.number < round.number && sumTakenWithDeposit(nearbyRound, round, member, code).gt(0),
   );
   if (!lastRoundWithDeposit) return undefined;
-  const list = lookUpFurther(known, { priceList: priceListStream(association, lastRoundWithDeposit.priceListId) });
-  const article = withExtras(lastRoundWithDeposit, articlesOf(list as unknown as PriceListLookups)).get(code);
+  const priceListLookups = lookUpFurther(known, {
+    priceList: priceListStream(association, lastRoundWithDeposit.priceListId),
+  });
+  const article = withExtras(lastRoundWithDeposit, articlesOf(priceListLookups as unknown as PriceListLookups)).get(
+    code,
+  );
   return article && asShelfGoods(article);
 }

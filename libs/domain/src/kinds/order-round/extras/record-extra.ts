@@ -1,5 +1,6 @@
 // Records an "extra", which is an article that is not on the price list or has another price, with the member that
-// takes it. The same command corrects an extra.
+// takes it. The same command corrects an extra. A "slip" is the paper on which a member signs for goods beyond its
+// basket.
 import { accept, Decimal, ifSet, refuse, type Command, type Refusal } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { enterpriseStream } from '../../../framework/streams';
@@ -27,17 +28,20 @@ import {
 type Lookups = RoundLookups & Enterprises;
 type ExtraSet = RoundData<'RoundExtraSet'>;
 
-/** The most members that one correction asks again. */
+/** The most members that one raised price can ask to confirm their goods again. */
 const mostAsked = 150;
 
-/** What arrived is at least what members take, unless the officer states it. */
+/**
+ * Calculates how much of a delivered extra has arrived. The officer may state that. Otherwise, if a member takes some,
+ * the count rises to at least what all members take or are asked to confirm.
+ */
 function receivedAfter(round: Round, code: string, { received, quantity = '0' }: ExtraInput): string {
   if (received !== undefined) return received;
-  const unconfirmed = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
-  const taken = Decimal.sum(quantity, sumTakenQuantities(round).get(code) ?? 0, ...unconfirmed);
+  const unconfirmedQuantities = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
+  const takenQuantity = Decimal.sum(quantity, sumTakenQuantities(round).get(code) ?? 0, ...unconfirmedQuantities);
   return quantity === '0'
     ? getReceivedQuantity(round, code)
-    : Decimal.max(getReceivedQuantity(round, code), taken).toFixed();
+    : Decimal.max(getReceivedQuantity(round, code), takenQuantity).toFixed();
 }
 
 /** Lists the articles that an extra can be based on. Leftovers can also be those of a delivered replacement. */
@@ -46,26 +50,33 @@ function listPossibleBases(round: Round, { source, corrects = '' }: ExtraInput, 
   return listDeliverableArticles(round, known).filter(({ code }) => code !== corrects);
 }
 
+/** Builds the data of the event `RoundExtraSet` from the officer's input. */
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
   const extra = readExtra(round, listPossibleBases(round, input, known), getRoundArticles(round, known), input);
-  const earlier = round.extras?.get(extra.code);
+  const existingExtra = round.extras?.get(extra.code);
   return {
     roundId: round.roundId,
     ...extra,
     ...(extra.source === 'DELIVERY' && { received: receivedAfter(round, extra.code, input) }),
-    ...(earlier && !input.evidence && isRaised(round, earlier, extra) && { isRaised: true }),
+    ...(existingExtra && !input.evidence && isRaised(round, existingExtra, extra) && { isRaised: true }),
   };
 }
 
 function isUnchanged(round: Round, change: ExtraSet): boolean {
-  const earlier = round.extras?.get(change.code);
+  const existingExtra = round.extras?.get(change.code);
   const hasSameCount = (change.received ?? '0') === getReceivedQuantity(round, change.code);
-  return !!earlier && hasSameFigures(earlier, change) && earlier.unitDecimals === change.unitDecimals && hasSameCount;
+  return (
+    !!existingExtra &&
+    hasSameFigures(existingExtra, change) &&
+    existingExtra.unitDecimals === change.unitDecimals &&
+    hasSameCount
+  );
 }
 
 /**
- * After a price is raised, members that would need a slip for their quantity have to confirm it again. Each gets two
- * events: one takes the goods off its hand-out, and one asks it. Smaller quantities are billed as unsigned.
+ * Builds the events that follow a raised price. A member whose quantity needs a slip has to confirm the goods again. It
+ * gets two events: one takes the goods off its hand-out, and one asks it to confirm them. Smaller quantities stay, and
+ * are billed as unsigned.
  */
 function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
   const { roundId } = round;
@@ -74,10 +85,13 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
     const roundWithoutLine = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
     if (!findLineToSign(roundWithoutLine, getRoundArticles(round, known), enterpriseId, [{ article: code, quantity }]))
       return [];
-    const waiting = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
+    const quantityToConfirm = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
     return [
       { type: 'RoundGoodsHandedOut', data: { roundId, enterpriseId, lines: [{ article: code, quantity: '0' }] } },
-      { type: 'RoundTakingAsked', data: { roundId, enterpriseId, lines: [{ article: code, quantity: waiting }] } },
+      {
+        type: 'RoundTakingAsked',
+        data: { roundId, enterpriseId, lines: [{ article: code, quantity: quantityToConfirm }] },
+      },
     ];
   });
 }
@@ -85,20 +99,24 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
 function changeRefusal(round: Round, change: ExtraSet, command: Command<ExtraInput>, known: Lookups) {
   const { code, source, received = '0' } = change;
   const largestQuantity = Decimal.max(1, received, sumTakenQuantities(round).get(code) ?? 0).toFixed();
-  const tooLarge = quantityRefusal({ article: code, quantity: largestQuantity }, asArticle(change, round.currency), '');
+  const sizeRefusal = quantityRefusal(
+    { article: code, quantity: largestQuantity },
+    asArticle(change, round.currency),
+    '',
+  );
   const isRecounted = source === 'DELIVERY' && !isUnchanged(round, change);
-  const refused = unfitRefusal(round, change);
-  if (refused) return refused;
-  if (tooLarge) return { ...tooLarge, field: received === largestQuantity ? 'received' : 'unitPrice' };
+  const extraRefusal = unfitRefusal(round, change);
+  if (extraRefusal) return extraRefusal;
+  if (sizeRefusal) return { ...sizeRefusal, field: received === largestQuantity ? 'received' : 'unitPrice' };
   return isRecounted ? didNotRecordInvoice(round, command, known) : undefined;
 }
 
 /**
  * Points a hand-out's refusal to this command's field: `members.0.lines.0.quantity` and `members` become `quantity`.
  */
-const withOwnFieldName = (refused: Refusal): Refusal => ({
-  ...refused,
-  ...ifSet({ field: refused.field?.split('.').at(-1)?.replace('members', 'quantity') }),
+const withOwnFieldName = (refusalOfHandOut: Refusal): Refusal => ({
+  ...refusalOfHandOut,
+  ...ifSet({ field: refusalOfHandOut.field?.split('.').at(-1)?.replace('members', 'quantity') }),
 });
 
 export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
@@ -119,8 +137,8 @@ export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
   decide(command, round, known) {
     const { roundId, enterpriseId, quantity = '0', evidence, asksMember } = command.data;
     const change = readChange(round, command.data, known);
-    const refused = changeRefusal(round, change, command, known);
-    if (refused) return refuse(refused);
+    const extraRefusal = changeRefusal(round, change, command, known);
+    if (extraRefusal) return refuse(extraRefusal);
     const changeEvents: RoundEvent[] = isUnchanged(round, change) ? [] : [{ type: 'RoundExtraSet', data: change }];
     const changedRound = withExtra(round, change, command.actor);
     if (!enterpriseId) {
@@ -132,9 +150,9 @@ export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
     }
     const members = [{ enterpriseId, lines: [{ article: change.code, quantity }] }];
     const handOut = { roundId, members, isAdded: true, ...ifSet({ evidence, asksMember }) };
-    const handOutRefused = handOutRefusal(changedRound, { ...command, data: handOut }, known);
-    return handOutRefused
-      ? refuse(withOwnFieldName(handOutRefused))
+    const refusalOfHandOut = handOutRefusal(changedRound, { ...command, data: handOut }, known);
+    return refusalOfHandOut
+      ? refuse(withOwnFieldName(refusalOfHandOut))
       : accept(...changeEvents, ...handOutEvents(changedRound, handOut, known));
   },
 });

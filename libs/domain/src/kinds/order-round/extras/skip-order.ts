@@ -7,7 +7,11 @@ import { refusal } from '../refusals';
 
 const isNotCancelled: RoundRule = ({ status }) => (status === 'CANCELLED' ? refusal('ROUND_CALLED_OFF') : undefined);
 
-/** The papers of a round that failed have lapsed. Its consortium may have been dissolved since. */
+/**
+ * The deadline must have passed, and no basket may wait for confirmation. In a round that failed, waiting baskets have
+ * lapsed. There the rule checks instead that the round's owner can still act, since a consortium may have been
+ * dissolved.
+ */
 const hasFinalBaskets: RoundRule = (round, command, known) =>
   round.status === 'FAILED' ? bookOwnerCanAct(command, round, known) : basketsAreBinding(round, command, known);
 

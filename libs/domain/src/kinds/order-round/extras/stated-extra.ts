@@ -1,5 +1,5 @@
 // Reads an "extra" from an officer's input, and checks it. An extra is an article of one round that is not on the price
-// list, or has another price.
+// list, or has another price. Its "figures" are all that describes it, such as its name, unit, price, tax and deposit.
 import { Type } from '@sinclair/typebox';
 import { isEqual, pick } from 'es-toolkit';
 import { Decimal, ifSet, inputRefusal, optional, quantityValueSchema, type Refusal } from '@jointly/kernel';
@@ -47,37 +47,43 @@ const pickFigures = (extra: Omit<Extra, 'code'>) =>
 export const hasSameFigures = (extra: Extra, candidate: Omit<Extra, 'code'>): boolean =>
   isEqual(pickFigures(extra), pickFigures(candidate));
 
-function readFigures(listed: Articles, input: ExtraInput): Omit<Extra, 'code'> {
+function readFigures(listedArticles: Articles, input: ExtraInput): Omit<Extra, 'code'> {
   const { source, basedOn, unitPrice, quantity = '0', received = '0' } = input;
-  const base = listed.get(basedOn ?? '');
-  const { unit = '', taxRate = '0', deposit, depositTaxRate } = base ?? input;
+  const baseArticle = listedArticles.get(basedOn ?? '');
+  const { unit = '', taxRate = '0', deposit, depositTaxRate } = baseArticle ?? input;
   const isWeighed = unit === 'kg' || [quantity, received].some((value) => !new Decimal(value).isInteger());
   return {
     source,
-    name: (input.name ?? base?.name ?? '').trim(),
+    name: (input.name ?? baseArticle?.name ?? '').trim(),
     unit: unit.trim(),
-    unitDecimals: base?.unitDecimals ?? (isWeighed ? 3 : 0),
+    unitDecimals: baseArticle?.unitDecimals ?? (isWeighed ? 3 : 0),
     taxRate,
     ...ifSet({ basedOn, unitPrice, deposit, depositTaxRate: deposit && depositTaxRate }),
   };
 }
 
-/** The article that the input corrects, or one of the round with the same figures, or else a new one. */
-export function readExtra(round: Round, listed: Articles, roundArticles: Articles, input: ExtraInput): Extra {
-  const figures = readFigures(listed, input);
-  const earlier = round.extras?.find((extra) =>
+/**
+ * Builds the extra that the input describes. It keeps the code of the extra that the input corrects, or of an extra
+ * with the same figures. Otherwise it gets a new code.
+ */
+export function readExtra(round: Round, listedArticles: Articles, roundArticles: Articles, input: ExtraInput): Extra {
+  const figures = readFigures(listedArticles, input);
+  const existingExtra = round.extras?.find((extra) =>
     input.corrects === undefined ? hasSameFigures(extra, figures) : extra.code === input.corrects,
   );
-  const unitDecimals = Math.max(figures.unitDecimals, earlier?.unitDecimals ?? 0);
-  return { ...figures, unitDecimals, code: earlier?.code ?? newExtraCode(figures, roundArticles) };
+  const unitDecimals = Math.max(figures.unitDecimals, existingExtra?.unitDecimals ?? 0);
+  return { ...figures, unitDecimals, code: existingExtra?.code ?? newExtraCode(figures, roundArticles) };
 }
 
-export function missingFieldRefusal(round: Round, listed: Articles, input: ExtraInput): Refusal | undefined {
+/**
+ * Refuses an input that names an unknown article, lacks a field that its other fields require, or has a wrong currency.
+ */
+export function missingFieldRefusal(round: Round, listedArticles: Articles, input: ExtraInput): Refusal | undefined {
   const { corrects, source, basedOn, name, unit, unitPrice, deposit, enterpriseId, quantity } = input;
   if (corrects !== undefined && !round.extras?.has(corrects))
     return refusal('ARTICLE_NOT_LISTED', { code: corrects, field: 'corrects' });
   if (corrects !== undefined && enterpriseId) return inputRefusal('enterpriseId', 'must be left out of a correction');
-  if (basedOn !== undefined && !listed.has(basedOn))
+  if (basedOn !== undefined && !listedArticles.has(basedOn))
     return refusal('ARTICLE_NOT_LISTED', { code: basedOn, field: 'basedOn' });
   const isMissing = {
     basedOn: basedOn === undefined && source === 'LEFTOVERS',
@@ -92,7 +98,7 @@ export function missingFieldRefusal(round: Round, listed: Articles, input: Extra
   return moneyRefusal(round, unitPrice, 'unitPrice') ?? moneyRefusal(round, deposit, 'deposit');
 }
 
-/** The refusal for an article that this round can't have. */
+/** Refuses an extra if the round has too many, or if its source contradicts the round's order, receipt or invoices. */
 export function unfitRefusal(round: Round, { code, name, source, basedOn = '' }: Extra): Refusal | undefined {
   if ((round.extras?.size ?? 0) >= mostExtras && !round.extras?.has(code))
     return refusal('TOO_MANY_EXTRAS', { most: mostExtras });

@@ -1,4 +1,5 @@
-// What the person who confirms a member's answer to new prices sees.
+// After a round takes newer prices, a member says which dearer lines of its basket it accepts. If that answer comes on
+// a signed paper, a second person confirms it. This file lists the changes that this person is shown.
 import { Type } from '@sinclair/typebox';
 import { ifSet, money } from '@jointly/kernel';
 import { listChanges, type FieldChange } from '../../../framework/changes';
@@ -12,6 +13,7 @@ import type { Round } from '../state';
 import type { Lists } from './repricing';
 import { linesAwaitingYes } from './state';
 
+/** Tells `listChanges` how to show the fields of a row. */
 const rowsSchema = Type.Array(Type.Object({ name: Type.String({ format: 'visible' }), taxRate: shareSchema }));
 
 function toRow({ article: code, quantity, most }: LineChange, lists: Lists, listId: string) {
@@ -21,7 +23,9 @@ function toRow({ article: code, quantity, most }: LineChange, lists: Lists, list
   return { name, quantity: { value: quantity, unit }, unitPrice: listPriceOf(article), taxRate, ...optionalFields };
 }
 
-/** The waiting lines at the old and the new prices, and the most that the basket can cost. */
+/**
+ * Lists each waiting line at its old price and, if accepted, at its new one. The change of the basket's limit follows.
+ */
 export function listAnswerChanges(round: Round, lists: Lists, answer: PriceAnswer): FieldChange[] {
   const { priceListId, currency, baskets } = round;
   const basket = baskets.get(answer.enterpriseId);

@@ -27,7 +27,10 @@ export function listComparedListIds({ priceListId, baskets, repricing }: Round):
   return [...ids];
 }
 
-/** Looks up the articles of these price lists. @throws LookupsMissing */
+/**
+ * Looks up the articles of these price lists.
+ * @throws LookupsMissing if a list is not loaded yet. The executor loads it and decides again.
+ */
 export function lookUpLists(known: object, association: AssociationId, ids: readonly string[]): Lists {
   const streams = Object.fromEntries(uniq(ids).map((id) => [id, priceListStream(association, id)]));
   const lookedUp = lookUpFurther<PriceListState>(known as Record<string, StreamState>, streams);
@@ -47,50 +50,55 @@ export const asLine = ({ article, quantity, most }: BasketLine): BasketLine => (
   ...ifSet({ most }),
 });
 
+/** Compares a line's article in the list `acceptedListId` with the newer list. Returns undefined if nothing changes. */
 function outcomeUnder({ lists, priceListId }: ListChange, line: BasketLine, acceptedListId: string) {
-  const accepted = getOrThrow(getOrThrow(lists, acceptedListId), line.article);
-  return judgeBasketLine(line, accepted, getOrThrow(lists, priceListId).get(line.article));
+  const acceptedArticle = getOrThrow(getOrThrow(lists, acceptedListId), line.article);
+  return judgeBasketLine(line, acceptedArticle, getOrThrow(lists, priceListId).get(line.article));
 }
 
-/** What becomes of those of these lines that the newer list changes. */
+/** Lists the lines that the newer list changes, each with its outcome. */
 export const listLineChanges = (lines: readonly BasketLine[], listChange: ListChange): LineChange[] =>
   lines.flatMap((line) => {
     const outcome = outcomeUnder(listChange, line, listChange.formerListId);
     return outcome ? { ...asLine(line), outcome, priceListId: listChange.formerListId } : [];
   });
 
-/** A line that was set aside is compared with what its member accepted, not with the prices that it did not accept. */
+/**
+ * Judges a line that was set aside again. The newer list is compared with the prices that the member last accepted. If
+ * the line costs no more than then, it is restored.
+ */
 function reviewSetAsideLine(change: LineChange, listChange: ListChange): LineChange {
   const outcome = outcomeUnder(listChange, change, change.priceListId);
   return { ...change, outcome: outcome === undefined || outcome === 'CHEAPER' ? 'RESTORED' : outcome };
 }
 
 /**
- * Lists what the newer list does to the basket's lines. A line that was set aside is listed only if there is news for
- * it.
+ * Lists what the newer list does to the basket's lines. A line that was set aside is listed only if its outcome
+ * changes, or if the newer list changes its article again. A line that still does not fit the unit or step is not
+ * listed again.
  */
 export const listBasketChanges = (basket: Basket, listChange: ListChange): LineChange[] => [
   ...listLineChanges(basket.lines, listChange),
   ...linesSetAside(basket).flatMap((change) => {
-    const reviewed = reviewSetAsideLine(change, listChange);
+    const reviewedChange = reviewSetAsideLine(change, listChange);
     const wasListed = getOrThrow(listChange.lists, listChange.formerListId).has(change.article);
     const isOfferChanged = wasListed && outcomeUnder(listChange, change, listChange.formerListId) !== undefined;
-    const isSame = reviewed.outcome === change.outcome && (!isOfferChanged || change.outcome === 'RESIZED');
-    return isSame ? [] : reviewed;
+    const isSame = reviewedChange.outcome === change.outcome && (!isOfferChanged || change.outcome === 'RESIZED');
+    return isSame ? [] : reviewedChange;
   }),
 ];
 
-/** The lines that count under the newer list, and all that has changed since the member last answered. */
+/** Returns the basket's lines that count under the newer list, and all changes since the member last answered. */
 function reprice(basket: Basket, listChange: ListChange) {
-  const latest = listBasketChanges(basket, listChange);
-  const byCode = indexBy(latest, 'article');
+  const latestChanges = listBasketChanges(basket, listChange);
+  const latestChangeByCode = indexBy(latestChanges, 'article');
   const countingLines = basket.lines.filter(({ article }) => {
-    const change = byCode.get(article);
+    const change = latestChangeByCode.get(article);
     return !change || stillCounts(change);
   });
-  const restored = latest.filter(({ outcome }) => outcome === 'RESTORED').map(asLine);
-  const earlier = basket.changes?.filter(({ article }) => !byCode.has(article)) ?? [];
-  return { lines: [...countingLines, ...restored], changes: [...latest, ...earlier] };
+  const restoredLines = latestChanges.filter(({ outcome }) => outcome === 'RESTORED').map(asLine);
+  const earlierChanges = basket.changes?.filter(({ article }) => !latestChangeByCode.has(article)) ?? [];
+  return { lines: [...countingLines, ...restoredLines], changes: [...latestChanges, ...earlierChanges] };
 }
 
 /** No append has room for more baskets than this. */

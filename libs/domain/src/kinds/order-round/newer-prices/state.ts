@@ -1,4 +1,5 @@
-// How newer prices change the state of a round.
+// How the state of an order round changes when it switches to a newer price list. Baskets are repriced in batches, and
+// `round.repricing` holds those that still wait. A basket's `changes` say what the newer prices did to its lines.
 import { omit } from 'es-toolkit';
 import { OrderedMap } from 'immutable';
 import type { EnterpriseId } from '@jointly/kernel';
@@ -19,19 +20,28 @@ export const linesAwaitingYes = (basket: Basket | undefined): LineChange[] => ba
 export const mayGetLinesBack = ({ baskets, repricing }: Round, member: EnterpriseId): boolean =>
   linesSetAside(baskets.get(member)).length > 0 || repricing?.baskets.has(member) === true;
 
-/** The baskets that change are empty until their own events, so that no line ever counts under two lists. */
+/**
+ * Gives the round its newer prices. The baskets that change move to `repricing`, and are empty until their own
+ * `BasketRepriced` events. So no line ever counts under two lists.
+ */
 export function withNewerPrices(
   round: Round,
   { repriced, progress, ...prices }: RoundData<'RoundPricesChanged'>,
 ): Round {
-  const waiting = OrderedMap(repriced.map((member) => [member, getOrThrow(round.baskets, member)] as const));
-  const emptied = waiting.map((basket): Basket => ({ ...omit(basket, ['changes']), lines: [], goods: 0, limit: 0 }));
+  const waitingBaskets = OrderedMap(repriced.map((member) => [member, getOrThrow(round.baskets, member)] as const));
+  const emptiedBaskets = waitingBaskets.map((basket): Basket => ({
+    ...omit(basket, ['changes']),
+    lines: [],
+    goods: 0,
+    limit: 0,
+  }));
   return {
     ...omit(round, ['unprovenArticles']),
     ...prices,
+    // `told` is the progress towards the minimum order that is published to members.
     progress: { ...round.progress, told: progress ?? round.progress.told },
-    baskets: round.baskets.merge(emptied),
-    ...(repriced.length > 0 && { repricing: { formerListId: round.priceListId, baskets: waiting } }),
+    baskets: round.baskets.merge(emptiedBaskets),
+    ...(repriced.length > 0 && { repricing: { formerListId: round.priceListId, baskets: waitingBaskets } }),
   };
 }
 

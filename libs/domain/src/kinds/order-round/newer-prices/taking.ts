@@ -19,41 +19,41 @@ type ApprovedVersion = NonNullable<Agreement['approved']>;
 const freightTerms = ['freight', 'freightTaxRate', 'freeFrom', 'freightBy'] as const;
 const memberTerms = ['paidAhead', 'waivedForGoodRecord', 'slipFrom'] as const;
 
-function mayRaiseFreight(agreed: SupplyTerms, offered: SupplyTerms): boolean {
-  if (offered.freight.minor === 0) return false;
+function mayRaiseFreight(agreedTerms: SupplyTerms, offeredTerms: SupplyTerms): boolean {
+  if (offeredTerms.freight.minor === 0) return false;
   return (
-    offered.freight.minor > agreed.freight.minor ||
-    new Decimal(offered.freightTaxRate).gt(agreed.freightTaxRate) ||
-    (offered.freeFrom?.minor ?? Infinity) > (agreed.freeFrom?.minor ?? Infinity) ||
-    offered.freightBy !== agreed.freightBy
+    offeredTerms.freight.minor > agreedTerms.freight.minor ||
+    new Decimal(offeredTerms.freightTaxRate).gt(agreedTerms.freightTaxRate) ||
+    (offeredTerms.freeFrom?.minor ?? Infinity) > (agreedTerms.freeFrom?.minor ?? Infinity) ||
+    offeredTerms.freightBy !== agreedTerms.freightBy
   );
 }
 
-/** Whether any member has a basket, also an unconfirmed one, and so relies on the present terms. */
-const hasAnswers = ({ baskets, words }: Round): boolean =>
+/** Whether any member has a basket, and so relies on the present terms. `words` has the unconfirmed baskets. */
+const hasAnyBasket = ({ baskets, words }: Round): boolean =>
   !words.isEmpty() || baskets.some((basket) => basket.lines.length > 0 || linesSetAside(basket).length > 0);
 
 /** Whether the round keeps its terms of freight, because the newer ones could cost a member more. */
-export const keepsFreight = (round: Round, offered: SupplyTerms): boolean =>
-  hasAnswers(round) && mayRaiseFreight(round.terms, offered);
+export const keepsFreight = (round: Round, offeredTerms: SupplyTerms): boolean =>
+  hasAnyBasket(round) && mayRaiseFreight(round.terms, offeredTerms);
 
 /** The newer terms, except for those that would ask more of members than they accepted with their baskets. */
-export function termsAfter(round: Round, offered: SupplyTerms): SupplyTerms {
-  if (!hasAnswers(round)) return offered;
-  const keptTerms = [...memberTerms, ...(keepsFreight(round, offered) ? freightTerms : [])];
-  return { ...omit(offered, keptTerms), ...pick(round.terms, keptTerms) };
+export function termsAfter(round: Round, offeredTerms: SupplyTerms): SupplyTerms {
+  if (!hasAnyBasket(round)) return offeredTerms;
+  const keptTerms = [...memberTerms, ...(keepsFreight(round, offeredTerms) ? freightTerms : [])];
+  return { ...omit(offeredTerms, keptTerms), ...pick(round.terms, keptTerms) };
 }
 
 /**
- * Rescales the published progress if the minimum order changes. The result follows from the former progress alone, so
- * it reveals nothing about a basket.
+ * Rescales the progress towards the minimum order that is published to members (`told`), if that minimum changes. The
+ * result follows from the former progress alone, so it reveals nothing about a basket.
  */
 function progressAfter({ progress, terms }: Round, { minimumOrder }: SupplyTerms): number | undefined {
-  const before = terms.minimumOrder?.minor ?? 0;
-  const after = minimumOrder?.minor ?? 0;
-  if (after === before || after === 0) return undefined;
+  const minimumBefore = terms.minimumOrder?.minor ?? 0;
+  const minimumAfter = minimumOrder?.minor ?? 0;
+  if (minimumAfter === minimumBefore || minimumAfter === 0) return undefined;
   const asTarget = (minor: number) => ({ value: String(minor), unit: 'minor' });
-  return withRescaledStep(progress, asTarget(before), asTarget(after)).told;
+  return withRescaledStep(progress, asTarget(minimumBefore), asTarget(minimumAfter)).told;
 }
 
 export const buildListChange = (
@@ -99,7 +99,10 @@ function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListC
   });
 }
 
-/** The refusal that depends on the articles of the newer list. */
+/**
+ * Refuses the newer version if its list lacks weights that the freight needs, or if it would change unconfirmed
+ * baskets.
+ */
 export function takingRefusal(round: Round, approved: ApprovedVersion, lists: Lists): Refusal | undefined {
   const terms = termsAfter(round, approved.terms);
   if (weightRefusal(terms, getOrThrow(lists, approved.priceListId))) return refusal('ROUND_NEEDS_WEIGHTS');

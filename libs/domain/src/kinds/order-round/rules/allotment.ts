@@ -57,12 +57,12 @@ function allotSteps(
   claims: readonly Claim[],
   available: Decimal,
 ): BasketSteps[] {
-  const wanted = claims.map(({ basket, quantity }) => ({ basket, steps: new Decimal(quantity).divToInt(step) }));
+  const wantedSteps = claims.map(({ basket, quantity }) => ({ basket, steps: new Decimal(quantity).divToInt(step) }));
   const acceptedOnTop = claims.map(({ basket, quantity, most }) => ({
     basket,
     steps: new Decimal(most).minus(quantity).divToInt(step),
   }));
-  const firstParts = shareSteps(round, code, wanted, available);
+  const firstParts = shareSteps(round, code, wantedSteps, available);
   const topUps = shareSteps(round, code, acceptedOnTop, available.minus(Decimal.sum(0, ...firstParts)));
   return claims
     .map(({ basket }, index) => ({ basket, steps: requirePart(firstParts, index).plus(requirePart(topUps, index)) }))
@@ -104,9 +104,9 @@ export function isPlanFixed({ billing, handOuts, extras }: Round): boolean {
 }
 
 /**
- * Adds late goods to what members have, in proportion to what they lack of their part of the order. A member that left
- * some of its planned goods lacks nothing, unless others took them. Such a member is not in the result and keeps its
- * plan, so that it gets none of the next late goods either.
+ * Shares goods that come late, in proportion to what each member lacks of its part of the order. A member that did not
+ * collect all its planned goods lacks nothing, unless others took those goods. Such a member is not in the result and
+ * keeps its plan, so that it gets no later goods either.
  */
 function allotLateGoods(
   round: Round,
@@ -125,19 +125,27 @@ function allotLateGoods(
   const shortfalls: (BasketSteps & { readonly quantitySoFar: Decimal | string })[] = [];
   for (const { basket } of claims) {
     const member = basket.enterpriseId;
-    const planned = plannedFor(round, member, code);
-    const taken = getTakenQuantity(round, member, code);
-    const hasLeftGoods = hasLeftovers && lightestFor(article, planned).gt(taken);
-    if (hasLeftGoods) continue;
+    const plannedQuantity = plannedFor(round, member, code);
+    const takenQuantity = getTakenQuantity(round, member, code);
+    const hasUncollectedGoods = hasLeftovers && lightestFor(article, plannedQuantity).gt(takenQuantity);
+    if (hasUncollectedGoods) continue;
 
-    const allotted = allottedTo(round, member, code);
-    const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(step, Decimal.ROUND_DOWN);
-    const takenOfDue = Decimal.min(due, taken);
+    const allottedQuantity = allottedTo(round, member, code);
+    // The member is owed its part of the order. That part grows if weighed goods came heavier than ordered.
+    const owedQuantity = Decimal.max(received, ordered)
+      .times(allottedQuantity)
+      .div(ordered)
+      .toNearest(step, Decimal.ROUND_DOWN);
+    const takenOfOwed = Decimal.min(owedQuantity, takenQuantity);
     const isHandedOut = round.handOuts.get(member)?.has(code);
     // A piece that was weighed a little light counts as complete.
-    const isComplete = isHandedOut && lightestFor(article, allotted).lte(takenOfDue);
-    const lacking = isComplete ? new Decimal(0) : due.minus(takenOfDue);
-    shortfalls.push({ basket, steps: lacking.divToInt(step), quantitySoFar: isHandedOut ? takenOfDue : planned });
+    const isComplete = isHandedOut && lightestFor(article, allottedQuantity).lte(takenOfOwed);
+    const lackingQuantity = isComplete ? new Decimal(0) : owedQuantity.minus(takenOfOwed);
+    shortfalls.push({
+      basket,
+      steps: lackingQuantity.divToInt(step),
+      quantitySoFar: isHandedOut ? takenOfOwed : plannedQuantity,
+    });
   }
 
   const available = Decimal.max(0, received.minus(Decimal.max(plannedForAll, takenByAll)));
@@ -180,6 +188,7 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
     const shares = allotments
       .filter(({ quantity }) => othersStay || !quantity.isZero())
       .map(({ basket, quantity }) => ({ enterpriseId: basket.enterpriseId, quantity: quantity.toFixed() }));
+    // `goesOn` marks the last event of this append if more articles follow in another append.
     const goesOn = index === batch.length - 1 && batch.length < claimsByCode.size;
     return {
       type: 'ArticleAllotted',

@@ -63,8 +63,8 @@ export const calculateBillDifferences = (round: Round, articles: Articles) =>
   calculateRoundBills(round, articles).bills.flatMap(({ enterpriseId, lines, sums }) => {
     const corrections = listCorrections(round, enterpriseId, lines);
     if (corrections.length === 0) return [];
-    const before = round.bills.get(enterpriseId)?.sums ?? noSums;
-    return [{ enterpriseId, before, after: sums, lines: corrections }];
+    const billedSums = round.bills.get(enterpriseId)?.sums ?? noSums;
+    return [{ enterpriseId, before: billedSums, after: sums, lines: corrections }];
   });
 
 /**
@@ -74,12 +74,14 @@ export const calculateBillDifferences = (round: Round, articles: Articles) =>
  */
 export function calculateAssociationCost(round: Round, articles: Articles, memberSums: Sums) {
   const { goods, freight, other: otherCharges = 0, tax } = memberSums;
-  const outstanding = awaitedInvoice(round, articles);
+  const outstandingInvoice = awaitedInvoice(round, articles);
   // An association that is registered for tax gets the suppliers' tax back. Any other passes it on to its members.
   const isTaxCost = round.salesTax === undefined;
   const supplierTotal =
-    sumBy(round.invoices, ({ owed }) => owed.total.minor) + calculateInvoiceGross(round, outstanding);
-  const awaited = isTaxCost ? calculateInvoiceGross(round, outstanding) : calculateInvoiceNet(outstanding);
+    sumBy(round.invoices, ({ owed }) => owed.total.minor) + calculateInvoiceGross(round, outstandingInvoice);
+  const awaited = isTaxCost
+    ? calculateInvoiceGross(round, outstandingInvoice)
+    : calculateInvoiceNet(outstandingInvoice);
   const cost = isTaxCost ? supplierTotal - tax : calculateInvoiceNet(combineRecordedInvoices(round)) + awaited;
   return { supplierTotal, awaited, borne: cost - goods - freight - otherCharges };
 }
@@ -100,7 +102,7 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
   // A gain goes to the reserve. What the reserve can't pay is a loss.
   const fromReserve = Math.min(borne, Math.max(0, reserve) + alreadyPaidFromReserve);
 
-  const difference = (now: number, before = 0) => money(now - before, currency);
+  const difference = (currentMinor: number, lastMinor = 0) => money(currentMinor - lastMinor, currency);
   const changeSinceLastBilling = {
     borne: difference(borne, lastBilling?.borne.minor),
     fromReserve: difference(fromReserve, lastBilling?.fromReserve.minor),

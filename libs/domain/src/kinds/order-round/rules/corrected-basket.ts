@@ -1,4 +1,6 @@
-// What follows from a basket that is corrected after the order: the order, the members' parts and the leftovers.
+// Calculates what follows if a basket is corrected after the order was placed. The changed articles are ordered anew,
+// and are shared again among the baskets. The "plan" says how much of each article each member gets. The first hand-out
+// or billing fixes the plan.
 import { omit, union } from 'es-toolkit';
 import { Map } from 'immutable';
 import { Decimal, indexBy } from '@jointly/kernel';
@@ -26,7 +28,7 @@ export function listChangedArticles({ baskets }: Round, { enterpriseId, lines }:
   );
 }
 
-/** Once goods were handed out or billed, everybody keeps the plan that they have. */
+/** Returns the round with the corrected basket. If the plan is fixed, every member keeps its planned goods. */
 export function withCorrectedLines(round: Round, correction: BasketCorrection): Round {
   const { enterpriseId, lines } = correction;
   const fixedCodes = isPlanFixed(round) ? listChangedArticles(round, correction) : [];
@@ -55,41 +57,42 @@ export function withCorrectedOrder(round: Round, { lines, goods, freight, total 
 }
 
 /**
- * Only the changed articles are ordered anew. A case that was rounded up still is, and goods that have arrived stay
- * ordered.
+ * Calculates the order after the correction. Only the quantities of the changed articles are calculated again. A case
+ * that the coordinator had rounded up stays rounded up, and goods that have arrived stay ordered.
  */
 export function calculateCorrectedOrder(round: Round, articles: Articles, correction: BasketCorrection): OrderFigures {
   const before = sumArticleDemands(round);
   const after = sumArticleDemands(withCorrectedLines(round, correction));
-  const changed = new Set(listChangedArticles(round, correction));
+  const changedCodes = new Set(listChangedArticles(round, correction));
   return priceOrderQuantities(round, articles, after, (article) => {
     const ordered = new Decimal(getOrderedQuantity(round, article.code));
-    if (!changed.has(article.code)) return ordered;
+    if (!changedCodes.has(article.code)) return ordered;
     const { fillFrom } = round.terms;
     const demandBefore = before.get(article.code);
     // With a `fillFrom` of '0', a case is ordered however little of it members accept.
     const wasRoundedUp =
       orderedQuantity(article, demandBefore, fillFrom).lt(ordered) &&
       orderedQuantity(article, demandBefore, '0').eq(ordered);
-    const needed = orderedQuantity(article, after.get(article.code), wasRoundedUp ? '0' : fillFrom);
+    const neededQuantity = orderedQuantity(article, after.get(article.code), wasRoundedUp ? '0' : fillFrom);
     const arrivedSteps = round.receipt
       ? countDeliveredSteps(article, ordered.toFixed(), getReceivedQuantity(round, article.code))
       : new Decimal(0);
-    return Decimal.max(needed, arrivedSteps.times(article.step));
+    return Decimal.max(neededQuantity, arrivedSteps.times(article.step));
   });
 }
 
-/** The events that share these articles anew: what is ordered and, until the plan is fixed, what has arrived. */
+/** Builds the events that share these articles anew: as ordered and, unless the plan is fixed, also as received. */
 function reallotmentEvents(corrected: Round, articles: Articles, codes: readonly string[]): RoundEvent[] {
   const share = (round: Round, stage: 'ORDER' | 'RECEIPT') =>
     allotmentEvents({ ...round, allotting: { of: stage, articles: codes, done: 0 } }, articles);
-  const asOrdered = { ...omit(corrected, ['receipt', 'billing']), handOuts: corrected.handOuts.clear() };
+  // Without its receipt, billing and hand-outs, the round is shared as it was right after the order.
+  const roundAsOrdered = { ...omit(corrected, ['receipt', 'billing']), handOuts: corrected.handOuts.clear() };
   const isReplanned = corrected.receipt && !isPlanFixed(corrected);
-  return [...share(asOrdered, 'ORDER'), ...(isReplanned ? share(corrected, 'RECEIPT') : [])];
+  return [...share(roundAsOrdered, 'ORDER'), ...(isReplanned ? share(corrected, 'RECEIPT') : [])];
 }
 
 /**
- * The round with the corrected basket and its order, and the events by which the order and the members' parts follow.
+ * Returns the round with the corrected basket and order, and the events that record the new order and the new shares.
  */
 export function applyBasketCorrection(round: Round, articles: Articles, correction: BasketCorrection) {
   const { roundId, agreementId } = round;

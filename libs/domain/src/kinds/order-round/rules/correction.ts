@@ -1,27 +1,33 @@
-// A member's correction takes back each line that changed, and states it again as it is now.
+// Calculates the document that corrects a member's bill. The document takes back each line that changed, and states the
+// line again with its right figures. If 5 kg were billed and the member took 4 kg, it has a line of -5 kg and a line of
+// 4 kg.
 import { uniq, compact } from 'es-toolkit';
 import { Decimal, groupBy, indexBy, orThrow, sumMinor } from '@jointly/kernel';
 import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
-/** Two lines with the same key bill the same thing. Shared lines and reliefs have no article code. */
+/**
+ * Builds a key that is equal for two lines that bill the same thing. A share of a supplier's charge (OTHER) and a
+ * reduction to the basket's limit (RELIEF) have no article code, so their key has their rate of tax and their name.
+ */
 const buildLineKey = ({ kind, code, name, taxRate }: BilledLine): string =>
   kind === 'OTHER' || kind === 'RELIEF' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
 
 /**
- * Adds up shared lines of the same name, so that a correction can tell all lines apart. Charges of zero are left out.
+ * Adds up lines with the same key, so that a correction can tell all lines apart. Lines of zero are left out, except
+ * for goods.
  */
 export const mergeBilledLines = (lines: readonly BilledLine[]): BilledLine[] =>
   [...groupBy(lines, buildLineKey).values()]
     .map((group) => ({ ...orThrow(group[0], 'the first line of a group'), minor: sumMinor(group) }))
     .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
 
-const isSame = (billed: BilledLine, right: BilledLine): boolean =>
-  billed.name === right.name &&
-  billed.unit === right.unit &&
-  billed.minor === right.minor &&
-  billed.quantity === right.quantity &&
-  billed.unitPrice === right.unitPrice &&
-  billed.taxRate === right.taxRate;
+const isSame = (billedLine: BilledLine, rightLine: BilledLine): boolean =>
+  billedLine.name === rightLine.name &&
+  billedLine.unit === rightLine.unit &&
+  billedLine.minor === rightLine.minor &&
+  billedLine.quantity === rightLine.quantity &&
+  billedLine.unitPrice === rightLine.unitPrice &&
+  billedLine.taxRate === rightLine.taxRate;
 
 const indexLines = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [buildLineKey(line), line]));
 
@@ -33,10 +39,13 @@ export const reverseBilledLine = (line: BilledLine): BilledLine => ({
 });
 
 /** The lines of the document that leads from what was billed to what is right. Empty if nothing changed. */
-export function correctingLines(billed: readonly BilledLine[], right: readonly BilledLine[]): readonly BilledLine[] {
-  if (billed.length === 0) return right;
-  const before = indexLines(billed);
-  const after = indexLines(right);
+export function correctingLines(
+  earlierLines: readonly BilledLine[],
+  rightLines: readonly BilledLine[],
+): readonly BilledLine[] {
+  if (earlierLines.length === 0) return rightLines;
+  const before = indexLines(earlierLines);
+  const after = indexLines(rightLines);
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
     const billedLine = before.get(key);
     const rightLine = after.get(key);
@@ -45,20 +54,23 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
   });
 }
 
-/** The change of the tax at each rate. So the documents of a member always add up to one right invoice. */
-export function correctingTaxes(billed: readonly BilledLine[], right: readonly BilledLine[]): BilledTax[] {
-  const changes = indexBy(computeTaxes(right), 'rate');
-  for (const { rate, net, tax } of computeTaxes(billed)) {
+/** Calculates the change of the tax at each rate, so that a member's documents always add up to one right invoice. */
+export function correctingTaxes(earlierLines: readonly BilledLine[], rightLines: readonly BilledLine[]): BilledTax[] {
+  const changes = indexBy(computeTaxes(rightLines), 'rate');
+  for (const { rate, net, tax } of computeTaxes(earlierLines)) {
     const change = changes.get(rate) ?? { net: 0, tax: 0 };
     changes.set(rate, { rate, net: change.net - net, tax: change.tax - tax });
   }
   return [...changes.values()].filter(({ net, tax }) => net !== 0 || tax !== 0);
 }
 
-/** What is billed after a document with these lines. */
-export function afterCorrection(billed: readonly BilledLine[], lines: readonly BilledLine[]): readonly BilledLine[] {
-  if (billed.length === 0) return lines;
-  const result = indexLines(billed);
+/** Applies the lines of a correcting document to the lines that were billed, and returns the member's whole bill. */
+export function afterCorrection(
+  earlierLines: readonly BilledLine[],
+  lines: readonly BilledLine[],
+): readonly BilledLine[] {
+  if (earlierLines.length === 0) return lines;
+  const result = indexLines(earlierLines);
   // A line that was billed is always taken back before it is stated again.
   for (const line of lines) {
     const key = buildLineKey(line);

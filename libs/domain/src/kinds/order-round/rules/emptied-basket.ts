@@ -4,7 +4,10 @@ import { money, type EnterpriseId } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { isInOrder, type Round } from '../state';
 
-/** Later billings keep the parts of the freight that the first one gave. */
+/**
+ * Finds who pays the member's part of the freight once its basket is emptied. The first billing fixes each member's
+ * part. Before it, the other members share the freight. After it, the association bears this member's part.
+ */
 function findFreightBearer({ billing, baskets, order }: Round, member: EnterpriseId) {
   if (!order?.freight.minor) return undefined;
   if (billing && billing.weights.length > 0) {
@@ -15,7 +18,10 @@ function findFreightBearer({ billing, baskets, order }: Round, member: Enterpris
   return hasOthers ? 'SHARED_BY_OTHERS' : 'BORNE_BY_ASSOCIATION';
 }
 
-/** After the order, the basket is taken out, and its goods stay ordered. */
+/**
+ * Describes the consequences. Before the order, the member just orders nothing. After it, the goods stay ordered as
+ * leftovers.
+ */
 export function describeEmptiedBasket(round: Round, member: EnterpriseId): Values {
   if (!round.order) return { command: 'ORDERS_NOTHING' };
   return {

@@ -14,7 +14,7 @@ import { roundIdOf } from '../agreement/state';
 import type { Round, RoundState } from '../state';
 import { getTakenQuantity } from './quantities';
 
-/** So many rounds before and after this one are read. */
+/** The "nearby" rounds are this many rounds before the present one, and as many after it. */
 const nearbyRoundCount = 26;
 
 const nearbyNumbers = ({ number }: Round): number[] =>
@@ -69,10 +69,13 @@ export function sumTakenWithDeposit(
   return sumDecimalsBy(deposits ?? [], ({ quantity = '0' }) => quantity);
 }
 
-/** The most that the member can return in this round. What it returned in later rounds may have come from this one. */
+/**
+ * Calculates the most empties that the member can return in this round. That is what it still holds from earlier rounds
+ * and took in this one, less what it needs to cover its returns in later rounds.
+ */
 export function calculateHeldEmpties(
   round: Round,
-  nearby: readonly Round[],
+  nearbyRounds: readonly Round[],
   member: EnterpriseId,
   article: string,
 ): Decimal {
@@ -80,11 +83,11 @@ export function calculateHeldEmpties(
     sumTakenWithDeposit(nearbyRound, round, member, article).minus(getReturnedEmpties(nearbyRound, member, article));
 
   let carriedOver = new Decimal(0);
-  for (const earlierRound of nearby.filter(({ number }) => number < round.number))
+  for (const earlierRound of nearbyRounds.filter(({ number }) => number < round.number))
     carriedOver = Decimal.max(0, carriedOver.plus(takenLessReturned(earlierRound)));
 
   let neededLater = new Decimal(0);
-  for (const laterRound of nearby.filter(({ number }) => number > round.number).toReversed())
+  for (const laterRound of nearbyRounds.filter(({ number }) => number > round.number).toReversed())
     neededLater = Decimal.max(0, neededLater.minus(takenLessReturned(laterRound)));
 
   return Decimal.max(0, carriedOver.plus(takenAtAnyPrice(round, member, article)).minus(neededLater));

@@ -1,5 +1,6 @@
 // Decides whether a supplier's invoice or credit note (a "paper") needs the approval of a second person. The main
-// ground is that the papers of a round ask for more than was agreed. Amounts are in minor units, without tax.
+// ground is that the papers of a round ask for more than was agreed. Amounts are in minor units, without tax. A "free
+// line" is a line that is no article, such as packaging or a discount.
 import { clamp, sumBy } from 'es-toolkit';
 import { Decimal, indexBy, oncePerState, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -23,19 +24,24 @@ import {
 } from './invoice';
 
 /**
- * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the
- * association keeps does not make up for what members are charged.
+ * Calculates by how much the papers, together with the goods that are not invoiced yet, exceed the agreed amount. A
+ * discount that the association keeps is left out, since it does not lower what members are charged. The result is
+ * cached for each state of the round.
  */
 export const calculateInvoicedExcess = oncePerState((round: Round, articles: Articles): number => {
-  const charged = combineInvoices(combineRecordedInvoices(round), { ...awaitedInvoice(round, articles), freight: 0 });
-  const associationLines = charged.freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
+  const allCharges = combineInvoices(combineRecordedInvoices(round), {
+    ...awaitedInvoice(round, articles),
+    freight: 0,
+  });
+  const associationLines = allCharges.freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
   const keptDiscount = Math.min(
     0,
     sumBy(associationLines, ({ amount }) => amount.minor),
   );
-  return calculateInvoiceNet(charged) - keptDiscount - agreedAmount(round, articles);
+  return calculateInvoiceNet(allCharges) - keptDiscount - agreedAmount(round, articles);
 });
 
+/** Whether the excess is above the tolerance, which is a fraction of the agreed amount. */
 export const exceedsAgreed = (round: Round, articles: Articles, tolerance: string): boolean =>
   new Decimal(tolerance).times(agreedAmount(round, articles)).lt(calculateInvoicedExcess(round, articles));
 
@@ -45,18 +51,24 @@ export function hasPlainInvoice(round: Round): boolean {
   return papers.length < 2 && papers.every((paper) => !paper.freeLines && paper.owed.supplierId === round.supplierId);
 }
 
-/** What the round's own articles on invoices add to its order. Those that replace ordered goods add nothing. */
+/**
+ * Calculates what invoiced articles that are not on the price list (`extras`) add to the order's value. An extra that
+ * replaces ordered goods adds nothing.
+ */
 export function unlistedBeyondOrder(round: Round, articles: Articles): number {
   const { extras, order } = round;
   if (!extras || !order) return 0;
   const { lines } = combineRecordedInvoices(round);
   const valueAtAgreedPrice = ({ article, quantity }: InvoicedLine) =>
     minorAt(agreedLine(round, getOrThrow(articles, article)).unitPrice, quantity);
-  const unlisted = sumBy(lines, (line) => (extras.has(line.article) ? valueAtAgreedPrice(line) : 0));
-  return clamp(sumBy(lines, valueAtAgreedPrice) - order.goods.minor, 0, unlisted);
+  const unlistedValue = sumBy(lines, (line) => (extras.has(line.article) ? valueAtAgreedPrice(line) : 0));
+  return clamp(sumBy(lines, valueAtAgreedPrice) - order.goods.minor, 0, unlistedValue);
 }
 
-/** What free lines, further invoices and unlisted goods add to the order, for the ceiling. */
+/**
+ * Sums what free lines, further invoices and unlisted goods add to the order. This counts towards the agreement's
+ * ceiling.
+ */
 export const amountBeyondOrder = (round: Round, articles: Articles): number =>
   unlistedBeyondOrder(round, articles) +
   (hasPlainInvoice(round) ? 0 : Math.max(0, calculateInvoicedExcess(round, articles)));

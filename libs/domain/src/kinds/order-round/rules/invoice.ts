@@ -28,6 +28,7 @@ export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
 
 export const nothingInvoiced: Invoiced = { lines: [], freight: 0 };
 
+/** Lists the free lines that members share. The association bears the others. */
 export const listSharedLines = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
   freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
@@ -50,7 +51,9 @@ export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
   freight: requireOrder(round).freight.minor,
 });
 
-/** The last paper of each invoice, by the invoice's id. It states the invoice after all its credit notes. */
+/**
+ * Maps each invoice's id to its latest paper. That paper states what remains of the invoice after all its credit notes.
+ */
 export const standingPapers = ({ invoices }: Pick<Round, 'invoices'>): Map<string, SupplierInvoice> =>
   new Map(invoices.map((paper) => [paper.owed.credits ?? paper.owed.invoiceId, paper]));
 
@@ -75,30 +78,40 @@ const unstatedFreight = (round: Round): number =>
     ? 0
     : Math.max(0, (round.order?.freight.minor ?? 0) - combineRecordedInvoices(round).freight);
 
-/** What members share of invoices without goods. A driver's bill is often typed as such a free line. */
+/**
+ * Sums the free lines that members share on invoices without goods. A driver's bill is often entered like that, and
+ * then takes the place of the agreed freight.
+ */
 function chargedWithoutGoods(round: Round): number {
   const invoicesWithoutGoods = [...standingPapers(round).values()].filter(({ lines }) => lines.length === 0);
   const sharedLines = listSharedLines(combineInvoices(...invoicesWithoutGoods));
   return Math.max(0, sumMinor(sharedLines.map(({ amount }) => amount)));
 }
 
-/** The agreed goods and freight that no invoice has charged yet. */
+/**
+ * Returns the agreed goods and freight that no invoice has charged yet. The result is cached for each state of the
+ * round.
+ */
 export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoiced => {
   const agreed = agreedInvoice(round, articles);
   const invoiced = combineRecordedInvoices(round);
-  const charged = groupBy(invoiced.lines, ({ article }) => article);
+  const invoicedLinesByArticle = groupBy(invoiced.lines, ({ article }) => article);
   const lines = agreed.lines.map((line) => ({
     ...line,
-    quantity: new Decimal(line.quantity).minus(sumQuantities(charged.get(line.article))).toFixed(),
+    quantity: new Decimal(line.quantity).minus(sumQuantities(invoicedLinesByArticle.get(line.article))).toFixed(),
   }));
   const freight = Math.max(0, unstatedFreight(round) - chargedWithoutGoods(round));
   return { lines: lines.filter(hasQuantity), freight };
 });
 
-/** What the supplier has still to invoice: its goods until their first invoice, and goods that came late. */
+/**
+ * Returns what the supplier has yet to invoice. An invoice is awaited until the first one for goods is recorded, and
+ * again after goods came late.
+ */
 export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
-  const awaited = round.hasLateGoods || !hasInvoiceForGoods(round) ? uninvoiced(round, articles) : nothingInvoiced;
-  return awaited.lines.length > 0 ? awaited : nothingInvoiced;
+  const awaitedCharges =
+    round.hasLateGoods || !hasInvoiceForGoods(round) ? uninvoiced(round, articles) : nothingInvoiced;
+  return awaitedCharges.lines.length > 0 ? awaitedCharges : nothingInvoiced;
 }
 
 export const awaitsInvoice = (round: Round, articles: Articles): boolean =>
@@ -115,20 +128,23 @@ export interface StatedInvoiceFigures {
   readonly freeLines?: readonly FreeLine[] | undefined;
 }
 
-/** The invoice as it stands after what is stated. Free lines are added to its earlier ones. */
+/**
+ * Returns the invoice with the lines and the freight that the treasurer stated. Stated free lines are added to the
+ * earlier ones.
+ */
 export function applyStatedFigures(
   round: Round,
   articles: Articles,
   before: Invoiced,
-  stated: StatedInvoiceFigures,
+  statedFigures: StatedInvoiceFigures,
 ): Invoiced {
   const lines = indexBy(before.lines, 'article');
-  for (const line of stated.lines) {
+  for (const line of statedFigures.lines) {
     const earlierLine = lines.get(line.article) ?? agreedLine(round, getOrThrow(articles, line.article));
     lines.set(line.article, { ...earlierLine, ...line });
   }
-  const freeLines = [...(before.freeLines ?? []), ...(stated.freeLines ?? [])];
-  const freight = stated.freight?.minor ?? before.freight;
+  const freeLines = [...(before.freeLines ?? []), ...(statedFigures.freeLines ?? [])];
+  const freight = statedFigures.freight?.minor ?? before.freight;
   return { lines: [...lines.values()].filter(hasQuantity), freight, ...(freeLines.length > 0 && { freeLines }) };
 }
 
@@ -166,7 +182,10 @@ export function expectedOfSupplier(
   return distanceFromTotal(withFreight) < distanceFromTotal(expected) ? withFreight : expected;
 }
 
-/** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
+/**
+ * Counts the lines that bear tax. The printed total may be off by a minor unit for each, since suppliers round
+ * differently.
+ */
 export const countTaxedLines = ({ terms }: Round, invoice: Invoiced): number =>
   listTaxableAmounts(invoice, terms.freightTaxRate).filter(({ minor, taxRate }) => minor !== 0 && Number(taxRate) > 0)
     .length;
@@ -190,7 +209,10 @@ export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
 export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean =>
   new Decimal(price.amount).gt(limit.amount);
 
-/** What members pay for an article: the invoiced price, but at most the list price, and the invoiced rate of tax. */
+/**
+ * Returns a function that finds what members pay for an article: the invoiced price, but at most the list price, with
+ * the invoiced rate of tax. An article that is not invoiced yet has its agreed price.
+ */
 export function createMemberPriceLookup(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
   const invoiced = linesByArticle(combineRecordedInvoices(round));
   return (article) => {

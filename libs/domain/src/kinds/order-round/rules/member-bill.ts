@@ -50,8 +50,8 @@ function buildDepositLines(article: Article, quantity: string, kind: 'DEPOSIT' |
 
 /** Builds the negative lines that pay back the deposits on the empties that the member returned. */
 function buildEmptiesLines({ empties }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] {
-  const returned = empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [];
-  return [...returned]
+  const returnedEmpties = empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [];
+  return [...returnedEmpties]
     .flatMap(([code, { quantity }]) => buildDepositLines(getOrThrow(articles, code), quantity, 'EMPTIES'))
     .map(reverseBilledLine);
 }
@@ -88,10 +88,10 @@ export function calculateMemberBill(
 ): Omit<MemberBill, 'billingId'> {
   const { goodsLines, sharedLines } = charges;
   const goods = sumMinor(goodsLines);
-  const shared = sumMinor(sharedLines);
+  const sharedAmount = sumMinor(sharedLines);
   const deliveredLines = keepDeliveredGoods(round, goodsLines);
   const freight = deliveredLines.length > 0 ? charges.freight : 0;
-  const fee = calculateFee(round, goods + freight + shared);
+  const fee = calculateFee(round, goods + freight + sharedAmount);
   const chargedLines = listChargedLines(round, articles, { goodsLines, freight, sharedLines }, fee);
 
   // A relief is a negative line. It takes off whatever exceeds the limit that the member accepted with its basket.
@@ -103,9 +103,9 @@ export function calculateMemberBill(
   const tax = taxOnLines(lines);
   const otherCharges = net - goods - freight - fee;
 
-  const reliefOnSharedLines = Math.min(-sumMinor(relief), Math.max(0, shared));
-  const feeOnDelivered = calculateFee(round, sumMinor(deliveredLines) + freight + shared);
-  const surcharges = freight + feeOnDelivered + shared - reliefOnSharedLines;
+  const reliefOnSharedLines = Math.min(-sumMinor(relief), Math.max(0, sharedAmount));
+  const feeOnDelivered = calculateFee(round, sumMinor(deliveredLines) + freight + sharedAmount);
+  const surcharges = freight + feeOnDelivered + sharedAmount - reliefOnSharedLines;
   const sums = {
     goods,
     freight,

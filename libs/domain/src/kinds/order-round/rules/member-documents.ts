@@ -21,6 +21,7 @@ function listNextBatch(round: BilledRound, articles: Articles) {
   // A deposit has a line of its own.
   const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
   const freeLineCount = combineRecordedInvoices(round).freeLines.length;
+  // The callback estimates how many lines a member's document has at most.
   return firstThatFit(members.slice(done), ({ enterpriseId: member }) => {
     const articleCount = requireBasket(round, member).lines.length + (round.handOuts.get(member)?.size ?? 0);
     const emptiesCount = round.empties?.get(member)?.size ?? 0;
@@ -52,6 +53,7 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
   const earlierLines = earlierBill?.lines ?? [];
   const lines = [...correctingLines(earlierLines, bill.lines)];
   const taxes = correctingTaxes(earlierLines, bill.lines);
+  // The unsigned amount is the part of a bill for goods that the member neither ordered nor signed for.
   const unsignedChange = unsignedAmount(round, articles, enterpriseId, bill) - (earlierBill?.unsigned ?? 0);
   const memberInvoice = {
     billingId,
@@ -74,7 +76,8 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
 }
 
 /**
- * Builds the events of the next batch. They end with the end of the billing, or with `goesOn` if another batch follows.
+ * Builds the events for the next batch of members. The last batch ends with `RoundBillingFinished`. In any other batch,
+ * the last event has the flag `goesOn`.
  */
 export function memberBillEvents(round: BilledRound, articles: Articles): RoundEvent[] {
   const { members, done, invoiceWeights } = round.billing;

@@ -14,14 +14,17 @@ export const takesPart = ({ baskets, handOuts }: Round, member: EnterpriseId): b
 
 const noLines = { lines: [], goods: 0, limit: 0 };
 
-/** The basket keeps its number, so ties and shared lines come out as before. The wrong member gets an empty one. */
+/**
+ * Gives the basket to the right member, and an empty basket to the wrong one. The moved basket keeps its number,
+ * because the numbers decide ties when goods and charges are shared. `numbered` is the highest number of a basket.
+ */
 function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?: EventId) {
-  const { fromEnterpriseId: wrong, enterpriseId: right } = move;
-  const basket = getOrThrow(baskets, wrong);
+  const { fromEnterpriseId: wrongMember, enterpriseId: rightMember } = move;
+  const basket = getOrThrow(baskets, wrongMember);
   // `isInOrder` is a type guard. It gets a copy, so that it does not narrow the type of `basket`.
   const { lines, goods, limit } = isInOrder({ ...basket }) ? basket : noLines;
-  const moved: Basket = {
-    enterpriseId: right,
+  const movedBasket: Basket = {
+    enterpriseId: rightMember,
     number: basket.number,
     lines,
     goods,
@@ -30,27 +33,31 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
     ...ifSet({ changes: basket.changes }),
   };
   // The wrong member gets the right member's former number. Zero means that there was none.
-  const number = baskets.get(right)?.number || numbered + 1;
+  const number = baskets.get(rightMember)?.number || numbered + 1;
   return {
-    baskets: baskets.set(right, moved).set(wrong, { enterpriseId: wrong, number, ...noLines }),
+    baskets: baskets.set(rightMember, movedBasket).set(wrongMember, { enterpriseId: wrongMember, number, ...noLines }),
     numbered: Math.max(number, numbered),
   };
 }
 
-/** A wrong member that was billed keeps an empty hand-out, so that the next billing credits it. */
+/**
+ * Returns the round after the move. The right member gets the basket, its goods and its part of the freight. Each of
+ * the two members that was billed keeps at least an empty hand-out, so that the next billing corrects its bill.
+ */
 export function withMovedBasket(round: Round, move: MovedBetween, eventId?: EventId): Round {
-  const { fromEnterpriseId: wrong, enterpriseId: right } = move;
+  const { fromEnterpriseId: wrongMember, enterpriseId: rightMember } = move;
   const swap = (id: EnterpriseId): EnterpriseId => {
-    if (id === wrong) return right;
-    return id === right ? wrong : id;
+    if (id === wrongMember) return rightMember;
+    return id === rightMember ? wrongMember : id;
   };
-  const moveEntry = <Value>(entries: Map<EnterpriseId, Value>) => entries.delete(right).mapKeys(swap);
+  // This drops the right member's entry, and gives it the entry of the wrong member.
+  const moveEntry = <Value>(entries: Map<EnterpriseId, Value>) => entries.delete(rightMember).mapKeys(swap);
   const { allotted, replanned, handOuts, bills, billing } = round;
-  const billedMembers = [wrong, right].filter((id) => bills.has(id));
+  const billedMembers = [wrongMember, rightMember].filter((id) => bills.has(id));
   const emptyHandOuts: Round['handOuts'] = Map(billedMembers.map((id) => [id, Map<string, never>()] as const));
   const weights = billing?.weights.map((share) => ({ ...share, enterpriseId: swap(share.enterpriseId) })) ?? [];
   return {
-    ...withWaiver(round, wrong, 0),
+    ...withWaiver(round, wrongMember, 0),
     ...moveBaskets(round, move, eventId),
     allotted: allotted.map(moveEntry),
     replanned: replanned.map(moveEntry),
@@ -61,13 +68,13 @@ export function withMovedBasket(round: Round, move: MovedBetween, eventId?: Even
 }
 
 /** Shows the person who confirms the move which goods the right member gets, and what was billed for them. */
-export function describeMovedBasket({ fromEnterpriseId: wrong }: MovedBetween, round: Round): Values {
-  const basket = round.baskets.get(wrong);
-  const bill = round.bills.get(wrong);
+export function describeMovedBasket({ fromEnterpriseId: wrongMember }: MovedBetween, round: Round): Values {
+  const basket = round.baskets.get(wrongMember);
+  const bill = round.bills.get(wrongMember);
   if (!basket) return {};
-  const taken = [...listTakenQuantities(round, basket)].map(([article, quantity]) => ({ article, quantity }));
+  const takenLines = [...listTakenQuantities(round, basket)].map(([article, quantity]) => ({ article, quantity }));
   return {
-    lines: round.order ? taken : basket.lines,
+    lines: round.order ? takenLines : basket.lines,
     ...(bill ? { total: money(bill.sums.total, round.currency) } : { limit: money(basket.limit, round.currency) }),
   };
 }

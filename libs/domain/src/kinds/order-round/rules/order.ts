@@ -1,4 +1,6 @@
-// How baskets become an order: which cases are ordered, and what they cost.
+// Calculates the order that follows from the members' baskets, and the most that a basket can cost. The supplier sells
+// whole cases. Each line of a basket has the quantity that the member wants, and the `most` that it accepts to help
+// fill a case. Plain numbers are amounts in minor units.
 import { Decimal, money, orThrow, sumMinor, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax } from '../../../invoices/content';
@@ -41,6 +43,10 @@ export function orderedQuantity({ caseSize }: Article, demand: ArticleDemand | u
   return ordersOneMoreCase ? fullCases.plus(caseSize) : fullCases;
 }
 
+/**
+ * Returns the freight of an order whose goods have this value. An empty order has none, nor has one that reaches
+ * `freeFrom`.
+ */
 export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): number =>
   goods === 0 || (freeFrom && goods >= freeFrom.minor) ? 0 : freight.minor;
 
@@ -70,7 +76,7 @@ export function calculateRoundOrder(
   );
 }
 
-/** The order that has these quantities, at the prices that they reach. */
+/** Builds the order with the quantities that `chooseQuantity` returns, each at the price tier that it reaches. */
 export function priceOrderQuantities(
   { terms, currency }: Round,
   articles: Articles,
@@ -80,6 +86,7 @@ export function priceOrderQuantities(
   const lines = [...articles.values()].flatMap((article) => {
     const quantity = chooseQuantity(article);
     if (quantity.isZero()) return [];
+    // The rest is the part of the ordered quantity that no member accepts.
     const rest = Decimal.max(0, quantity.minus(demands.get(article.code)?.accepted ?? 0)).toFixed();
     return {
       article: article.code,

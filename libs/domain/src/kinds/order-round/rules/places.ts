@@ -1,4 +1,5 @@
-// How the places to collect pass from round to round, and how they are named.
+// Helpers for the places at which members collect the goods of an order round: their names, their ids, and how a new
+// round takes them over.
 import { ifSet, partId } from '@jointly/kernel';
 import type { CollectionPlace } from '../events/places';
 import type { Round, RoundState } from '../state';
@@ -14,12 +15,15 @@ export const findPlace = (places: readonly CollectionPlace[] | undefined, placeI
 
 export const describePlace = ({ name, details }: EnteredPlace): string => (details ? `${name}, ${details}` : name);
 
-/** Names that differ only in case or blanks are the same name. */
+/** Returns the name in a form for comparing. Names that differ only in case or blanks are the same name. */
 export const plainName = ({ name }: EnteredPlace): string => name.trim().replace(/\s+/g, ' ').toLowerCase();
 
-/** A new place's id follows from its name. So a place that was removed gets its members back if it is added again. */
-export function withPlaceIds({ agreementId }: Round, entered: readonly EnteredPlace[]): CollectionPlace[] {
-  const usedIds = new Set(entered.map(({ placeId }) => placeId));
+/**
+ * Gives each new place an id that follows from its name. So a place that was removed gets its members back if it is
+ * added again.
+ */
+export function withPlaceIds({ agreementId }: Round, enteredPlaces: readonly EnteredPlace[]): CollectionPlace[] {
+  const usedIds = new Set(enteredPlaces.map(({ placeId }) => placeId));
   const reserveId = (name: string): string => {
     const placeId = partId('place', agreementId, name);
     // A renamed place may still have this id. The next one is then derived from the id itself.
@@ -27,5 +31,5 @@ export function withPlaceIds({ agreementId }: Round, entered: readonly EnteredPl
     usedIds.add(placeId);
     return placeId;
   };
-  return entered.map((place) => ({ ...place, placeId: place.placeId ?? reserveId(plainName(place)) }));
+  return enteredPlaces.map((place) => ({ ...place, placeId: place.placeId ?? reserveId(plainName(place)) }));
 }

@@ -1,4 +1,6 @@
-// How much of an article was ordered and has arrived, and how much of it each member gets.
+// How much of an article was ordered and has arrived, and how much of it each member gets. The order is first
+// "allotted" to the members. If other quantities arrive, an article is shared again ("replanned"). A hand-out then
+// records what a member really took, where that differs from this plan.
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import { findStockCode } from '../extras/articles';
 import type { Article } from '../price-list/article';
@@ -10,6 +12,7 @@ type WithGoods = Pick<Round, 'order' | 'receipt'>;
 export const getOrderedQuantity = ({ order }: WithGoods, article: string): string =>
   order?.lines.get(article)?.quantity ?? '0';
 
+/** Returns how much of an article arrived. The receipt stores only the quantities that differ from the order. */
 export const getReceivedQuantity = (round: WithGoods, article: string): string =>
   round.receipt?.differences.get(article) ?? getOrderedQuantity(round, article);
 
@@ -31,10 +34,10 @@ export const getTakenQuantity = (round: Round, member: EnterpriseId, article: st
 
 /** What a member takes of each article: its plan, except where a hand-out states another quantity. */
 export function listTakenQuantities(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
-  const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
+  const takenByCode = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
   const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
-  for (const [article, { quantity }] of handedOut) taken.set(article, quantity);
-  return taken;
+  for (const [article, { quantity }] of handedOut) takenByCode.set(article, quantity);
+  return takenByCode;
 }
 
 /** What all members take of each article. Leftovers at a lower price also count for their listed article. */

@@ -10,8 +10,9 @@ import { basketLimit, limitWithTax } from './order';
 import { listAcceptedQuantities } from './slips';
 
 /**
- * Earlier releases billed a higher rate of tax without a relief, and such a total stays valid. They had no unlisted
- * articles, so a bill with one is not theirs.
+ * Returns the total that the member was billed already, which may stay above the limit. Earlier releases billed a
+ * higher rate of tax without a relief, and such a total stays valid. Those releases had no unlisted articles, so the
+ * result is zero for a bill that has one.
  */
 function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket): number {
   const bill = bills.get(enterpriseId);
@@ -19,26 +20,32 @@ function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket):
 }
 
 /** Returns a function that says by how much lines exceed the basket's limit, without tax or with it. */
-function createExcessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
+function createExcessMeter(round: Round, articles: Articles, basket: Basket, chargedLines: readonly BilledLine[]) {
   // The limit grows by the goods that the member takes beyond it.
-  const accepted = listAcceptedQuantities(basket);
-  for (const { kind, code = '', quantity = '0' } of charged)
-    if (kind === 'GOODS') accepted.set(code, Decimal.max(quantity, accepted.get(code) ?? 0).toFixed());
-  const mostQuantities = [...accepted].map(([article, quantity]) => ({ article, quantity }));
-  const billed = charged.some(({ kind }) => kind === 'OTHER') ? 0 : findTotalThatStays(round, basket);
-  const mostWithTax = Math.max(billed, limitWithTax(round, articles, mostQuantities).minor);
+  const acceptedQuantities = listAcceptedQuantities(basket);
+  for (const { kind, code = '', quantity = '0' } of chargedLines)
+    if (kind === 'GOODS')
+      acceptedQuantities.set(code, Decimal.max(quantity, acceptedQuantities.get(code) ?? 0).toFixed());
+  const mostQuantities = [...acceptedQuantities].map(([article, quantity]) => ({ article, quantity }));
+  const totalThatStays = chargedLines.some(({ kind }) => kind === 'OTHER') ? 0 : findTotalThatStays(round, basket);
+  const mostWithTax = Math.max(totalThatStays, limitWithTax(round, articles, mostQuantities).minor);
   const limit = basketLimit(round, articles, mostQuantities);
   return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);
 }
 
-/** Only shared lines and other rates of tax can take a bill above the limit. */
-const findCauses = (articles: Articles, charged: readonly BilledLine[]): BilledLine[] =>
-  charged.filter(
+/**
+ * Finds the lines that can take a bill above the limit: shares of a supplier's surcharge (OTHER), and goods with
+ * another rate of tax than on the price list.
+ */
+const findCauses = (articles: Articles, chargedLines: readonly BilledLine[]): BilledLine[] =>
+  chargedLines.filter(
     ({ kind, code = '', minor, taxRate }) =>
       minor > 0 && (kind === 'OTHER' || (kind === 'GOODS' && taxRate !== getOrThrow(articles, code).taxRate)),
   );
 
-/** A reduction by this amount without tax, shared among the rates of the lines that caused it. */
+/**
+ * Builds the relief lines for this net amount. It is shared among the rates of tax of the lines that caused the excess.
+ */
 function buildReduction({ currency, number }: Round, causes: readonly BilledLine[], net: number): BilledLine[] {
   const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
   const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));
@@ -48,7 +55,7 @@ function buildReduction({ currency, number }: Round, causes: readonly BilledLine
 
 /** Finds the smallest reduction that makes the bill fit, by a binary search between zero and `enough`. */
 function findSmallestReduction(
-  reduce: (net: number) => BilledLine[],
+  buildLines: (net: number) => BilledLine[],
   fits: (lines: BilledLine[]) => boolean,
   enough: number,
 ) {
@@ -56,10 +63,10 @@ function findSmallestReduction(
   let smallest = enough;
   while (smallest - tooLittle > 1) {
     const middle = Math.floor((smallest + tooLittle) / 2);
-    if (fits(reduce(middle))) smallest = middle;
+    if (fits(buildLines(middle))) smallest = middle;
     else tooLittle = middle;
   }
-  return reduce(smallest);
+  return buildLines(smallest);
 }
 
 /** Whether the member was billed this relief without tax, as earlier versions did. Such a bill keeps its figures. */
@@ -69,19 +76,20 @@ const wasBilledUntaxed = ({ bills }: Round, { enterpriseId }: Basket, excess: nu
   );
 
 /**
- * The lines that bring a bill down to its basket's limit. Where the invoice states tax, they lower the taxed amounts.
+ * Builds the lines that bring a bill down to its basket's limit. If the invoice states tax, the relief lowers the taxed
+ * amounts, and so the tax too. A smaller relief than the excess may then be enough, and the smallest is searched for.
  */
-export function reliefLines(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
-  const causes = findCauses(articles, charged);
+export function reliefLines(round: Round, articles: Articles, basket: Basket, chargedLines: readonly BilledLine[]) {
+  const causes = findCauses(articles, chargedLines);
   if (causes.length === 0) return [];
-  const measureExcess = createExcessMeter(round, articles, basket, charged);
-  const excess = measureExcess(charged);
+  const measureExcess = createExcessMeter(round, articles, basket, chargedLines);
+  const excess = measureExcess(chargedLines);
   if (excess === 0) return [];
-  const untaxed: BilledLine[] = [{ kind: 'RELIEF', minor: -excess }];
-  if (round.salesTax === undefined || wasBilledUntaxed(round, basket, excess)) return untaxed;
+  const untaxedRelief: BilledLine[] = [{ kind: 'RELIEF', minor: -excess }];
+  if (round.salesTax === undefined || wasBilledUntaxed(round, basket, excess)) return untaxedRelief;
   return findSmallestReduction(
     (net) => buildReduction(round, causes, net),
-    (reduction) => measureExcess([...charged, ...reduction]) === 0,
+    (reduction) => measureExcess([...chargedLines, ...reduction]) === 0,
     excess,
   );
 }

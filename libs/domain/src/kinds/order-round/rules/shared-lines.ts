@@ -16,7 +16,10 @@ type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
 
 const listArticleCodes = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
 
-/** Returns a function that picks those of a member's goods that an invoice charges. One without goods concerns all. */
+/**
+ * Returns a function that picks those of a member's goods that an invoice charges. If the invoice has no goods, such as
+ * a driver's bill, the function picks all goods.
+ */
 function createGoodsPicker(invoice: Invoiced): (goods: readonly GoodsLine[]) => GoodsLine[] {
   const codes = new Set(listArticleCodes(invoice));
   return (goods) => goods.filter(({ code }) => codes.size === 0 || codes.has(code));
@@ -27,13 +30,13 @@ const sumAtListPrices = (goods: readonly GoodsLine[], articles: Articles): numbe
 
 /** Finds the weights that an earlier billing gave this invoice, or a voided one with the same supplier and articles. */
 function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: string, invoice: SupplierInvoice) {
-  const isPredecessor = (voided: SupplierInvoice): boolean =>
-    voided.owed.supplierId === invoice.owed.supplierId &&
-    xor(listArticleCodes(voided), listArticleCodes(invoice)).length === 0;
-  const earlier =
+  const isPredecessor = (voidedPaper: SupplierInvoice): boolean =>
+    voidedPaper.owed.supplierId === invoice.owed.supplierId &&
+    xor(listArticleCodes(voidedPaper), listArticleCodes(invoice)).length === 0;
+  const earlierSharing =
     billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === invoiceId) ??
     voidedSharings.findLast(({ paper }) => isPredecessor(paper));
-  return earlier && pick(earlier, ['weights', 'listValues']);
+  return earlierSharing && pick(earlierSharing, ['weights', 'listValues']);
 }
 
 /** Calculates the weights of each invoice that has shared lines. Later billings keep the weights of the first. */

@@ -10,7 +10,7 @@ import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
 import { plannedFor, getTakenQuantity } from './quantities';
 import { heaviestFor } from './weighing';
 
-/** The most that a basket accepts of each article. One that is not in the order accepts nothing. */
+/** Lists the most that a basket accepts of each article. A basket that is not in the order accepts nothing. */
 export function listAcceptedQuantities(basket: Basket | undefined): Map<string, string> {
   const lines = isInOrder(basket) ? basket.lines : [];
   return new Map(lines.map(({ article, quantity, most = quantity }) => [article, most]));
@@ -21,12 +21,12 @@ export function createUnsignedMeter(
   round: Round,
   member: EnterpriseId,
 ): (article: string, quantity: string) => Decimal {
-  const accepted = listAcceptedQuantities(round.baskets.get(member));
+  const acceptedQuantities = listAcceptedQuantities(round.baskets.get(member));
   return (article, quantity) => {
-    if (quantity === accepted.get(article)) return new Decimal(0);
+    if (quantity === acceptedQuantities.get(article)) return new Decimal(0);
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
-    const agreed = Decimal.max(accepted.get(article) ?? 0, new Decimal(handedOut).minus(unsigned));
-    return Decimal.max(0, new Decimal(quantity).minus(agreed));
+    const agreedQuantity = Decimal.max(acceptedQuantities.get(article) ?? 0, new Decimal(handedOut).minus(unsigned));
+    return Decimal.max(0, new Decimal(quantity).minus(agreedQuantity));
   };
 }
 
@@ -49,15 +49,18 @@ export function findLineToSign(
   member: EnterpriseId,
   lines: readonly ArticleQuantity[],
 ): ArticleQuantity | undefined {
-  const accepted = listAcceptedQuantities(round.baskets.get(member));
+  const acceptedQuantities = listAcceptedQuantities(round.baskets.get(member));
   const measureUnsigned = createUnsignedMeter(round, member);
   const measureExcess = ({ article: code, quantity }: ArticleQuantity): Decimal => {
-    const heaviest = heaviestFor(getOrThrow(articles, code), accepted.get(code) ?? '0');
-    const allowed = Decimal.max(heaviest, plannedFor(round, member, code));
-    return new Decimal(quantity).minus(allowed).clamp(0, measureUnsigned(code, quantity));
+    const heaviest = heaviestFor(getOrThrow(articles, code), acceptedQuantities.get(code) ?? '0');
+    const quantityWithoutSlip = Decimal.max(heaviest, plannedFor(round, member, code));
+    return new Decimal(quantity).minus(quantityWithoutSlip).clamp(0, measureUnsigned(code, quantity));
   };
-  const earlier = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({ article, quantity }));
-  const linesAfterHandOut = [...indexBy([...earlier, ...lines], 'article').values()];
+  const earlierLines = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({
+    article,
+    quantity,
+  }));
+  const linesAfterHandOut = [...indexBy([...earlierLines, ...lines], 'article').values()];
   const excessValue = sumBy(linesAfterHandOut, (line) => {
     const article = getOrThrow(articles, line.article);
     const deposit = round.extras?.has(line.article) ? article.deposit : undefined;
@@ -70,8 +73,8 @@ export function findLineToSign(
 }
 
 /**
- * The part of a member's whole bill that is for goods that it did not agree to, in minor units. They carry their part
- * of all that is not billed by article, such as freight.
+ * Calculates the part of a member's whole bill that is for goods that it did not agree to, in minor units. These goods
+ * carry their proportional part of the charges that belong to no article, such as freight.
  */
 export function unsignedAmount(
   round: Round,
@@ -91,6 +94,6 @@ export function unsignedAmount(
   const wholeValue = sumDecimalsBy(grossValues, ({ whole }) => whole);
   const unsignedValue = sumDecimalsBy(grossValues, ({ unsigned }) => unsigned);
   // Empties that the member returned don't make these goods cheaper.
-  const charged = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));
-  return unsignedValue.times(charged).div(wholeValue).round().toNumber();
+  const chargedTotal = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));
+  return unsignedValue.times(chargedTotal).div(wholeValue).round().toNumber();
 }

@@ -1,5 +1,6 @@
 // Builds the events of one member's hand-out. Goods that need no slip, or have one, are recorded at once. For the
-// others, the member is asked to confirm that it took them.
+// others, the member is asked to confirm that it took them. A "slip" is the paper on which a member signs for goods
+// beyond its basket.
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import type { RoundData, RoundEvent } from '../events';
 import type { ArticleQuantity } from '../events/billing';
@@ -10,7 +11,7 @@ import { findLineToSign, unsignedParts } from './slips';
 
 interface Taking {
   readonly enterpriseId: EnterpriseId;
-  /** The whole quantities. */
+  /** The member's total quantity of each of these articles, including what it took before. */
   readonly lines: readonly ArticleQuantity[];
   /** Whether the member signed a slip, which is the `evidence`. */
   readonly isSigned: boolean;
@@ -21,13 +22,13 @@ interface Taking {
 
 /** The lines that can be recorded without a slip. */
 function withoutLinesToSign(round: Round, articles: Articles, member: EnterpriseId, lines: readonly ArticleQuantity[]) {
-  const remaining = [...lines];
-  let lineToSign = findLineToSign(round, articles, member, remaining);
+  const remainingLines = [...lines];
+  let lineToSign = findLineToSign(round, articles, member, remainingLines);
   while (lineToSign) {
-    remaining.splice(remaining.indexOf(lineToSign), 1);
-    lineToSign = findLineToSign(round, articles, member, remaining);
+    remainingLines.splice(remainingLines.indexOf(lineToSign), 1);
+    lineToSign = findLineToSign(round, articles, member, remainingLines);
   }
-  return remaining;
+  return remainingLines;
 }
 
 /**
@@ -37,9 +38,11 @@ function withoutLinesToSign(round: Round, articles: Articles, member: Enterprise
 function linesToAsk(round: Round, { enterpriseId, isAdded }: Taking, lines: readonly ArticleQuantity[]) {
   const waitingLines = isAdded ? round.asked?.get(enterpriseId) : undefined;
   return lines.map(({ article, quantity }) => {
-    const waiting = waitingLines?.get(article)?.quantity ?? 0;
-    const toConfirm = Decimal.sum(quantity, waiting).minus(getTakenQuantity(round, enterpriseId, article));
-    return { article, quantity: toConfirm.toFixed() };
+    const waitingQuantity = waitingLines?.get(article)?.quantity ?? 0;
+    const quantityToConfirm = Decimal.sum(quantity, waitingQuantity).minus(
+      getTakenQuantity(round, enterpriseId, article),
+    );
+    return { article, quantity: quantityToConfirm.toFixed() };
   });
 }
 
@@ -60,15 +63,19 @@ export function takingEvents(round: Round, articles: Articles, taking: Taking): 
   const ofMember = { roundId: round.roundId, enterpriseId };
   const lines = isSigned ? [...taking.lines] : withoutLinesToSign(round, articles, enterpriseId, taking.lines);
   const unsigned = isSigned ? [] : unsignedParts(round, enterpriseId, lines);
-  const toAsk = taking.lines.filter((line) => !lines.includes(line));
-  const replaced = findReplaced(round, taking, lines);
+  const linesNeedingSlip = taking.lines.filter((line) => !lines.includes(line));
+  const replacedCodes = findReplaced(round, taking, lines);
   const events: RoundEvent[] = [];
-  if (replaced.length > 0) events.push({ type: 'RoundTakingWithdrawn', data: { ...ofMember, articles: replaced } });
+  if (replacedCodes.length > 0)
+    events.push({ type: 'RoundTakingWithdrawn', data: { ...ofMember, articles: replacedCodes } });
   if (lines.length > 0) {
     const data = { ...ofMember, lines, ...(evidence && { evidence }), ...(unsigned.length > 0 && { unsigned }) };
     events.push({ type: 'RoundGoodsHandedOut', data });
   }
-  if (toAsk.length > 0)
-    events.push({ type: 'RoundTakingAsked', data: { ...ofMember, lines: linesToAsk(round, taking, toAsk) } });
+  if (linesNeedingSlip.length > 0)
+    events.push({
+      type: 'RoundTakingAsked',
+      data: { ...ofMember, lines: linesToAsk(round, taking, linesNeedingSlip) },
+    });
   return events;
 }
