@@ -1,4 +1,6 @@
-// Quality marks, and members' applications for a licence to use them.
+// A quality mark is a label that members may put on products which meet its criteria. A coordinator sets the mark up,
+// and members apply for a licence to use it. This file has those commands, and the helpers that define all commands on
+// a mark.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, defineIdKind, described, type EnterpriseId } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
@@ -16,10 +18,10 @@ import { getMarkHolder, licenceAt, wasLicensed, type QualityMark, type QualityMa
 export const newMarkId = defineIdKind('mark');
 
 const criteria = { ...criteriaFields, evidence: described(evidenceSchema, 'The criteria in full.') };
-const settingUp = objectSchema({ title: described(nameSchema, 'The name of the mark.'), ...criteria });
+const setUpSchema = objectSchema({ title: described(nameSchema, 'The name of the mark.'), ...criteria });
 
 export const SetUpQualityMark = defineCommand<
-  Static<typeof settingUp>,
+  Static<typeof setUpSchema>,
   QualityMarkState,
   AssociationLookups,
   QualityMarkEvent
@@ -29,7 +31,7 @@ export const SetUpQualityMark = defineCommand<
     'A coordinator creates a quality mark for members’ products, with its criteria. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => qualityMarkStream(association, newMarkId(id)),
   lookups: withAssociation,
-  input: settingUp,
+  input: setUpSchema,
   policies: [requiresRole('COORDINATOR')],
   // The id is derived from the command, so an existing mark with this id was created by this very command.
   decide: ({ id, data }, { status }) =>
@@ -77,6 +79,7 @@ export const CallOffQualityMark = markCommand({
   },
 });
 
+/** An application must name the latest version of the criteria. `mark.years` has one entry for each version. */
 const isByLatestCriteria: MarkRule<{ readonly products: readonly string[]; readonly criteriaVersion: number }> = (
   mark,
   { data: { products, criteriaVersion } },
@@ -92,12 +95,12 @@ type Applying = { readonly enterpriseId: EnterpriseId; readonly products: readon
 
 /** A former member can't apply, but can withdraw its application or give up its licence. */
 const isMemberOrGivesUp: MarkRule<Applying, MemberLookups> = (mark, command, known) => {
-  const refused = requiresMembership(command, mark, known);
+  const membershipRefusal = requiresMembership(command, mark, known);
   const { application, licences } = getMarkHolder(mark, command.data.enterpriseId);
-  const hasNothing = !application && licences.length === 0;
-  if (!refused || hasNothing) return refused;
+  const hasNoApplicationOrLicence = !application && licences.length === 0;
+  if (!membershipRefusal || hasNoApplicationOrLicence) return membershipRefusal;
   const isApplying = command.data.products.length > 0;
-  return isApplying ? refused : undefined;
+  return isApplying ? membershipRefusal : undefined;
 };
 
 export const ApplyForMark = memberMarkCommand({
@@ -121,6 +124,7 @@ export const ApplyForMark = memberMarkCommand({
 export const EndApplicationOfLeaver = leaverMarkCommand({
   type: 'EndApplicationOfLeaver',
   description: 'The system ends a former member’s application for a licence.',
+  // `ends` returns the events that end what the former member still has open.
   ends: (mark, { enterpriseId }) =>
     getMarkHolder(mark, enterpriseId).application
       ? [{ type: 'MarkApplicationLapsed', data: { markId: mark.markId, enterpriseId } }]

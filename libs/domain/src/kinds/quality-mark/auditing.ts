@@ -1,4 +1,6 @@
-// Audits decide about licences. The auditor's finding leads to a decision that another person takes.
+// Audits decide who may use a quality mark. An auditor records whether a member's products meet the criteria. The
+// result proposes a decision: to grant, suspend, restore or revoke the licence. Another person then approves that
+// decision or turns it down.
 import { Type } from '@sinclair/typebox';
 import { pick } from 'es-toolkit';
 import {
@@ -44,7 +46,10 @@ interface Audit {
   readonly corrects?: string;
 }
 
-/** The member whose open audit this is, with that audit. */
+/**
+ * Finds the audit with this id, and its member, if the audit is open. An audit is open while its auditor can correct
+ * it.
+ */
 function findOpenAudit({ holders }: QualityMark, auditId: string | undefined) {
   if (auditId === undefined) return undefined;
   for (const [enterpriseId, { openAudit }] of holders) {
@@ -71,6 +76,7 @@ function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDec
   return standing && consequences[standing];
 }
 
+/** The member must have the application or licence that is audited. A wrong audit that this one corrects is ignored. */
 const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
   const holder = getMarkHolder(mark, data.enterpriseId);
   const isCorrected = data.corrects !== undefined && holder.openAudit?.auditId === data.corrects;
@@ -118,14 +124,15 @@ export const RecordMarkAudit = markCommand({
     const wrongAudit = findOpenAudit(mark, corrects);
     const events: QualityMarkEvent[] = [];
     if (wrongAudit) {
-      const voided = { markId: mark.markId, ...pick(wrongAudit, ['enterpriseId', 'subject', 'auditId']) };
-      events.push({ type: 'MarkAuditVoided', data: voided });
+      const voidedAudit = { markId: mark.markId, ...pick(wrongAudit, ['enterpriseId', 'subject', 'auditId']) };
+      events.push({ type: 'MarkAuditVoided', data: voidedAudit });
     }
     events.push({ type: 'MarkAudited', data: { ...audit, auditId: newId('audit', id), ...consequence } });
     return accept(...events);
   },
 });
 
+/** A "notice" is a proposed suspension or revocation. The member can answer only while one waits for a decision. */
 const hasNotice: MarkRule<ByEnterprise> = (mark, { data }) => {
   const decision = getMarkHolder(mark, data.enterpriseId).pending.get('LICENCE')?.decision;
   return decision === 'SUSPEND' || decision === 'REVOKE' ? undefined : refusal('NO_NOTICE');
@@ -152,7 +159,9 @@ const hadTimeToAnswer: MarkRule<OnAudit> = (mark, { now, data }) => {
   return until <= now ? undefined : refusal('NOTICE_RUNS', { until });
 };
 
-/** The code that is printed on products: 12 digits of a new id. Nobody can guess it from another code. */
+/**
+ * Makes the code that is printed on products: 12 hexadecimal digits of a new id. Nobody can guess it from another code.
+ */
 const newCode = (command: CommandId): string => newId('code', command).slice(5, 17).toUpperCase();
 
 function yearsLater(from: Instant, years: number): Instant {
@@ -204,6 +213,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
     fields: { reason: described(reasonSchema, 'Why not. Stored encrypted.') },
     decide: ({ actor, data }, mark) => {
       const { auditedBy } = getOrThrow(getMarkHolder(mark, data.enterpriseId).pending, data.subject);
+      // An auditor who turns down their own audit withdraws it. The member's application then stays.
       const withdrawal = auditedBy === actor && { isWithdrawn: true as const };
       return accept({ type: 'MarkDecisionTurnedDown', data: { ...data, ...withdrawal } });
     },

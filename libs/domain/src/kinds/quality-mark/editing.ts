@@ -1,4 +1,6 @@
-// Edits what a licence shows: its products, its end, and the wording of its requirements.
+// Edits what a licence to use a quality mark shows: its products, its end, and the wording of its requirements.
+// `needsSecondPerson` turns each command into a proposal. Its second argument says when approval is needed, which is
+// always here. Its third argument checks who may approve.
 import { isEqual } from 'es-toolkit';
 import { accept, described, firstRefusal, optional, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, needsSecondPerson, requiresRole } from '../../authority';
@@ -16,7 +18,7 @@ export const certifiers = [requiresRole('COORDINATOR', 'COMMISSION', 'INSPECTOR'
 
 type Edit = { readonly enterpriseId: EnterpriseId; readonly products: readonly string[] };
 
-/** A further product needs a check, so an edit only renames or removes. */
+/** The licence must be valid or suspended, and must not get more products. A further product would need an audit. */
 const editsRunningLicence: MarkRule<Edit> = (mark, { data, now }) => {
   const licence = licenceAt(getMarkHolder(mark, data.enterpriseId).licences, now);
   if (licence?.standing !== 'VALID' && licence?.standing !== 'SUSPENDED')
@@ -24,7 +26,7 @@ const editsRunningLicence: MarkRule<Edit> = (mark, { data, now }) => {
   return data.products.length > licence.products.length ? refusal('PRODUCT_NOT_CHECKED') : undefined;
 };
 
-/** A longer time needs a check, so the end moves only within the time that was granted. */
+/** The new end must be in the future, and within the time that was granted. A longer time would need an audit. */
 const endsInGrantedTime: MarkRule<Edit & { readonly endsAt?: Instant }> = (mark, { data, now }) => {
   const { enterpriseId, endsAt } = data;
   if (endsAt === undefined) return undefined;
@@ -60,6 +62,7 @@ export const EditMarkProducts = needsSecondPerson(
   (command, mark, known) => firstRefusal(certifiers, command, mark, known),
 );
 
+/** The version of the criteria must exist. `years` has one entry for each version. */
 const namesAVersion: MarkRule<{ readonly criteriaVersion: number }> = ({ years }, { data }) =>
   data.criteriaVersion <= years.length ? undefined : noSuch('version of the criteria', 'criteriaVersion');
 

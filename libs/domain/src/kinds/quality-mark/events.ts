@@ -1,4 +1,5 @@
-// Events about a mark for members' products, and about the licences to use it.
+// Events about a mark for members' products, and about the licences to use it. `personal` and `evidenceAbout` mark
+// fields that are encrypted with the key that belongs to the id in the named field.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
 import type { TitleEvent } from '../../party-states/entry/events';
@@ -120,13 +121,13 @@ export const MarkNoticeAnswered = defineEvent(
   { ...holderIds, reply: personal(reasonSchema, 'enterpriseId'), consent: consentSchema },
 );
 
-const decided = { ...holderIds, subject: markSubject, auditId: idSchema };
+const decisionFields = { ...holderIds, subject: markSubject, auditId: idSchema };
 
 export const MarkLicenceDecided = defineEvent(
   'MarkLicenceDecided',
   'A person other than the auditor decided to give, suspend, restore or revoke a licence.',
   {
-    ...decided,
+    ...decisionFields,
     decision: markDecision,
     /** The code with which anybody can check the licence. A holder keeps the same code. */
     code: Type.String({ pattern: '^[0-9A-F]{12}$' }),
@@ -139,7 +140,7 @@ export const MarkDecisionTurnedDown = defineEvent(
   'MarkDecisionTurnedDown',
   'A person other than the auditor decided that an audit has no consequence. This ends an application.',
   {
-    ...decided,
+    ...decisionFields,
     reason: personal(reasonSchema, 'enterpriseId'),
     isWithdrawn: optionalFlag('Set if the auditor withdrew the audit. An application then stays.'),
   },

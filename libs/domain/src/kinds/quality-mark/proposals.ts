@@ -3,7 +3,12 @@ import type { QualityMarkEvent } from './events';
 import { getMarkHolder, markDecisionId, type QualityMark } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
-/** What a second person decides on in a quality mark. */
+/**
+ * Declares what a second person decides on in a quality mark, which is mainly the consequence of an audit. `opened`
+ * names the events that begin a proposal. `approved`, `rejected` and `lapsed` name the events that end one, and return
+ * its id. `changes` (by event) and `changesOfPapers` (by command) say what the second person is shown: the values
+ * `before` the change, and its `effects`.
+ */
 export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   opened: {
     MarkAudited: ({ markId, enterpriseId, subject, auditId, decision }) =>
@@ -38,8 +43,9 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
     WithdrawMarkLicence: {
       effects: ({ enterpriseId }, mark) => {
         const { licences, latestGrant } = getMarkHolder(mark, enterpriseId as EnterpriseId);
-        const replaced = licences.slice(0, latestGrant?.place ?? 0).at(-1);
-        const productsLicensedAgain = replaced?.standing === 'VALID' ? replaced.products : undefined;
+        // `latestGrant.place` is the index at which the wrong licence begins. The entry before it applies again.
+        const replacedLicence = licences.slice(0, latestGrant?.place ?? 0).at(-1);
+        const productsLicensedAgain = replacedLicence?.standing === 'VALID' ? replacedLicence.products : undefined;
         return { products: licences.at(-1)?.products, productsLicensedAgain };
       },
     },

@@ -2,7 +2,8 @@ import type { RefusalTable } from '@jointly/kernel';
 import { refusalsWith } from '../../framework/refusals';
 
 /**
- * Refusals about quality marks. Each has a sentence and, where needed, the input field that it is about and what to do.
+ * The refusals about quality marks, by their codes. An entry is a sentence, or a list that starts with the sentence.
+ * The list goes on with the input field that the refusal is about, or with a remedy in capitals, such as WAIT.
  */
 export const markRefusals = {
   STALE_CRITERIA: [

@@ -1,4 +1,6 @@
-// The state of a quality mark, made from its events, with the licences of all its holders.
+// The state of a quality mark, made from its events. A "holder" is a member that has applied for a licence to use the
+// mark, or has one. A holder's `licences` is a history: each decision or edit adds an entry, so that a licence can be
+// checked for any day.
 import type { Static } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
@@ -73,7 +75,10 @@ export interface MarkHolder {
   readonly licences: readonly MarkLicence[];
   /** The auditor on whose audit the latest licence is based. */
   readonly auditedBy?: PersonId | undefined;
-  /** Where the latest licence begins in `licences`, and the auditor of the one before. Absent once it is withdrawn. */
+  /**
+   * `place` is the index in `licences` at which the latest licence was granted. `formerAuditor` audited the licence
+   * before that one. Absent once the latest licence is withdrawn.
+   */
   readonly latestGrant?: { readonly place: number; readonly formerAuditor?: PersonId } | undefined;
 }
 
@@ -94,7 +99,7 @@ const emptyHolder: MarkHolder = { pending: Map(), licences: [] };
 export const getMarkHolder = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
   holders.get(enterprise, emptyHolder);
 
-/** A licence that was given by mistake does not count. */
+/** Whether the holder ever had a licence. A licence that was given by mistake and withdrawn does not count. */
 export const wasLicensed = (licences: readonly Pick<MarkLicence, 'standing'>[]): boolean =>
   licences.some(({ standing }) => standing !== 'WITHDRAWN');
 
@@ -108,7 +113,10 @@ export function licenceAt<Licence extends MarkLicence>(licences: readonly Licenc
   return { ...licence, endsAt, ...(isRunning && endsAt <= at && { standing: 'EXPIRED' }) };
 }
 
-/** The end of a licence after later edits. A decision with another end is a renewal, whose edits don't count. */
+/**
+ * Returns the end of a licence after later edits have moved it. A later decision with another end is a renewal, and the
+ * edits after it belong to the renewed licence.
+ */
 function movedEnd(licence: MarkLicence, laterEntries: readonly MarkLicence[]): Instant {
   let { endsAt } = licence;
   for (const next of laterEntries) {
@@ -158,18 +166,30 @@ const withStanding = (licence: MarkLicence, standing: Standing, decidedAt: Insta
   return { standing, decidedAt, products, criteriaVersion, endsAt };
 };
 
-/** A first licence reads as withdrawn from its first day. A later one gives way to the one that it replaced. */
+/**
+ * Returns the history after the latest licence is withdrawn as a mistake. A first licence reads as withdrawn from its
+ * first day. If the licence had replaced another, that one applies again. But if the member gave up the wrong licence
+ * while the replaced one was still valid, the replaced one counts as given up too.
+ */
 function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Instant): MarkLicence[] {
-  const earlier = licences.slice(0, latestGrant?.place ?? 0);
-  const replaced = earlier.at(-1);
-  const granted = licences[earlier.length];
-  const latest = licences.at(-1);
-  if (!granted || !latest) return earlier;
-  if (!replaced || replaced.standing === 'WITHDRAWN')
-    return [...earlier, withStanding(granted, 'WITHDRAWN', granted.decidedAt), withStanding(granted, 'WITHDRAWN', at)];
+  const earlierEntries = licences.slice(0, latestGrant?.place ?? 0);
+  const replacedLicence = earlierEntries.at(-1);
+  const grantedLicence = licences[earlierEntries.length];
+  const latestEntry = licences.at(-1);
+  if (!grantedLicence || !latestEntry) return earlierEntries;
+  if (!replacedLicence || replacedLicence.standing === 'WITHDRAWN')
+    return [
+      ...earlierEntries,
+      withStanding(grantedLicence, 'WITHDRAWN', grantedLicence.decidedAt),
+      withStanding(grantedLicence, 'WITHDRAWN', at),
+    ];
   const staysGivenUp =
-    latest.standing === 'GIVEN_UP' && replaced.standing === 'VALID' && latest.decidedAt < replaced.endsAt;
-  return staysGivenUp ? [...earlier, withStanding(replaced, 'GIVEN_UP', latest.decidedAt)] : earlier;
+    latestEntry.standing === 'GIVEN_UP' &&
+    replacedLicence.standing === 'VALID' &&
+    latestEntry.decidedAt < replacedLicence.endsAt;
+  return staysGivenUp
+    ? [...earlierEntries, withStanding(replacedLicence, 'GIVEN_UP', latestEntry.decidedAt)]
+    : earlierEntries;
 }
 
 const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
@@ -198,8 +218,8 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, 'APPLICATION'), application };
   }),
   MarkGivenUp: onHolder((holder, { occurredAt: decidedAt }) => {
-    const latest = orThrow(holder.licences.at(-1), 'the licence that is given up');
-    const licence = { ...omit(latest, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
+    const latestEntry = orThrow(holder.licences.at(-1), 'the licence that is given up');
+    const licence = { ...omit(latestEntry, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.
@@ -256,6 +276,6 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   ),
 });
 
-/** Also remembers who acted for each member. These people can't decide on its licence. */
+/** Applies an event, and remembers who acted for each member. These people can't decide on that member's licence. */
 export const evolveQualityMark = (state: QualityMarkState, event: RecordedEvent<QualityMarkEvent>): QualityMark =>
   withDelegate(evolveMarkEvents(state, event), event);

@@ -1,4 +1,5 @@
-// Takes back a licence that was given by mistake.
+// Takes back a licence to use a quality mark that was given by mistake. One person proposes this, and another approves
+// it. A holder's `licences` is a history, and `latestGrant.place` is the index at which its latest licence begins.
 import { omit } from 'es-toolkit';
 import { accept, described, firstRefusal } from '@jointly/kernel';
 import { needsSecondPerson } from '../../authority';
@@ -11,17 +12,23 @@ import { certifiers } from './editing';
 import { refusal } from './refusals';
 import { getMarkHolder, type MarkHolder } from './state';
 
-/** A withdrawal must not wipe out findings against the licence. */
+/**
+ * Whether the latest licence can be withdrawn. It can't after an audit found a fault, since that would wipe out the
+ * finding.
+ */
 export const canWithdrawLicence = ({ latestGrant, licences, pending }: MarkHolder): boolean =>
   latestGrant !== undefined &&
   !pending.has('LICENCE') &&
   licences.slice(latestGrant.place).every(({ standing }) => standing !== 'SUSPENDED' && standing !== 'REVOKED');
 
-/** At the approval, `now` is the time of the proposal. A licence that was given since is not the one that was meant. */
+/**
+ * Refuses the withdrawal if there is no licence, or if it has findings. At the approval, this rule runs again with
+ * `now` set to the time of the proposal. So it also refuses a licence that was granted after the proposal.
+ */
 const isWithdrawable: MarkRule<ByEnterprise> = (mark, { data, now }) => {
   const holder = getMarkHolder(mark, data.enterpriseId);
-  const granted = holder.latestGrant && holder.licences[holder.latestGrant.place];
-  if (!granted || granted.decidedAt > now) return refusal('NOTHING_TO_WITHDRAW');
+  const grantedLicence = holder.latestGrant && holder.licences[holder.latestGrant.place];
+  if (!grantedLicence || grantedLicence.decidedAt > now) return refusal('NOTHING_TO_WITHDRAW');
   return canWithdrawLicence(holder) ? undefined : refusal('LICENCE_HAS_FINDINGS');
 };
 
@@ -40,11 +47,15 @@ const withdrawal = needsSecondPerson(
     rules: [notInOwnMatter, isWithdrawable],
     decide: ({ data }) => accept({ type: 'MarkLicenceWithdrawn', data: omit(data, ['evidence']) }),
   }),
+  // A second person is always needed, and must be a certifier too.
   () => true,
   (command, mark, known) => firstRefusal(certifiers, command, mark, known),
 );
 
-/** The paper may name a person. So the proposal keeps it sealed, beside the rest of the input. */
+/**
+ * The command above, except that its proposal stores `evidence` in a field of its own, beside the rest of the input.
+ * The evidence may name a person, and only in that field is it encrypted.
+ */
 export const WithdrawMarkLicence: typeof withdrawal = {
   ...withdrawal,
   decide(command, mark, known) {

@@ -15,6 +15,8 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveSharedAsset,
   commands: [
+    // All exported commands are collected. The list only fixes the order in which the API's `viewerActions` shows these
+    // ones.
     ...collectCommands(commands, [
       'RegisterAsset',
       'ChangeAccessRules',

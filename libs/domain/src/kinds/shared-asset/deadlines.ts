@@ -1,4 +1,6 @@
-// What happens to an asset at fixed times: requests lapse, returns become overdue, maintenance is due.
+// What happens to a shared asset, such as a machine that members book, at fixed times and without a command. Requests
+// lapse, returns become overdue, and maintenance falls due. A deadline's name is its kind and an id, such as
+// `overdue:<bookingId>`.
 import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
@@ -41,7 +43,10 @@ function nextOnAgenda(asset: Asset): Deadline[] {
   return [...(ids ?? [])].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id)));
 }
 
-/** If the enterprise still has the asset from its last booking, nobody waits for a hand-over: the use goes on. */
+/**
+ * Builds a booking's next deadline. If the enterprise still has the asset from its previous booking, nobody waits for a
+ * hand-over. The deadline is then the booking's start, at which the use goes on.
+ */
 function buildBookingDeadline(asset: Asset, booking: Booking): Deadline {
   const continuesUse = booking.cutOffPassed && findUseToContinue(asset, booking);
   const due = continuesUse ? booking.start : orThrow(booking.dueAt, 'the deadline of a booking');
@@ -107,9 +112,9 @@ function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: 
     case 'cutoff':
       return [{ type: 'ReleaseCutOffPassed', data: ids }];
     case 'noshow':
-      return notHandedOver(asset, booking, now);
+      return missedHandOverEvents(asset, booking, now);
     case 'overdue':
-      return [notReturned(asset, booking)];
+      return [missedReturnEvent(asset, booking)];
     case 'waitlist':
       return [{ type: 'WaitlistLeft', data: { ...ids, cause: 'TIME_CAME' } }];
     case 'review':
@@ -118,6 +123,7 @@ function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: 
   }
 }
 
+/** An asset's rules can bill the booked time if nobody records a hand-over. Such a use is "as booked". */
 const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
 
 /**
@@ -125,16 +131,16 @@ const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
  * booking is displaced if the previous user returned it late, or if somebody outside the booking's enterprise reported a
  * downtime. Otherwise it is a no-show, unless the booked time counts as used.
  */
-function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
+function missedHandOverEvents(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { start, end } = booking;
   const ids = bookingIds(asset, booking);
-  const waited = { start, end: booking.noShowAt };
+  const waitingPeriod = { start, end: booking.noShowAt };
   const alternatives = nextFreeSlots(asset, start, end, now);
   const { downtime } = asset;
   const isReportedByOthers = downtime !== undefined && !allActForEnterprise(asset, booking, downtime.reporters);
-  if (isReportedByOthers || countDowntimeMinutes(asset, booking, waited) > 0)
+  if (isReportedByOthers || countDowntimeMinutes(asset, booking, waitingPeriod) > 0)
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', downtime?.downtimeId, alternatives)];
-  const previousUse = currentUse(asset) ?? findOtherUse(asset, booking, waited);
+  const previousUse = currentUse(asset) ?? findOtherUse(asset, booking, waitingPeriod);
   // A use as booked ends at this very moment at the latest.
   if (previousUse && !requireUsage(previousUse).isAsBooked)
     return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', previousUse.bookingId, alternatives)];
@@ -143,8 +149,11 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
   return [{ type: 'BookingMissed', data: ids }, ...bookingFeeEvents(asset, booking, 'NO_SHOW', now)];
 }
 
-/** A use that began as booked also ends as booked. Any other return is overdue. */
-function notReturned(asset: Asset, booking: Booking): SharedAssetEvent {
+/**
+ * Builds the event for an asset that was not returned in time. A use as booked ends at the booked time. Any other is
+ * overdue.
+ */
+function missedReturnEvent(asset: Asset, booking: Booking): SharedAssetEvent {
   const ids = bookingIds(asset, booking);
   const at = booking.end;
   if (!requireUsage(booking).isAsBooked) return { type: 'ReturnOverdue', data: ids };

@@ -15,10 +15,11 @@ import {
 import type { Asset } from './state/asset';
 
 /**
- * The facts of a shared asset, from which the indicators are computed. Those about charges and payments follow from the
- * events of the accounts. Damage is a claim and has no facts before a decision. The registration has none either, so
- * the asset exists before every event that has some. Each entry is a function in `facts/` that returns the facts of its
- * event, given the asset as it was before.
+ * Says what each event of a shared asset means for participation, savings and reliability. These meanings are called
+ * "facts". Each entry is a function in `facts/` that gets the asset as it was before the event, and returns the event's
+ * facts. Facts about charges and payments come from the events of the accounts instead. Reported damage is only a
+ * claim, and has no facts before a decision. The registration has no facts, so the asset exists before every event that
+ * has some.
  */
 export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetRegistered: noFacts,
@@ -102,6 +103,6 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   RunCostStated: noFacts,
   RunCostRejected: noFacts,
   RunCostApproved: noFacts,
-  // Attendance is counted only now, since it is weighted with the enterprise's part of the cost.
+  // Attendance is counted only when the cost is shared, since it is weighted with the enterprise's part of the cost.
   RunCostShared: attendanceCounted,
 };

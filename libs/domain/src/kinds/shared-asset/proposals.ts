@@ -1,3 +1,6 @@
+// The decisions on a shared asset that need a second person: bookings, costs, the purchase price, hire rates that
+// savings are measured against ("baselines"), and corrections. A "paper" here is the input of a command that waits for
+// that person.
 import { ifSet, money } from '@jointly/kernel';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
@@ -27,7 +30,9 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
   data: { assetId, bookingId, enterpriseId },
 });
 
-/** The asset's rules for every booking, which the event repeats. The approval does not change them. */
+/**
+ * The fields of a booking that only repeat the asset's rules. The person who approves the booking is not shown them.
+ */
 const standingTerms = [
   'member',
   'quotaPeriod',
@@ -43,6 +48,7 @@ const standingTerms = [
   'isInvoicedMonthly',
 ] as const;
 
+/** Finds the wrong hire rate that this baseline corrects, if any. */
 function findReplacedRate(asset: Asset, baselineId: string) {
   const rate = asset.baselines.get(baselineId);
   return rate && findWrongRate(asset, rate);
@@ -65,7 +71,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     }),
     // Without `decideBy`, nobody has to approve the booking.
     BookingRequested: (booking) => (booking.decideBy === undefined ? undefined : bookingProposal(booking)),
-    // Whoever gave the time back did not propose this booking.
+    // A booking moves up from the waitlist when somebody releases the time. Its proposer is the person who requested
+    // it, not the actor of this event.
     BookingPromoted: ({ requestedBy: proposedById, ...booking }) =>
       proposedById && { ...bookingProposal(booking), proposedById },
     AssetCostRecorded: ({ assetId, costId: id, amount, supplierId, awaitsApproval }) =>
@@ -234,6 +241,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
   },
+  // In the tables below, a string names the event's field that holds the id of the proposal.
   approved: {
     HireBaselineVerified: 'baselineId',
     BookingConfirmed: 'bookingId',

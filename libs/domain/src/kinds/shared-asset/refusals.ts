@@ -2,8 +2,9 @@ import type { RefusalTable } from '@jointly/kernel';
 import { refusalsWith } from '../../framework/refusals';
 
 /**
- * Refusals about shared assets. Each has a sentence and, where needed, the input field that it is about and what to do.
- * `{instead}` stands for a whole sentence, which says what the person can do instead.
+ * The refusals about shared assets, by their codes. An entry is a sentence, or a list that starts with the sentence.
+ * The list goes on with the input field that the refusal is about, with a remedy in capitals such as WAIT, or with
+ * both. `{instead}` stands for a whole sentence, which says what the person can do instead.
  */
 export const assetRefusals = {
   ASSET_RETIRED:

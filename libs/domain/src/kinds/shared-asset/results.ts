@@ -1,4 +1,6 @@
-// Who used a shared asset, and what their bills are compared with.
+// Says what each event of a shared asset means for the members' results: who took part and when, what a use cost
+// compared with hiring elsewhere, and which invoice it is on. Each entry gets the asset as it was before the event, and
+// returns facts. A fact is about one "part" of the asset: a booking, a run, or an issue or transfer of shares.
 import { xor } from 'es-toolkit';
 import type { EnterpriseId, ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
@@ -10,7 +12,7 @@ import { usesOfNextInvoice } from './state/uninvoiced';
 
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered'>;
 
-const tookPartAtStart = (asset: Asset, { data }: UseEvent) => [
+const tookPartAtStartOfUse = (asset: Asset, { data }: UseEvent) => [
   tookPart(toActionPart(asset, data.bookingId), data.enterpriseId, data.start),
 ];
 
@@ -19,9 +21,9 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     { ...tookPart(toActionPart(asset, bookingId), enterpriseId, at), isUnconfirmed: isAsBooked },
   ],
 
-  UseCorrected: tookPartAtStart,
-  UseCorrectedFromLogbook: tookPartAtStart,
-  UseEntered: tookPartAtStart,
+  UseCorrected: tookPartAtStartOfUse,
+  UseCorrectedFromLogbook: tookPartAtStartOfUse,
+  UseEntered: tookPartAtStartOfUse,
 
   BookingExcused: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
   UseWithdrawn: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
@@ -42,6 +44,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
       .map((enterprise) => tookPart(toActionPart(asset, runId), enterprise, at)),
   CompletedRunCorrected: (asset, { data: { runId, absent } }) => {
     const { completed, start } = getOrThrow(asset.runs, runId);
+    // Only the enterprises whose attendance the correction changes get a new fact.
     return xor(absent, completed?.absent ?? []).map((enterprise) =>
       absent.includes(enterprise)
         ? tookNoPart(asset, runId, enterprise)
@@ -52,23 +55,24 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   ShareIssued: (asset, { data, eventId, occurredAt }) => [
     tookPart(toActionPart(asset, eventId), data.enterpriseId, occurredAt),
   ],
-  // An enterprise that keeps none of the shares that were issued to it did not take part by them.
+  // If all shares that were issued to an enterprise are withdrawn, those issues don't count as taking part.
   ShareWithdrawn: (asset, { data: { enterpriseId: enterprise, shares } }) => {
     const issue = asset.issues?.get(enterprise);
-    const undone = issue?.shares === shares ? issue.eventIds : [];
-    return undone.map((eventId) => tookNoPart(asset, eventId, enterprise));
+    const undoneEventIds = issue?.shares === shares ? issue.eventIds : [];
+    return undoneEventIds.map((eventId) => tookNoPart(asset, eventId, enterprise));
   },
   ShareTransferred: (asset, { data, eventId, occurredAt }) => [
     tookPart(toActionPart(asset, eventId), data.to, occurredAt),
   ],
 };
 
+/** States a use's bill beside what the same use would have cost elsewhere (`baselines`). */
 function comparedUse(
   asset: Asset,
   { data, occurredAt: at }: RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>,
 ): ResultFact[] {
   const { bookingId, enterpriseId: enterprise, amount } = data;
-  // An owner would have used its own asset alone too.
+  // The asset's owner saves nothing, since it would also have used its own asset without the association.
   const comparisons = asset.owner.enterpriseId === enterprise ? [] : data.baselines;
   const baselines = comparisons.map(({ basis, cost }) => ({
     basis,
@@ -79,6 +83,7 @@ function comparedUse(
   return [{ fact: 'compared', action: toActionPart(asset, bookingId), enterprise, ...amounts, baselines, at }];
 }
 
+/** Takes back an earlier `tookPart`, by stating it again without any times. */
 const tookNoPart = (asset: Asset, part: string, enterprise: EnterpriseId): ResultFact => ({
   fact: 'tookPart',
   action: toActionPart(asset, part),

@@ -14,16 +14,19 @@ import { buildPriceItemId, type SharedAssetEvent, type RecordedSharedAssetEvent 
 import { sumPriceAndGrants } from './rules/depreciation';
 
 /**
- * Connects shared assets with accounts, as a table of reactions without state: users owe charges, fees and their part
- * of runs, and costs of the asset are owed to suppliers. Corrections are posted as differences: a reduction is first
- * taken off the item that `undoes` names.
+ * Posts the money of a shared asset to the accounts. Each entry turns an event into commands. Users owe charges, fees
+ * and their parts of runs. The asset's costs are owed to suppliers. `postDebt` posts what a party owes, and
+ * `postCredit` what it is owed. `against` names the ledger account on the other side. A correction is posted as a
+ * difference, and a reduction is first taken off the earlier item that `undoes` names.
  */
 export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
+  // A use with `invoiceAt` is posted later, with the monthly invoice.
   UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data)),
   UsesInvoiced: ({ data }) => postMonthlyInvoice(data),
   UseComparedAgain: ({ data: { assetId, bookingId: afterBookingId, continuesWith: baselineId } }) =>
     baselineId === undefined ? [] : [{ type: 'ContinueComparingUses', data: { assetId, baselineId, afterBookingId } }],
-  // Only the enterprise's own record says whether it is still a member.
+  // A booking has moved up from the waitlist. The command checks that its enterprise is still a member, which the asset
+  // does not know.
   BookingPromoted: ({ data: { assetId, bookingId, enterpriseId } }) => [
     { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },
   ],
@@ -64,8 +67,9 @@ const kind = 'sharedAsset';
 const assetAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
 
 /**
- * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise
- * owns the asset, it earns the charge, and the association's part goes to its reserve.
+ * Posts the charge for a use. A corrected bill posts only the difference: an increase gets a new due date, and a
+ * reduction counts as never owed. If an enterprise owns the asset, that owner earns its part of the charge, and the
+ * rest goes to the association's reserve.
  */
 function postUseCharge(
   bill: Omit<RecordedSharedAssetEvent<'UsageBilled'>['data'], 'quantity' | 'minimumApplied' | 'baselines'>,
@@ -77,16 +81,16 @@ function postUseCharge(
   const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const, ...ifSet({ revises }) };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
   if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: bill.member ? 'use' : 'income' });
-  const earned = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
+  const ownersPart = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
   const undoes = replaces && ownersPartId(replaces.chargeId);
-  const associationsPart = subtractMoney(difference, earned);
+  const associationsPart = subtractMoney(difference, ownersPart);
   // In the ledger, credits are negative. So an amount that is taken from the account `reserve` increases the reserve.
   return [
     ...postDebt(memberParty(enterpriseId), use),
     ...postCredit(memberParty(owner.enterpriseId), {
       itemId: ownersPartId(chargeId),
       action,
-      amount: earned,
+      amount: ownersPart,
       dueAt,
       undoes,
     }),
@@ -95,16 +99,16 @@ function postUseCharge(
 }
 
 /**
- * A monthly invoice is one charge, and takes the place of a booking as the part of the asset. A credit note is taken off
- * the invoice that it corrects.
+ * Posts a monthly invoice as one charge. The invoice's id stands where a single use has its `bookingId`. A credit note
+ * is taken off the invoice that it corrects.
  */
 function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data']): Reaction[] {
   const { billingId, corrects, total: amount, dueAt } = bill.memberInvoice;
   const buildChargeId = (billing: string) => partId('charge', billing, bill.enterpriseId);
-  // The total of a credit note is the difference already.
-  const nothing = money(0, amount.currency);
+  // The total of a credit note is the difference already. So the amount that it replaces is given as zero.
+  const zeroAmount = money(0, amount.currency);
   const credit = corrects && {
-    replaces: { chargeId: buildChargeId(corrects), amount: nothing, ownersAmount: nothing },
+    replaces: { chargeId: buildChargeId(corrects), amount: zeroAmount, ownersAmount: zeroAmount },
   };
   const charge = { bookingId: corrects ?? billingId, chargeId: buildChargeId(billingId), amount, dueAt };
   return postUseCharge({ ...bill, ...charge, ...credit });
@@ -117,19 +121,19 @@ function postRunCost({ assetId, runId, costId: itemId, cost, supplierId, dueAt, 
   return postCredit(creditor(assetAction(assetId), supplierId), owed);
 }
 
-/** The cost is taken off the account of the wrong creditor, and posted to that of the right one. */
+/** Moves a run's cost from the account of the wrong creditor to the account of the right one. */
 function postMovedRunCost({ assetId, runId, moved }: RecordedSharedAssetEvent<'CompletedRunCorrected'>['data']) {
   if (!moved) return [];
-  const { former, ...bill } = moved;
+  const { former: formerCost, ...bill } = moved;
   const { costId, cost, dueAt } = bill;
   // The wrong creditor's cost is corrected to zero.
   const zeroCost = {
     costId: `${costId}_former`,
     cost: money(0, cost.currency),
-    replaces: { costId: former.costId, cost },
+    replaces: { costId: formerCost.costId, cost },
   };
   return [
-    ...postRunCost({ assetId, runId, dueAt, ...former, ...zeroCost }),
+    ...postRunCost({ assetId, runId, dueAt, ...formerCost, ...zeroCost }),
     ...postRunCost({ assetId, runId, ...bill }),
   ];
 }
