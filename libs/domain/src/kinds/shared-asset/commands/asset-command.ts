@@ -1,4 +1,6 @@
-// Defines commands on a shared asset, for its custodians (`assetCommand`) and for enterprises.
+// The functions that define commands on a shared asset. `assetCommand` is for custodians and officers, and
+// `assetApproval` for the pair of commands that approve or reject a proposal. `memberAssetCommand` is for commands in
+// an enterprise's name. `leaverAssetCommand` is for what the system does when an enterprise leaves the association.
 import { noSuch } from '../../../framework/refusals';
 import { commandsOn } from '../../../joint-action/commands-on';
 import { sharedAssetStream } from '../../../framework/streams';

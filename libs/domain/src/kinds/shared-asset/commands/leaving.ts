@@ -20,21 +20,22 @@ export const EndBookingsOfLeaver = leaverAssetCommand({
   ends: (asset, { enterpriseId, now }) => {
     // The owner of the asset keeps its bookings.
     if (asset.owner.enterpriseId === enterpriseId) return [];
-    const ended = [
-      ...endedBookings(asset, enterpriseId),
-      ...(asset.rules.nonMembers ? [] : endedRuns(asset, enterpriseId)),
+    const endingEvents = [
+      ...bookingEndedEvents(asset, enterpriseId),
+      ...(asset.rules.nonMembers ? [] : runPlaceLapsedEvents(asset, enterpriseId)),
     ];
-    return ended.length > 0 ? withPromotions(asset, ended, now) : [];
+    return endingEvents.length > 0 ? withPromotions(asset, endingEvents, now) : [];
   },
-  // Its bookings on paper that wait for confirmation are rejected, unless non-members may book.
+  // A booking from the enterprise's signed paper that still waits for confirmation is rejected, unless non-members may
+  // book.
   rejects: ({ command }, { rules }) => !rules.nonMembers && commandsThatBook.has(command),
 });
 
 /**
- * Ends the bookings that the enterprise made as a member. If non-members may book too, it can book again at their
- * price.
+ * Returns the events that end the upcoming bookings and the places on the waiting list that the enterprise got as a
+ * member. If non-members may book too, the enterprise can book again at their price.
  */
-const endedBookings = (asset: Asset, enterprise: EnterpriseId): SharedAssetEvent[] =>
+const bookingEndedEvents = (asset: Asset, enterprise: EnterpriseId): SharedAssetEvent[] =>
   [...asset.bookings.values()]
     .filter(({ enterpriseId, member }) => enterpriseId === enterprise && member)
     .flatMap((booking): SharedAssetEvent[] => {
@@ -44,9 +45,10 @@ const endedBookings = (asset: Asset, enterprise: EnterpriseId): SharedAssetEvent
     });
 
 /**
- * Takes the enterprise out of runs that can still be joined. In later ones, the others rely on its part of the cost.
+ * Returns the events that take the enterprise out of the runs that can still be joined. It stays in runs whose joining
+ * has closed, since the other participants rely on its part of the cost.
  */
-const endedRuns = ({ assetId, runs }: Asset, enterpriseId: EnterpriseId): SharedAssetEvent[] =>
+const runPlaceLapsedEvents = ({ assetId, runs }: Asset, enterpriseId: EnterpriseId): SharedAssetEvent[] =>
   [...runs.values()]
     .filter(({ joiningClosed, participants }) => !joiningClosed && participants.has(enterpriseId))
     .map(({ runId }) => ({ type: 'RunPlaceLapsed', data: { assetId, runId, enterpriseId } }));

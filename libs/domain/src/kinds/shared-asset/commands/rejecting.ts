@@ -1,4 +1,5 @@
-// Rejects or withdraws the figures of an asset that wait for a second person.
+// Rejects or withdraws a baseline, a price or a run's cost that waits for a second person. `waitingProposal` adds the
+// rule that such a proposal must exist. Its first argument returns the proposer, or undefined if nothing waits.
 import { described, recordAs } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, mayKeepBooks, requiresRole } from '../../../authority';
 import { waitingProposal } from '../../../framework/approval';
@@ -37,8 +38,8 @@ export const RejectRunCost = assetCommand({
   fields: { runId: described(idSchema, 'The run.') },
   allowed: coordinatorsAndTreasurers,
   ...waitingProposal(({ runs }: Asset, { runId }: { readonly runId: string }) => {
-    const stated = runs.get(runId)?.stated;
-    return stated?.isRejected ? undefined : stated?.by;
+    const statedCost = runs.get(runId)?.stated;
+    return statedCost?.isRejected ? undefined : statedCost?.by;
   }),
   decide: recordAs('RunCostRejected'),
 });

@@ -10,8 +10,8 @@ import { bookingIdFields } from '../../events/schemas';
 import { assetCommand } from '../asset-command';
 
 /**
- * A request waits for an approval and, if the rules require one, so does a booking that was promoted from the waiting
- * list.
+ * The booking must wait for an approval. A requested booking always does. If the rules require approvals, so does a
+ * held booking, which was promoted from the waiting list.
  */
 const waitsForApproval = onBooking(({ status }, { rules }) => {
   const isPromotedAndUnapproved = status === 'HELD' && rules.approval === 'REQUIRED';
@@ -19,8 +19,8 @@ const waitsForApproval = onBooking(({ status }, { rules }) => {
 });
 
 /**
- * The enterprise must still be allowed to book. A request that it made as a member is not approved after its membership
- * ended.
+ * Confirms a booking that waits for approval. The enterprise must still be allowed to book, so a request is not
+ * approved after the membership that it needs has ended.
  */
 export const ApproveBooking = assetCommand({
   type: 'ApproveBooking',

@@ -28,7 +28,7 @@ import { memberAssetCommand } from '../asset-command';
  */
 export const newBookingId = (command: CommandId, part = ''): string => newId('booking', command, part);
 
-/** The fields of every request for a time. */
+/** The input fields of every command that asks for a period of use. */
 export const requestFields = {
   ...slotSchema.properties,
   purpose: optional(nameSchema, 'The purpose. Only the enterprise and the people who keep the asset see it.'),
@@ -36,7 +36,9 @@ export const requestFields = {
 
 export const slotOf = ({ start, end }: Slot): Slot => ({ start, end });
 
-/** If others decide on bookings, an enterprise can't hold a time or confirm a booking by itself. */
+/**
+ * Refuses the command if bookings need approval. An enterprise then can't hold a time or confirm a booking by itself.
+ */
 export const needsNoApproval: AssetRule = ({ rules }) =>
   rules.approval === 'REQUIRED' ? refusal('APPROVAL_REQUIRED') : undefined;
 
@@ -49,8 +51,8 @@ interface NewBooking {
 }
 
 /**
- * The first events of a booking: it is confirmed at once, or held until somebody decides, if the rules require an
- * approval.
+ * Returns the first events of a new booking. The booking is confirmed at once, unless the access rules require an
+ * approval. In that case it is only requested, and keeps its time until somebody decides.
  */
 export function newBookingEvents(
   command: Command<BookingRequest & { readonly insteadOf?: string }>,
@@ -96,7 +98,10 @@ const canBeBooked: AssetRule<Request['data']> = (asset, command, known) => {
 const joinsTheWaitlist = (asset: Asset, { data, now }: Pick<Request, 'data' | 'now'>): boolean =>
   data.orWait === true && (isTaken(asset, data) || isOutOfService(asset, now));
 
-/** Time that becomes free is held for the enterprise that has waited longest. */
+/**
+ * Books a time, holds it, or joins the waiting list for it. A time that becomes free is held for the enterprise that
+ * has waited longest.
+ */
 export const RequestBooking = memberAssetCommand({
   type: 'RequestBooking',
   description:
@@ -126,11 +131,11 @@ export const RequestBooking = memberAssetCommand({
     const slot = slotOf(data);
     if (joinsTheWaitlist(asset, command))
       return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
-    const [requested, ...confirmed] = newBookingEvents(command, asset, { bookingId, slot }, known);
+    const [requestedEvent, ...confirmationEvents] = newBookingEvents(command, asset, { bookingId, slot }, known);
     // A hold leaves out the confirmation. The enterprise sends `ConfirmBooking` later.
-    if (!data.hold) return accept(requested, ...confirmed);
-    const held = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };
-    return accept<SharedAssetEvent>(requested, { type: 'BookingHeld', data: held });
+    if (!data.hold) return accept(requestedEvent, ...confirmationEvents);
+    const holdData = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };
+    return accept<SharedAssetEvent>(requestedEvent, { type: 'BookingHeld', data: holdData });
   },
 });
 

@@ -24,27 +24,30 @@ const isBooked = onBooking((booking) => {
 
 const isWithin = (part: Slot, whole: Slot): boolean => part.start >= whole.start && part.end <= whole.end;
 
-/** The time that the booking and the wanted time have in common. */
+/** Returns the time that the booking and the wanted time have in common, if they overlap. */
 const findKeptTime = (booking: Slot, wanted: Slot): Slot | undefined =>
   overlap(booking, wanted)
     ? { start: latest(booking.start, wanted.start), end: earliest(booking.end, wanted.end) }
     : undefined;
 
-/** Another time has to pass the rules for a new booking, as if the former one were released. */
+/**
+ * A shorter time must be a valid part of the booking. Any other time must pass the rules for a new booking, which are
+ * checked as if the former booking were released.
+ */
 const canBeChanged: AssetRule<Slot & OfBooking> = (asset, { data, now }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   if (isWithin(data, booking)) return partRefusal(asset, booking, data, now);
-  const freed = withBooking(asset, { ...booking, status: 'RELEASED', closedAt: now });
-  return slotRefusal(freed, data, now) ?? quotaRefusal(freed, booking.enterpriseId, data);
+  const assetAfterRelease = withBooking(asset, { ...booking, status: 'RELEASED', closedAt: now });
+  return slotRefusal(assetAfterRelease, data, now) ?? quotaRefusal(assetAfterRelease, booking.enterpriseId, data);
 };
 
-/** What it costs now to give back the part of the booking that the wanted time leaves out. */
+/** Returns what it costs now to release the part of the booking that the wanted time leaves out. */
 export const quoteChange = (asset: Asset, booking: Booking, wanted: Slot, now: Instant) =>
   quoteRelease(asset, booking, now, findKeptTime(booking, wanted));
 
 /**
- * The booking is released by the usual rules, and a new one replaces it before the rest of the time is offered to those
- * who wait. So nobody else can get the part that the enterprise keeps.
+ * Releases the booking by the usual rules, and makes a new booking in its place. Only then is the freed time offered to
+ * the waiting list, so nobody else can get the part that the enterprise keeps.
  */
 export const ChangeBooking = memberAssetCommand({
   type: 'ChangeBooking',
@@ -58,20 +61,28 @@ export const ChangeBooking = memberAssetCommand({
     const formerBooking = getOrThrow(asset.bookings, data.bookingId);
     const { consent } = data;
     const isMoved = !isWithin(data, formerBooking);
-    // A new time binds the member, as a new booking does.
+    // A new time binds the member, as a new booking does. So a move from a signed paper is only recorded here, and
+    // waits until another person confirms it.
     if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
       return accept(paperRecordedEvent(command, omit(data, ['consent', 'purpose']), consent.evidence));
-    const givenBack = bookingReleaseEvents(asset, formerBooking, { consent }, now, findKeptTime(formerBooking, data));
+    const releaseEvents = bookingReleaseEvents(
+      asset,
+      formerBooking,
+      { consent },
+      now,
+      findKeptTime(formerBooking, data),
+    );
     const replacement = isMoved
-      ? movedEvents(command, stateAfter(asset, givenBack, now), formerBooking, known)
+      ? movedEvents(command, stateAfter(asset, releaseEvents, now), formerBooking, known)
       : shortenedEvents(command, asset, formerBooking, known);
-    return accept(...withPromotions(asset, [...givenBack, ...replacement], now));
+    return accept(...withPromotions(asset, [...releaseEvents, ...replacement], now));
   },
 });
 
 /**
- * The new time is approved like any other. If it overlaps the former one, it takes over that one's limit on fees and its
- * grace, so that a move makes no late release free.
+ * Returns the events of the booking at the new time, which needs approval like any new booking. If it overlaps the
+ * former booking, it inherits that booking's limit on fees and its grace period. Otherwise a move could make a late
+ * release free.
  */
 function movedEvents(
   command: Command<BookingRequest & Slot>,
@@ -83,8 +94,8 @@ function movedEvents(
   const { seriesId, graceEndsAt, bookingId: insteadOf } = formerBooking;
   const booking = { bookingId: newBookingId(id), slot: slotOf(data), ...ifSet({ seriesId }) };
   if (!overlap(formerBooking, data)) return newBookingEvents(command, asset, booking, known);
-  const replacing = { ...command, data: { ...data, insteadOf } };
-  return newBookingEvents(replacing, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
+  const replacingCommand = { ...command, data: { ...data, insteadOf } };
+  return newBookingEvents(replacingCommand, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
 }
 
 /** Replaces a booking with a shorter one. The status stays, so what was approved is not approved again. */

@@ -13,14 +13,20 @@ import { billEvents } from '../../rules/billing';
 import { listOfficers, needsSecondPerson } from '../../../../authority';
 import { everMandated } from '../../../../party-states/enterprise/state';
 
-/** A no-show or a late release, which set `blamedBy`, can be excused once. So can a time that was billed as booked. */
+/**
+ * The booking must be a no-show, a late release, or a time that was billed as booked without a recorded hand-over. The
+ * first two have `blamedBy` set. A booking can be excused only once.
+ */
 const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {
   const wasBilledAsBooked = usage?.isAsBooked && usage.returnedAt;
   if (!blamedBy && !wasBilledAsBooked) return refusal('NOTHING_TO_EXCUSE');
   return excused ? refusal('ALREADY_EXCUSED') : undefined;
 });
 
-/** The booking still counts towards the quota, since its time was reserved. */
+/**
+ * Excuses a booking and refunds its fee or charge. The booking still counts towards the quota, since its time was
+ * reserved.
+ */
 export const ExcuseBooking = needsSecondPerson(
   assetCommand({
     type: 'ExcuseBooking',
@@ -41,5 +47,6 @@ export const ExcuseBooking = needsSecondPerson(
       return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...refundEvents);
     },
   }),
+  // A second person is needed if any officer acts, or ever acted, for the enterprise.
   (_asset, { now }, known) => listOfficers(known, now).some((officer) => everMandated(known.enterprise.state, officer)),
 );

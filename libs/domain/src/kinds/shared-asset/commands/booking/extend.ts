@@ -20,6 +20,7 @@ export const ExtendBooking = memberAssetCommand({
     'An enterprise extends a confirmed or running booking into free time. Where bookings need approval, it requests the adjoining time instead. It takes two people unless the member’s own delegate does it.',
   fields: { ...bookingIdField, end: described(instantSchema, 'Until when the enterprise keeps the asset.') },
   mandate: 'BOOK',
+  // If the command is recorded from a signed paper, another person has to confirm it.
   binds: true,
   rules: [
     isOwnBooking,

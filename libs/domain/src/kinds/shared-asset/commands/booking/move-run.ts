@@ -1,4 +1,5 @@
-// A joint run gets another time. Its members keep their places, and may leave.
+// Moves a joint run, in which several members use the asset together, to another time. The members that joined keep
+// their places, and may leave until joining ends.
 import { accept, daysAfter, earliest, latest } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -16,11 +17,14 @@ import { runIdField } from './run';
 const fields = { ...runIdField, ...runTimes };
 type Move = FieldValues<typeof fields>;
 
-/** The new time may overlap the old one. */
+/** The new time must be possible for a run. It is checked without the run itself, so it may overlap the old time. */
 const canMoveThere: AssetRule<Move> = (asset, { data, now }) =>
   joiningEndRefusal(data, now) ?? runRefusal({ ...asset, calendar: calendarWithoutRun(asset, data.runId) }, data, now);
 
-/** Members get a day to leave. It can be less only if both the old and the new start are sooner. */
+/**
+ * If members have joined, joining must stay open for another day, so that they can leave. If both the old and the new
+ * start are within the coming day, joining only has to stay open until the later of the two.
+ */
 const leavesTimeToLeave = onRun<Move>(({ participants, start }, { data, now }) => {
   const inADay = daysAfter(now, 1);
   const laterStart = latest(start, data.start);
@@ -39,6 +43,7 @@ export const MoveRun = assetCommand({
   decide: ({ now, data }, asset) => {
     const { start, end, joiningEndsAt } = getOrThrow(asset.runs, data.runId);
     const isMoved = start !== data.start || end !== data.end || joiningEndsAt !== data.joiningEndsAt;
+    // `withPromotions` offers the time that becomes free to enterprises on the waiting list.
     return isMoved ? accept(...withPromotions(asset, [{ type: 'RunMoved', data }], now)) : accept();
   },
 });

@@ -1,3 +1,5 @@
+// A promotion offers a time that became free to an enterprise on the waiting list. The decision that frees the time
+// does not look that enterprise up, so the system reviews each promotion afterwards.
 import { accept, type Cause } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { withEnterprise } from '../../../../framework/lookups';
@@ -16,8 +18,8 @@ const isChangedSince = (promotion: Cause, { rulesRevision = 0 }: Asset, { enterp
 };
 
 /**
- * The system checks whether the enterprise that is next on the waiting list may still book. If not, the time is offered
- * to the one after it. Later changes do not count, so the command decides the same if it is sent again.
+ * Checks whether the promoted enterprise may still book. If not, its booking lapses and the time is offered to the next
+ * enterprise. Changes after the promotion do not count, so the command decides the same if it is sent again.
  */
 export const ReviewPromotion = assetCommand({
   type: 'ReviewPromotion',

@@ -19,7 +19,7 @@ import type { FieldValues } from '../../../../framework/schemas';
 /** The id of the series that this command asks for. */
 export const newSeriesId = defineIdKind('series');
 
-/** `start` and `end` are those of the first booking. The others have the same length. */
+/** The input of a series. `start` and `end` are those of the first booking. The other bookings have the same length. */
 const seriesFields = {
   ...requestFields,
   ...recurrenceFields,
@@ -52,13 +52,13 @@ export const RequestRecurringBooking = memberAssetCommand({
     const slots = listOccurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
     // `listOccurrences` returns a refusal, which has a `code`, if the series has too many bookings.
     if ('code' in slots) return refuse(slots);
-    const planned = planSeries(command, asset, slots, known);
-    const { skipped, booked } = planned;
-    const which = describeSkipped(planned, asset.timeZone);
+    const plannedSeries = planSeries(command, asset, slots, known);
+    const { skipped, booked } = plannedSeries;
+    const which = describeSkipped(plannedSeries, asset.timeZone);
     if (onConflict === 'REFUSE' && skipped.length > 0)
       return refuse(refusal('SERIES_CONFLICTS', { skipped: skipped.length, all: slots.length, which }));
     if (booked.length === 0) return refuse(refusal('NO_OCCURRENCE_FREE', { which }));
-    return accept(seriesRequestedEvent(command, asset, planned), ...booked.flat());
+    return accept(seriesRequestedEvent(command, asset, plannedSeries), ...booked.flat());
   },
 });
 
@@ -67,7 +67,7 @@ const maxBytesPerAppend = 880_000;
 const bytesPerBooking = 2_600;
 const maxBytesPerSealedCharacter = 4;
 
-/** The most bookings that fit into one append. Each of them repeats the purpose, which is sealed. */
+/** Returns the most bookings that fit into one append. Each booking repeats the purpose, which is stored encrypted. */
 function maxBookingsPerAppend({ purpose = '' }: SeriesCommand['data']): number {
   const bytesWithPurpose = bytesPerBooking + maxBytesPerSealedCharacter * purpose.length;
   return Math.min(occurrenceLimit, Math.floor(maxBytesPerAppend / bytesWithPurpose));
@@ -84,7 +84,8 @@ interface Series {
 }
 
 /**
- * Bookings are checked one after another, since each uses a part of the quota.
+ * Sorts the times of a series into those that can be booked and those that must be skipped. The times are checked one
+ * after another, since each booking uses a part of the quota.
  * @param known the states of the association and of the enterprise
  */
 function planSeries(command: SeriesCommand, asset: Asset, slots: readonly Slot[], known: MemberLookups): Series {
@@ -93,8 +94,8 @@ function planSeries(command: SeriesCommand, asset: Asset, slots: readonly Slot[]
   const skipped: Skipped[] = [];
   let assetAfter = asset;
   for (const [index, slot] of slots.entries()) {
-    const refused = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
-    if (refused) skipped.push({ ...slot, code: refused.code });
+    const skipRefusal = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
+    if (skipRefusal) skipped.push({ ...slot, code: skipRefusal.code });
     else {
       const terms = { bookingId: newBookingId(id, String(index)), slot, seriesId: newSeriesId(id) };
       const events = newBookingEvents(command, asset, terms, known);
@@ -119,13 +120,13 @@ function seriesRequestedEvent(
   };
 }
 
-const mostListed = 10;
+const maxListedSlots = 10;
 
-/** Lists the times that were left out, each with its reason. */
+/** Returns a text that lists the first skipped times, each with its reason, and counts the rest. */
 function describeSkipped({ skipped }: Series, timeZone: string): string {
-  const listed = skipped
-    .slice(0, mostListed)
+  const slotTexts = skipped
+    .slice(0, maxListedSlots)
     .map((slot) => `${slotText(slot, timeZone)} (${slot.code.toLowerCase().replaceAll('_', ' ')})`);
-  const unlistedCount = skipped.length - listed.length;
-  return `${listed.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}`;
+  const unlistedCount = skipped.length - slotTexts.length;
+  return `${slotTexts.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}`;
 }

@@ -1,4 +1,5 @@
-// An enterprise gives back a time that it booked.
+// An enterprise gives back a time that it booked. Each booking has a cut-off, some hours before its start. A release
+// after the cut-off is late: it can cost a fee and lowers the enterprise's reliability.
 import { Type } from '@sinclair/typebox';
 import { accept, ifSet, optional, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -24,9 +25,9 @@ const isReleasable = onBooking((booking) =>
 );
 
 /**
- * Until the cut-off, a release is free of charge and does not count against the enterprise. Later it is free only if
- * the asset is not available, its price was corrected upwards, or the booking was only just made. A booking that was
- * never confirmed can't be released late. If several bookings are released, consent and reason are recorded once.
+ * Releases a booking, the rest of its series, or a place on the waiting list. After the cut-off, a release is free only
+ * if the asset is not available, its price was corrected upwards, or the booking was only just made. A booking that was
+ * never confirmed can't be released late. For a series, the consent and the reason are recorded once.
  */
 export const ReleaseBooking = memberAssetCommand({
   type: 'ReleaseBooking',
@@ -46,17 +47,19 @@ export const ReleaseBooking = memberAssetCommand({
     if (!andFollowing || seriesId === undefined)
       return accept(...withPromotions(asset, bookingReleaseEvents(asset, booking, data, now), now));
     const { bookingId: _, ...terms } = data;
-    const following = thisAndLaterBookings(asset, booking);
+    const bookingsToRelease = thisAndLaterBookings(asset, booking);
     const series: SharedAssetEvent = {
       type: 'SeriesReleased',
-      data: { ...terms, seriesId, released: following.length },
+      data: { ...terms, seriesId, released: bookingsToRelease.length },
     };
-    const releases = following.flatMap((laterBooking) => bookingReleaseEvents(asset, laterBooking, { seriesId }, now));
+    const releases = bookingsToRelease.flatMap((laterBooking) =>
+      bookingReleaseEvents(asset, laterBooking, { seriesId }, now),
+    );
     return accept(...withPromotions(asset, [series, ...releases], now));
   },
 });
 
-/** The booking and the later ones of its series. */
+/** Returns the booking and the later upcoming bookings of its series, the earliest first. */
 const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking): Booking[] =>
   bookings
     .valueSeq()
@@ -64,10 +67,13 @@ const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking)
     .sortBy((booking) => booking.start)
     .toArray();
 
-/** The consent and the reason, or the series for which they were recorded. */
+/** A single release has its own consent and reason. A release in a series names the series, whose event has both. */
 type ReleaseTerms = { readonly reason?: string; readonly consent: Consent } | { readonly seriesId: string };
 
-/** The release of one booking, or of the time that is not `kept`, with the fee if it is late. */
+/**
+ * Returns the events that release a booking, with the fee if the release is late. `kept` is a part of the time that the
+ * enterprise keeps. That part costs no fee.
+ */
 export function bookingReleaseEvents(
   asset: Asset,
   booking: Booking,
@@ -81,12 +87,12 @@ export function bookingReleaseEvents(
   return [{ type: 'BookingReleased', data }, ...fee];
 }
 
-/** What a release would mean now, for the whole booking or for the time that is not `kept`. */
+/** Returns whether a release would be late now, and its fee. `kept` is a part of the time that the enterprise keeps. */
 export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
   const isLate =
     booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now, kept);
-  const [charged] = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
-  return { isLate, fee: charged?.type === 'BookingFeeCharged' ? charged.data.amount : null };
+  const [feeEvent] = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
+  return { isLate, fee: feeEvent?.type === 'BookingFeeCharged' ? feeEvent.data.amount : null };
 }
 
 const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Slot): boolean =>
@@ -97,10 +103,12 @@ const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Sl
 
 /** Whether a corrected tariff made the booking dearer. Unlike a new tariff, a correction applies without notice. */
 function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
-  const booked = booking.expectedCharge;
-  const present = expectedCharge(asset, booking, booking.member);
+  const chargeWhenBooked = booking.expectedCharge;
+  const presentCharge = expectedCharge(asset, booking, booking.member);
   const isCorrected = tariffAt(asset, booking.start)?.corrects !== undefined;
-  return isCorrected && booked !== null && present !== null && present.minor > booked.minor;
+  return (
+    isCorrected && chargeWhenBooked !== null && presentCharge !== null && presentCharge.minor > chargeWhenBooked.minor
+  );
 }
 
 /**
@@ -109,12 +117,12 @@ function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
  */
 function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   const { downtime } = asset;
-  const inUse = currentUse(asset);
+  const bookingInUse = currentUse(asset);
   const isDown =
     downtime !== undefined &&
     !allActForEnterprise(asset, booking, downtime.reporters) &&
     (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
-  const isOverdue = inUse !== undefined && inUse.end <= now;
+  const isOverdue = bookingInUse !== undefined && bookingInUse.end <= now;
   if (isDown || isOverdue) return true;
   const sinceStart = { start: booking.start, end: now };
   return findOtherUse(asset, booking, sinceStart) !== undefined;

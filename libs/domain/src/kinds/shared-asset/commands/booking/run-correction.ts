@@ -1,4 +1,4 @@
-// Corrects who was absent from a run that took place, and who is owed its cost.
+// Corrects a joint run that took place: which members were absent, and which supplier is owed the cost.
 import { isEqual, xor } from 'es-toolkit';
 import { accept, ifSet } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, needsSecondPerson } from '../../../../authority';
@@ -14,6 +14,10 @@ import { absentField, absenteesHadJoined, isCompleted, runIdField } from './run'
 
 const fields = { ...runIdField, ...absentField, supplierId: creditorFields.supplierId };
 
+/**
+ * The run's cost must be shared already (`bill`), with no other cost waiting for approval (`stated`). The correction
+ * must change the supplier or the list of absent members.
+ */
 const changesSettledRun = onRun<FieldValues<typeof fields>>(({ bill, stated, completed }, { data }) => {
   const isCostAwaitingApproval = stated && !stated.isRejected;
   if (!bill || isCostAwaitingApproval) return refusal('RUN_COST_OPEN');
@@ -41,14 +45,15 @@ export const CorrectCompletedRun = needsSecondPerson(
       const absent = [...(data.absent ?? [])].sort();
       const former = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
       const isOtherSupplier = supplierId !== bill.supplierId;
+      // If the supplier changes, the debt moves from the former supplier to the new one, under a new id.
       const moved = isOtherSupplier && {
         ...supplierDebt(command, known),
         costId,
         cost: bill.cost,
         former,
       };
-      // Each member's part of the cost says whether it was absent. Where that changes, the part is stated again with
-      // the same amount.
+      // The event with a member's part of the cost also says whether the member was absent. So that event is recorded
+      // again, with the same amount, for each member whose absence changes.
       const changedMembers = new Set<string>(xor(absent, completed.absent));
       const correctedRun = { ...run, completed: { ...completed, absent } };
       const parts = costSharedEvents(asset, correctedRun, { ...bill, costId }, now);

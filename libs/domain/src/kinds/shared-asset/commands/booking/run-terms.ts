@@ -11,7 +11,10 @@ import { runIdField } from './run';
 
 const fields = { ...runIdField, ...runFigures };
 
-/** Members agreed to an estimate and to its sharing, and their quantities are in the unit of the capacity. */
+/**
+ * Once a member has joined, the estimate can't rise and the way of sharing the cost can't change, since the member
+ * agreed to both. The unit of the capacity can't change either, since members gave their quantities in that unit.
+ */
 const keepsWhatMembersAgreedTo = onRun<FieldValues<typeof fields>>((run, { data }) => {
   if (run.participants.isEmpty()) return undefined;
   if (data.estimatedCost.minor > run.estimatedCost.minor) return refusal('RUN_WAS_JOINED', { field: 'estimatedCost' });

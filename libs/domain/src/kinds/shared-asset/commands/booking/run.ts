@@ -77,6 +77,7 @@ export const JoinRun = memberAssetCommand({
   mandate: 'BOOK',
   // If it is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  // The member's earlier papers for joining this run are rejected, if they still wait for confirmation.
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [
     runExists,
@@ -183,15 +184,19 @@ export const CorrectRunCost = assetCommand({
   },
 });
 
-/** The cost that another person still has to approve. */
+/** Returns the cost that another person still has to approve. The run keeps it in `stated`. */
 const billAwaitingApproval = ({ stated }: Run): RunBill =>
   omit(orThrow(stated, 'the cost of a run that waits for approval'), ['by', 'isRejected']);
 
+/** A cost must wait for approval (`stated`), and the approver must not be the person who entered it. */
 const isProposedByAnother = onRun(({ stated }, { actor }) =>
   secondPersonRefusal(actor, stated && !stated.isRejected ? stated : refusal('NO_COST_TO_APPROVE')),
 );
 
-/** A consortium may spend on its asset what its members approved, plus the amount that its officers decide alone. */
+/**
+ * If a consortium owns the asset, the cost must be within what it may spend on the asset. That is what its members
+ * approved, plus the amount that its officers decide alone.
+ */
 const isApprovedByOwner: AssetRule<{ readonly runId: string }, AssociationLookups> = (asset, { data }, known) =>
   costRefusal(asset, billAwaitingApproval(getOrThrow(asset.runs, data.runId)).cost, known);
 

@@ -47,7 +47,10 @@ const isPlausiblePrice: AssetRule<{ readonly price: Money; readonly salvage: Mon
 /** The price, and what grants paid in addition to it. */
 type Bill = Parameters<typeof sumPriceAndGrants>[0];
 
-/** The refusal if the owner may not spend this price. It replaces an earlier price, which is left out of the total. */
+/**
+ * Returns a refusal if a consortium owns the asset and may not spend this price. The price replaces any earlier one, so
+ * the earlier acquisition is left out of the total.
+ */
 const priceRefusal = ({ acquisition: _, ...asset }: Asset, bill: Bill, known: AssociationLookups) =>
   costRefusal(asset, sumPriceAndGrants(bill), known);
 
@@ -77,17 +80,20 @@ export const RecordAcquisition = assetCommand({
     // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.
     const isOwnedByOthers = owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION';
     const ownedByOthers = isOwnedByOthers && { isOthers: true as const };
-    const { dueAt: _, ...acquired } = command.data;
+    const { dueAt: _, ...acquisitionInput } = command.data;
     // Without an `occurredAt`, a command gets the present time.
     const isDateGiven = command.occurredAt !== command.now;
     const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
     // A correction keeps the earlier due date, unless it names another.
     const dataWithDueDate = { ...ifSet({ dueAt: acquisition?.dueAt }), ...command.data };
     const debt = supplierDebt({ ...command, data: dataWithDueDate }, known);
-    const data = { ...acquired, ...debt, ...ownedByOthers, acquiredAt };
+    const data = { ...acquisitionInput, ...debt, ...ownedByOthers, acquiredAt };
     const { costLimit } = getRules(known.association);
-    // A price above the limit was approved by another person, so nobody can lower it alone either.
-    const highestPrice = Math.max(sumPriceAndGrants(acquired).minor, sumPriceAndGrants(acquisition ?? acquired).minor);
+    // The earlier price counts too. If it was above the limit, one person can't lower it alone.
+    const highestPrice = Math.max(
+      sumPriceAndGrants(acquisitionInput).minor,
+      sumPriceAndGrants(acquisition ?? acquisitionInput).minor,
+    );
     const needsApproval = !isOwnedByOthers && highestPrice > costLimit.minor;
     if (needsApproval) return accept<SharedAssetEvent>({ type: 'AcquisitionRecorded', data });
     return accept(...acquisitionEvents(asset, data, command.now));
@@ -95,32 +101,35 @@ export const RecordAcquisition = assetCommand({
 });
 
 /**
- * The events when the acquisition counts: at once or after its approval. They reverse what was posted for an earlier
- * price.
+ * Returns the events by which an acquisition takes effect, at once or after its approval. If it corrects an earlier
+ * acquisition, they reverse the earlier price in the books and correct the depreciation.
  */
 function acquisitionEvents(
   asset: Asset,
   data: RecordedSharedAssetEvent<'AssetAcquired'>['data'],
   now: Instant,
 ): readonly SharedAssetEvent[] {
-  const earlier = asset.acquisition;
-  const replaces = earlier?.itemId !== undefined && {
+  const earlierAcquisition = asset.acquisition;
+  const replaces = earlierAcquisition?.itemId !== undefined && {
     replaces: {
-      itemId: earlier.itemId,
-      amount: sumPriceAndGrants(earlier),
-      ...ifSet({ supplierId: earlier.supplierId }),
+      itemId: earlierAcquisition.itemId,
+      amount: sumPriceAndGrants(earlierAcquisition),
+      ...ifSet({ supplierId: earlierAcquisition.supplierId }),
     },
   };
   return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
 }
 
-/** `recorded` is a price that waits for approval. */
+/** A price must wait for approval (`recorded`), and the approver must not be the person who entered it. */
 const isProposedByAnother: AssetRule = ({ recorded }, { actor }) =>
   secondPersonRefusal(actor, recorded ?? noSuch('proposal', 'assetId'));
 
 const requireRecordedPrice = ({ recorded }: Asset) => orThrow(recorded, 'the price that waits for approval');
 
-/** Other costs may have been approved since the price was recorded. */
+/**
+ * Checks the consortium's limit on spending again, since other costs may have been approved since the price was
+ * recorded.
+ */
 const isStillApprovedByOwner: AssetRule<unknown, AssociationLookups> = (asset, _command, known) =>
   priceRefusal(asset, requireRecordedPrice(asset), known);
 
@@ -166,7 +175,7 @@ const waitlistEndedEvents = (asset: Asset): SharedAssetEvent[] =>
     data: { ...bookingIds(asset, getOrThrow(asset.bookings, bookingId)), cause: 'RETIREMENT' },
   }));
 
-/** One append can't hold the events of too many displaced bookings. */
+/** Retiring must not displace more bookings than one append to the log can hold. */
 const displacesNotTooMany: AssetRule = (asset, { now }) =>
   displacementRefusal(
     asset,
@@ -177,7 +186,7 @@ const displacesNotTooMany: AssetRule = (asset, { now }) =>
     },
   );
 
-/** Retiring an asset writes off what is left of its price. */
+/** Whether the asset's price was above the limit for one person. Retiring writes off what is left of that price. */
 const hasApprovedPrice = (asset: SharedAssetState, limit: Money): boolean =>
   asset.status !== 'ABSENT' &&
   asset.acquisition !== undefined &&
@@ -209,5 +218,6 @@ export const RetireAsset = needsSecondPerson(
         ...waitlistEndedEvents(asset),
       ),
   }),
+  // This says when a second person is needed.
   (asset, _command, { association }) => isInService(asset) || hasApprovedPrice(asset, getRules(association).costLimit),
 );

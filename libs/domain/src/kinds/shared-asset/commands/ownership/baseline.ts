@@ -1,4 +1,6 @@
-// Rates that the use of an asset is compared with, such as the price of hiring one.
+// A baseline is a rate that the use of a shared asset is compared with, to measure what members save. Its `basis` is
+// either the price of hiring such an asset or the cost of owning one alone. One person declares a baseline, and it
+// applies once another person has verified it.
 import { accept, described, ifSet, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -23,7 +25,7 @@ import { stateAfter } from '../../rules/freeing';
 import { systemOnly } from '../../../../framework/system-only';
 
 const { basis, per, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
-interface Declared {
+interface BaselineInput {
   readonly basis: HireBasis;
   readonly per: 'HOUR' | 'METER';
   readonly rate?: UnitPrice;
@@ -31,10 +33,14 @@ interface Declared {
   readonly evidence?: Evidence;
 }
 
-const hasNeededMeter: AssetRule<Declared> = ({ meterUnit }, { data }) =>
+const hasNeededMeter: AssetRule<BaselineInput> = ({ meterUnit }, { data }) =>
   data.per === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'per' }) : undefined;
 
-const hasFiguresForBasis: AssetRule<Declared> = (_asset, { data: { basis, rate, ownership, evidence } }) => {
+/**
+ * A comparison with owning needs the costs of ownership and no rate. A comparison with hiring needs a rate with
+ * evidence, and no costs of ownership.
+ */
+const hasFiguresForBasis: AssetRule<BaselineInput> = (_asset, { data: { basis, rate, ownership, evidence } }) => {
   if (basis === 'OWN_OWNERSHIP')
     return ownership && !rate
       ? ownershipRefusal(ownership)
@@ -52,7 +58,7 @@ function ownershipRefusal({ annualUnits, price, salvage }: OwnershipCost): Refus
  * All figures must be valid amounts, and so must the rate that is calculated from them. If only the rate is too high,
  * the units of use in a year are too few.
  */
-const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }) => {
+const isValidAmount: AssetRule<BaselineInput> = (asset, { data: { rate, ownership } }) => {
   const { price, salvage, fixedPerYear, variablePerUnit } = ownership ?? {};
   const figures = { price, salvage, fixedPerYear, variablePerUnit };
   return (
@@ -62,14 +68,14 @@ const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }
   );
 };
 
-/** The hire rate as it was declared, or else the rate that follows from the costs of owning such an asset. */
-function costPerUnit({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice {
+/** Returns the declared hire rate, or else the rate that follows from the costs of owning such an asset. */
+function costPerUnit({ rate, ownership }: Pick<BaselineInput, 'rate' | 'ownership'>): UnitPrice {
   if (rate) return rate;
   const ownershipCost = orThrow(ownership, 'the costs of owning the asset');
   return { amount: ownershipRate(ownershipCost).toFixed(), currency: ownershipCost.price.currency };
 }
 
-const correctsVerifiedRate: AssetRule<Declared & { readonly corrects?: string }> = ({ baselines }, { data }) => {
+const correctsVerifiedRate: AssetRule<BaselineInput & { readonly corrects?: string }> = ({ baselines }, { data }) => {
   if (data.corrects === undefined) return undefined;
   const wrongRate = baselines.get(data.corrects);
   return wrongRate?.verifiedAt && wrongRate.basis === data.basis ? undefined : noSuch('baseline', 'corrects');
@@ -92,19 +98,22 @@ export const DeclareHireBaseline = assetCommand({
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount, correctsVerifiedRate],
   decide: ({ id, actor, data }, { assetId, baselines }) => {
-    const replaced = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
-    const declared = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
+    const replacedBaselines = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
+    const declaration = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
     return accept<SharedAssetEvent>(
-      ...[...replaced.keys()].map((baselineId) => ({
+      ...[...replacedBaselines.keys()].map((baselineId) => ({
         type: 'HireBaselineRejected' as const,
         data: { assetId, baselineId },
       })),
-      { type: 'HireBaselineDeclared', data: declared },
+      { type: 'HireBaselineDeclared', data: declaration },
     );
   },
 });
 
-/** Replaces an earlier baseline with the same basis. */
+/**
+ * Verifies a declared baseline, which then applies in place of any earlier one with the same basis. If it corrects a
+ * wrong rate, recent uses are compared again.
+ */
 export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
   description:

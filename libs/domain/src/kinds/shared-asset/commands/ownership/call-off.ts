@@ -12,6 +12,7 @@ import { assetCommand } from '../asset-command';
 
 const fields = { reason: described(reasonSchema, 'Why the plan is given up.') };
 
+/** The asset must not be acquired yet, and its funding must hold no money. */
 const bindsNobody: AssetRule<unknown, FundingLookups> = ({ acquisition }, _command, { funding }) =>
   acquisition ? refusal('ALREADY_ACQUIRED') : moneyHeldRefusal(funding.state);
 

@@ -1,4 +1,4 @@
-// Checks the people who are named as custodians of an asset.
+// Checks the people whom a command names as custodians. Custodians hand an asset over and take it back.
 import {
   orThrow,
   type AssociationId,
@@ -11,25 +11,28 @@ import { noSuch } from '../../../../framework/refusals';
 import type { PersonState } from '../../../../party-states/person/state';
 import { personStream } from '../../../../framework/streams';
 
-interface Named {
+interface CustodiansInput {
   readonly custodians: readonly PersonId[];
 }
 
-/** The name of a person's lookup. Clients choose the ids, so the prefix keeps them from replacing another lookup. */
+/**
+ * Returns the key under which a person's state is looked up. Clients choose the ids of people, so the prefix keeps an
+ * id from colliding with another key, such as `association`.
+ */
 const lookupName = (person: PersonId): string => `custodian ${person}`;
 
-/** The streams of all named people. */
+/** Returns the streams of all named custodians, which are loaded before the command is decided. */
 export const lookUpCustodians = ({
   association,
   data,
 }: {
   readonly association: AssociationId;
-  readonly data: Named;
+  readonly data: CustodiansInput;
 }): Readonly<Record<string, StreamId>> =>
   Object.fromEntries(data.custodians.map((person) => [lookupName(person), personStream(association, person)]));
 
-/** Each of them must be registered here and not erased, so that an asset always has a custodian. */
-export const custodiansAreKnown: Policy<Named, unknown, object> = ({ data }, _state, known) => {
+/** Each named custodian must be registered in the association and not erased, so that the asset has a custodian. */
+export const custodiansAreKnown: Policy<CustodiansInput, unknown, object> = ({ data }, _state, known) => {
   const people = known as Readonly<Record<string, StreamState<PersonState>>>;
   const unknownIndex = data.custodians.findIndex((person) => {
     const { state } = orThrow(people[lookupName(person)], 'the stream of a custodian');

@@ -11,11 +11,14 @@ import { assetCommand } from '../asset-command';
 
 type Rule = AssetRule<FieldValues<typeof detailFields>>;
 
-/** An enterprise earns the charges, and a consortium has a book of its own. So neither becomes the owner, or stops being it. */
+/**
+ * The owner can't change to or from an enterprise or a consortium, since an enterprise earns the charges and a
+ * consortium has a book of its own. An owner has a name if, and only if, it is an institution.
+ */
 const keepsSeparateOwner: Rule = ({ owner: formerOwner }, { data: { owner } }) => {
-  const isSeparate = [formerOwner, owner].some(({ kind }) => kind === 'ENTERPRISE' || kind === 'CONSORTIUM');
+  const involvesSeparateOwner = [formerOwner, owner].some(({ kind }) => kind === 'ENTERPRISE' || kind === 'CONSORTIUM');
   const changesEnterprise = owner.enterpriseId !== formerOwner.enterpriseId;
-  if (changesEnterprise || (isSeparate && owner.kind !== formerOwner.kind))
+  if (changesEnterprise || (involvesSeparateOwner && owner.kind !== formerOwner.kind))
     return inputRefusal('owner.kind', 'can’t change to or from an enterprise or a consortium');
   const needsName = owner.kind === 'INSTITUTION';
   const hasName = owner.name !== undefined;
@@ -26,8 +29,8 @@ const keepsSeparateOwner: Rule = ({ owner: formerOwner }, { data: { owner } }) =
 const isInstitution = ({ kind }: Owner): boolean => kind === 'INSTITUTION';
 
 /**
- * The price of an institution's asset is not in the books. So once a price is recorded, the owner can't change to or
- * from an institution.
+ * The owner can't change to or from an institution once a price is recorded, since the price of an institution's asset
+ * is not in the books. `recorded` is a price that waits for approval.
  */
 const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) => {
   const changesBook = isInstitution(owner) !== isInstitution(data.owner);
@@ -35,24 +38,31 @@ const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) =
   return changesBook && hasPrice ? refusal('OWNER_HAS_PAID') : undefined;
 };
 
-/** The unit can always get another name. Readings, and prices by the meter, need a meter from the start. */
+/**
+ * A meter can't be added or removed once the asset is in service, or once a tariff, a baseline or the maintenance plan
+ * counts by the meter. The meter's unit can always be renamed.
+ */
 const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines, plan }, { data }) => {
   const hadMeter = meterUnit !== undefined;
   const hasMeter = data.meterUnit !== undefined;
   if (hadMeter === hasMeter) return undefined;
-  const isPricedByIt = tariffs.some(({ basis }) => basis === 'METER') || baselines.some(({ per }) => per === 'METER');
-  return commissionedAt !== undefined || isPricedByIt || plan?.everyUnits !== undefined
+  const isPricedByMeter =
+    tariffs.some(({ basis }) => basis === 'METER') || baselines.some(({ per }) => per === 'METER');
+  return commissionedAt !== undefined || isPricedByMeter || plan?.everyUnits !== undefined
     ? refusal('METER_IS_FIXED')
     : undefined;
 };
 
+/** The new share capital must be valid, and must have room for the shares that were issued already. */
 const holdsIssuedShares: Rule = (asset, { data: { owner, shareCapital } }) => {
-  const issued = sharesIssued(asset);
-  if (!shareCapital) return owner.kind === 'SHAREHOLDERS' || issued > 0 ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
+  const issuedCount = sharesIssued(asset);
+  if (!shareCapital)
+    return owner.kind === 'SHAREHOLDERS' || issuedCount > 0 ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
   if (owner.kind === 'CONSORTIUM') return refusal('DECIDED_BY_CONSORTIUM', { field: 'shareCapital' });
   if (shareCap(shareCapital) < 1) return refusal('SHARE_CAP_TOO_LOW', { ...shareCapital });
-  const fits = issued <= shareCapital.shares && asset.shares.every((held) => held <= shareCap(shareCapital));
-  return fits ? undefined : refusal('SHARES_ARE_ISSUED');
+  const fitsIssuedShares =
+    issuedCount <= shareCapital.shares && asset.shares.every((heldCount) => heldCount <= shareCap(shareCapital));
+  return fitsIssuedShares ? undefined : refusal('SHARES_ARE_ISSUED');
 };
 
 export const CorrectAssetDetails = needsSecondPerson(
@@ -65,5 +75,6 @@ export const CorrectAssetDetails = needsSecondPerson(
     rules: [keepsSeparateOwner, keepsPriceInItsBook, keepsNeededMeter, holdsIssuedShares],
     decide: recordAs('AssetDetailsCorrected'),
   }),
+  // This says when a second person is needed.
   (asset) => asset.status !== 'ABSENT' && (asset.acquisition !== undefined || sharesIssued(asset) > 0),
 );

@@ -28,12 +28,16 @@ const registration = objectSchema({
 });
 type Registration = Static<typeof registration>;
 
-/** `firm` is the enterprise that owns the asset. If none does, it is the association, and no rule reads it. */
+/**
+ * `firm` is the state of the enterprise that owns the asset. A lookup can't be left out, so for other owners it is the
+ * association's state, which no rule reads from there.
+ */
 type Lookups = AssociationLookups & ClusterLookups & { readonly firm: StreamState<EnterpriseState | AssociationState> };
 type Rule = Policy<Registration, SharedAssetState, Lookups>;
 
 export const newAssetId = newOwnedIdOf('asset');
 
+/** Each kind of owner is identified by its own field, and the fields for other kinds must be absent. */
 const ownerIsNamed: Rule = ({ data: { owner, book } }) => {
   const isBookRight = (owner.kind === 'CONSORTIUM') === (book !== undefined);
   const isEnterpriseIdRight = (owner.kind === 'ENTERPRISE') === (owner.enterpriseId !== undefined);
@@ -57,6 +61,7 @@ const shareholdersHaveShares: Rule = ({ data: { owner, shareCapital } }) => {
   return owner.kind === 'SHAREHOLDERS' && !shareCapital ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
 };
 
+/** The cap for one holder must allow at least one whole share. */
 const anyoneCanHoldShares: Rule = ({ data: { shareCapital } }) =>
   shareCapital && shareCap(shareCapital) < 1 ? refusal('SHARE_CAP_TOO_LOW', { ...shareCapital }) : undefined;
 

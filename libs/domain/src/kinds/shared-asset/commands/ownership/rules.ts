@@ -10,6 +10,9 @@ import { accessRulesSchema, rulesVersionSchema } from '../../events/schemas';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
 import { assetCommand } from '../asset-command';
 
+/**
+ * The command must name the present version of the rules, so that it overwrites no change that its sender has not seen.
+ */
 const changesTheRulesInForce: AssetRule<{ readonly rulesVersion: number }> = ({ rulesVersion }, { data }) =>
   data.rulesVersion === rulesVersion
     ? undefined

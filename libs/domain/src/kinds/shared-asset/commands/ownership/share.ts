@@ -24,8 +24,8 @@ interface Issue {
 }
 
 const enoughSharesAreLeft: AssetRule<Issue> = (asset, { data }) => {
-  const available = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
-  return data.shares <= available ? undefined : refusal('NOT_ENOUGH_SHARES', { left: available });
+  const availableShares = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
+  return data.shares <= availableShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: availableShares });
 };
 
 export const withFunding = (command: Command<ByEnterprise & { readonly assetId: string }>) => ({
@@ -50,10 +50,13 @@ export const IssueShare = needsSecondPerson(
   }),
 );
 
-/** Only shares that were issued to the holder can be withdrawn, and none that it got from another enterprise. */
+/**
+ * Only shares that were issued to the holder, and that it still holds, can be withdrawn. Shares that it got from
+ * another enterprise can't.
+ */
 const wereIssuedAndAreHeld: AssetRule<Issue> = ({ issues, shares }, { data }) => {
-  const available = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
-  return data.shares <= available ? undefined : refusal('NOT_ENOUGH_SHARES', { left: available });
+  const availableShares = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
+  return data.shares <= availableShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: availableShares });
 };
 
 export const WithdrawShare = needsSecondPerson(
@@ -83,8 +86,8 @@ const receiverIsMember: AssetRule<unknown, ReceiverLookups> = (asset, command, {
 
 const hasEnoughShares: AssetRule<Transfer> = ({ shares }, { data }) => {
   if (data.to === data.enterpriseId) return refusal('SAME_HOLDER');
-  const held = shares.get(data.enterpriseId, 0);
-  return data.shares <= held ? undefined : refusal('NOT_ENOUGH_SHARES', { left: held });
+  const heldShares = shares.get(data.enterpriseId, 0);
+  return data.shares <= heldShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: heldShares });
 };
 
 const transferFields = { to, shares };

@@ -28,11 +28,14 @@ const tariff = {
     'A wrong tariff. This one replaces it from its start, whatever `startsAt` says, and its uses are billed again, 400 at a time.',
   ),
 };
-type Proposed = FieldValues<typeof tariff>;
+type TariffInput = FieldValues<typeof tariff>;
 
 export const newTariffId = defineIdKind('tariff');
 
-/** A use is billed by the tariff that was known at its time, so prices can't change in the past. A start just before now means now. */
+/**
+ * A new tariff can't start in the past, since a use is billed by the tariff that was known at its time. A start just
+ * before now is accepted, because clocks differ.
+ */
 const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { data, now }) =>
   (data.startsAt ?? now) >= later(now, -clockTolerance) ? undefined : refusal('TARIFF_IN_THE_PAST');
 
@@ -40,15 +43,18 @@ const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { da
 const isReliedOn = (asset: Asset): boolean =>
   asset.bookings.some(isUpcoming) || !asset.waitlist.isEmpty() || currentUse(asset) !== undefined;
 
-/** Enterprises with bookings must have time to release them free of charge before a higher price applies. */
-function earliestStart(asset: Asset, terms: Proposed, now: Instant): Instant {
+/**
+ * Returns the wanted start of the tariff, or the end of the notice period if that is later. Notice is needed for a
+ * higher price, so that enterprises can release their bookings free of charge before it applies.
+ */
+function earliestStart(asset: Asset, terms: TariffInput, now: Instant): Instant {
   const startsAt = latest(now, terms.startsAt ?? now);
-  const replaced = tariffAt(asset, startsAt);
-  const needsNotice = replaced && isDearer({ ...terms, startsAt }, replaced) && isReliedOn(asset);
+  const replacedTariff = tariffAt(asset, startsAt);
+  const needsNotice = replacedTariff && isDearer({ ...terms, startsAt }, replacedTariff) && isReliedOn(asset);
   return needsNotice ? latest(startsAt, later(now, tariffNoticePeriod(asset))) : startsAt;
 }
 
-const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
+const leavesTimeToRelease: AssetRule<TariffInput> = (asset, { data, now }) => {
   const earliest = earliestStart(asset, data, now);
   return earliest > latest(now, data.startsAt ?? now) ? refusal('TARIFF_NEEDS_NOTICE', { earliest }) : undefined;
 };
@@ -56,22 +62,28 @@ const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>
   data.basis === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'basis' }) : undefined;
 
-/** A correction needs no notice. Whoever booked at a lower price can release the booking free of charge. */
+/**
+ * Skips the rule if the command corrects a wrong tariff. A correction applies to the past and needs no notice. An
+ * enterprise that booked at a lower price can release its booking free of charge.
+ */
 const unlessCorrecting =
-  (rule: AssetRule<Proposed>): AssetRule<Proposed> =>
+  (rule: AssetRule<TariffInput>): AssetRule<TariffInput> =>
   (asset, command, known) =>
     command.data.corrects === undefined ? rule(asset, command, known) : undefined;
 
-/** The wrong tariff must still be kept, and no use may come to cost more than the largest amount. */
-const canBeCorrected: AssetRule<Proposed> = (asset, { data: { corrects, ...terms }, now }) => {
+/**
+ * For a correction, the wrong tariff must still be in the asset's state. No use may cost more than the largest possible
+ * amount by the corrected tariff.
+ */
+const canBeCorrected: AssetRule<TariffInput> = (asset, { data: { corrects, ...terms }, now }) => {
   const wrongTariff = findTariff(asset, corrects);
   if (!wrongTariff) return corrects === undefined ? undefined : noSuch('tariff', 'corrects');
-  const corrected = withTariffReplaced(asset, wrongTariff, {
+  const correctedAsset = withTariffReplaced(asset, wrongTariff, {
     ...terms,
     startsAt: wrongTariff.startsAt,
     tariffId: wrongTariff.tariffId,
   });
-  return findFirstRefusal(listUsesUnder(asset, wrongTariff, now), (use) => useRefusal(corrected, use));
+  return findFirstRefusal(listUsesUnder(asset, wrongTariff, now), (use) => useRefusal(correctedAsset, use));
 };
 
 /** A tariff that begins at the same time as another replaces it. */
@@ -89,7 +101,7 @@ export const SetTariff = needsSecondPerson(
       unlessCorrecting(leavesTimeToRelease),
       canBeCorrected,
     ],
-    // If the approval comes late, the tariff starts later too.
+    // The start is calculated again when the second person approves, so a late approval can delay it.
     decide: ({ id, now, data }, asset) => {
       const wrongTariff = findTariff(asset, data.corrects);
       const newTariff = {
@@ -101,5 +113,6 @@ export const SetTariff = needsSecondPerson(
       return accept<SharedAssetEvent>({ type: 'TariffSet', data: newTariff }, ...bills);
     },
   }),
+  // This says when a second person is needed.
   (asset) => isInService(asset) && asset.tariffs.size > 0,
 );

@@ -44,14 +44,20 @@ function voidedEvent(
 }
 
 /**
- * If a consortium owns the asset, the cost may be more than its members have approved. It is recorded all the same, and
- * can be approved once they have decided on it.
+ * Whether a second person has to approve the cost. That is so if the cost, or the cost that it replaces, is above the
+ * association's limit, or if the replaced cost was approved. It is also so if a consortium owns the asset and its
+ * members have not approved that much spending. The cost can then be approved once they have.
  */
-function needsApproval(asset: Asset, cost: Money, replaced: string | undefined, known: AssociationLookups): boolean {
-  const highest = Math.max(cost.minor, replaced ? getOrThrow(asset.costs, replaced).amount.minor : 0);
-  const exceedsOwnersDecision = costRefusal(withoutCost(asset, replaced), cost, known) !== undefined;
-  const isAboveLimit = highest > getRules(known.association).costLimit.minor;
-  return isAboveLimit || exceedsOwnersDecision || isApprovedCost(asset, { costId: replaced });
+function needsApproval(
+  asset: Asset,
+  cost: Money,
+  replacedCostId: string | undefined,
+  known: AssociationLookups,
+): boolean {
+  const highestAmount = Math.max(cost.minor, replacedCostId ? getOrThrow(asset.costs, replacedCostId).amount.minor : 0);
+  const exceedsOwnersDecision = costRefusal(withoutCost(asset, replacedCostId), cost, known) !== undefined;
+  const isAboveLimit = highestAmount > getRules(known.association).costLimit.minor;
+  return isAboveLimit || exceedsOwnersDecision || isApprovedCost(asset, { costId: replacedCostId });
 }
 
 export const RecordAssetCost = assetCommand({
@@ -79,17 +85,18 @@ export const RecordAssetCost = assetCommand({
     // Without an `occurredAt`, a command gets the present time.
     const incurredAt = wrongCost && occurredAt === now ? wrongCost.incurredAt : occurredAt;
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...cost } }, known);
-    // This entry can replace a cost that counts already, and corrections of it that still wait for approval.
-    const { counted, waiting } = findReplacedCosts(asset, corrects);
-    const awaitsApproval = needsApproval(asset, cost.amount, counted, known);
+    // A correction replaces the cost that is in the books (`countedCostId`), and any earlier entries for that cost that
+    // still wait for approval (`waitingCostIds`).
+    const { counted: countedCostId, waiting: waitingCostIds } = findReplacedCosts(asset, corrects);
+    const awaitsApproval = needsApproval(asset, cost.amount, countedCostId, known);
     const approvalField = awaitsApproval && { awaitsApproval: true as const };
-    // The cost that counts is voided only once its correction counts.
-    const voided = compact(awaitsApproval ? waiting : [...waiting, counted]);
+    // The cost in the books is voided only once its correction needs no more approval.
+    const costIdsToVoid = compact(awaitsApproval ? waitingCostIds : [...waitingCostIds, countedCostId]);
     return accept<SharedAssetEvent>(
-      ...voided.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) })),
+      ...costIdsToVoid.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) })),
       {
         type: 'AssetCostRecorded',
-        data: { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: counted }), costId, incurredAt },
+        data: { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: countedCostId }), costId, incurredAt },
       },
     );
   },
@@ -119,9 +126,9 @@ export const ApproveAssetCost = assetCommand({
       'voided',
       'corrects',
     ]);
-    const { counted } = findReplacedCosts(asset, data.costId);
+    const { counted: countedCostId } = findReplacedCosts(asset, data.costId);
     return accept<SharedAssetEvent>(
-      ...(counted ? [voidedEvent(asset, counted, { voidedBy, ...voidedFor(data.costId) })] : []),
+      ...(countedCostId ? [voidedEvent(asset, countedCostId, { voidedBy, ...voidedFor(data.costId) })] : []),
       { type: 'AssetCostApproved', data: { ...data, ...cost } },
     );
   },
@@ -139,4 +146,5 @@ const voidAssetCost = assetCommand({
     accept(voidedEvent(asset, costId, { voidedBy, reason })),
 });
 
+/** Voiding needs a second person if a second person approved the cost. */
 export const VoidAssetCost = undoneByTwo(voidAssetCost, (asset: Asset, data) => isApprovedCost(asset, data));

@@ -28,7 +28,10 @@ export const ReportDamage = assetCommand({
     accept({ type: 'DamageReported', data: { ...data, damageId: newDamageId(id), reportedBy: actor } }),
 });
 
-/** Nobody removes what another person reported about their own enterprise's use. */
+/**
+ * The report must exist. A person who acts for the enterprise whose booking it names can withdraw it only if they made
+ * the report themselves.
+ */
 const mayBeWithdrawn: AssetRule<{ readonly damageId: string }> = ({ damages, delegates }, { actor, data }) => {
   const report = damages?.get(data.damageId);
   if (!report) return noSuch('report', 'damageId');

@@ -38,7 +38,7 @@ import { isRecentBooking } from '../../state/old-bookings';
 
 const longestDays = 366;
 
-/** The refusal if the asset can't be out of service for that long at once. */
+/** Returns a refusal if the period is longer than an asset can be out of service at once. */
 export const spanRefusal = ({ start, end }: Slot, field: string): Refusal | undefined =>
   end <= daysAfter(start, longestDays) ? undefined : refusal('TOO_LONG', { most: `${longestDays} days`, field });
 
@@ -50,7 +50,8 @@ const endsInTheFuture: AssetRule<ExpectedEnd> = (_asset, { data: { expectedEndAt
   expectedEndAt > now ? undefined : refusal('ENDS_IN_THE_PAST', { field: 'expectedEndAt' });
 
 /**
- * The time that was reported before. Bookings within it are displaced already. It is empty if no downtime is under way.
+ * Returns the period of the present downtime as it was reported so far. Bookings within it are displaced already. If no
+ * downtime is under way, the period begins and ends at `occurredAt`.
  */
 const knownDowntime = ({ downtime }: Asset, occurredAt: Instant): Slot =>
   downtime ? { start: downtime.start, end: downtime.expectedEndAt } : { start: occurredAt, end: occurredAt };
@@ -76,7 +77,10 @@ function displacesOwnLateBooking(asset: Asset, { type, data }: SharedAssetEvent,
   return booking !== undefined && booking.cutOffPassed && allActForEnterprise(asset, booking, [reporter]);
 }
 
-/** The latest report counts, since the cause or the duration may turn out to be different. */
+/**
+ * Starts a downtime or updates the present one. The latest report counts, since the cause or the duration may turn out
+ * to be different.
+ */
 export const ReportDowntime = assetCommand({
   type: 'ReportDowntime',
   mayBeRecordedLater: true,
@@ -90,6 +94,7 @@ export const ReportDowntime = assetCommand({
   rules: [isCustodianOrCoordinator, isCommissioned, wasInService, endsInTheFuture, canLastThatLong],
   lookupsOf: lookUpUsers,
   decide: ({ id, now, actor: reportedBy, occurredAt, data }, asset, known) => {
+    // These are the enterprises with bookings that the reporter acts or acted for.
     const actsFor = findOwnUsers(known, reportedBy);
     const { start, end: knownEnd } = knownDowntime(asset, occurredAt);
     const downtimeId = asset.downtime?.downtimeId ?? newId('downtime', id);
@@ -97,21 +102,21 @@ export const ReportDowntime = assetCommand({
       type: 'DowntimeReported',
       data: { ...data, downtimeId, start, reportedBy, ...(actsFor.length > 0 && { actsFor }) },
     };
-    const reported = stateAfter(asset, [event], now);
+    const assetWithReport = stateAfter(asset, [event], now);
     const addedTime = { start: knownEnd, end: data.expectedEndAt };
     const displacements = displaceBookings(asset, addedTime, now, 'DOWNTIME', downtimeId).filter(
-      (displacement) => !displacesOwnLateBooking(reported, displacement, reportedBy),
+      (displacement) => !displacesOwnLateBooking(assetWithReport, displacement, reportedBy),
     );
-    const corrections = [...reported.bookings.values()].flatMap((booking) =>
-      correctionEvents(asset, reported, booking, now),
+    const corrections = [...assetWithReport.bookings.values()].flatMap((booking) =>
+      correctionEvents(asset, assetWithReport, booking, now),
     );
     return accept(...withPromotions(asset, [event, ...displacements, ...corrections], now));
   },
 });
 
 /**
- * A report can come after the asset broke down. Uses since then are billed again, and whoever stayed away or cancelled
- * since then is excused.
+ * Returns the events that correct one booking, if a downtime is reported some time after it began. A use during the
+ * downtime is billed again. A no-show or a late release during the downtime is excused.
  * @param before the asset without the report
  * @param after the asset with the report
  */
@@ -131,7 +136,10 @@ function correctionEvents(before: Asset, after: Asset, booking: Booking, now: In
 
 const requireDowntime = ({ downtime }: Asset) => orThrow(downtime, 'the downtime of the asset');
 
-/** Only the enterprise whose time it is can report, so that nobody keeps competitors from booking. */
+/**
+ * The enterprise must be using the asset, or its booked time must have begun. Otherwise anybody could report a
+ * breakdown to keep competitors from booking.
+ */
 const hasTheAsset = onBooking(({ status, start }, { downtime }, { now }) => {
   if (downtime) return refusal('OUT_OF_SERVICE', { instead: 'It was reported already.' });
   return status === 'IN_USE' || (status === 'CONFIRMED' && start <= now)
@@ -151,7 +159,7 @@ export const ReportBreakdown = memberAssetCommand({
 
 const isDown: AssetRule = ({ downtime }) => (downtime ? undefined : refusal('NOT_OUT_OF_SERVICE'));
 
-/** Enterprises that wait for the rest of this time are promoted. */
+/** Ends the downtime. The time that becomes free is offered to enterprises on the waiting list. */
 export const EndDowntime = assetCommand({
   type: 'EndDowntime',
   mayBeRecordedLater: true,

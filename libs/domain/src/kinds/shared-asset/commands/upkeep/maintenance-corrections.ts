@@ -11,7 +11,10 @@ import { isScheduled, isTimeForMaintenance } from './maintenance';
 import { refusal } from '../../refusals';
 import { withDueMaintenance } from '../../rules/upkeep';
 
-/** The new time may overlap the old one. */
+/**
+ * The new time must be possible for maintenance. It is checked without the moved maintenance, so it may overlap the old
+ * time.
+ */
 const canMoveThere: AssetRule<Slot & { readonly maintenanceId: string }, object> = (asset, command, known) =>
   isTimeForMaintenance(withoutMaintenance(asset, command.data.maintenanceId), command, known);
 

@@ -51,7 +51,7 @@ const isPossiblePlan: AssetRule<Plan> = ({ meterUnit }, { data, now }) => {
 // A decision that can make maintenance due uses `withDueMaintenance`. A decision that frees time ends with
 // `withPromotions`, which gives the time to enterprises on the waiting list.
 
-/** Maintenance is due at once if its date is in the past. */
+/** Sets the intervals of maintenance. If an interval has passed already, maintenance is due at once. */
 export const SetMaintenancePlan = assetCommand({
   type: 'SetMaintenancePlan',
   description:
@@ -67,7 +67,7 @@ export const SetMaintenancePlan = assetCommand({
   },
 });
 
-/** The last known value of the meter at this time. */
+/** Returns the last known value of the meter at this time. */
 const readingAt = ({ readings }: Asset, moment: Instant): string | undefined =>
   readings.findLast(({ at }) => at <= moment)?.value;
 
@@ -165,10 +165,10 @@ export const CompleteMaintenance = assetCommand({
   decide: (command, asset) => {
     const { now, actor, occurredAt: at, data } = command;
     const reading = data.reading ?? readingAt(asset, at);
-    const done = { ...data, at, doneBy: actor, ...ifSet({ reading }) };
+    const completion = { ...data, at, doneBy: actor, ...ifSet({ reading }) };
     const events: SharedAssetEvent[] = [
       ...(data.reading === undefined ? [] : [meterReadEvent(asset, command, data.reading)]),
-      { type: 'MaintenanceCompleted', data: done },
+      { type: 'MaintenanceCompleted', data: completion },
     ];
     return accept(...withPromotions(asset, withDueMaintenance(asset, events, now), now));
   },

@@ -24,8 +24,8 @@ import { currentUse, firstHandOver } from '../../state/bookings';
 export const newReadingId = defineIdKind('reading');
 
 /**
- * The booking must be confirmed. A no-show is accepted too if the asset was handed over in time, and this is only
- * recorded late. `missedRefusal` refuses it if it was handed over too late, or if somebody else has the slot now.
+ * The booking must be confirmed. A booking that counts as missed is accepted too, if the hand-over was in time and is
+ * only recorded late. `missedRefusal` checks the time, and that nobody else has the slot now.
  */
 const isConfirmed = onBooking((booking, asset, { occurredAt }) => {
   const { status } = booking;
@@ -54,8 +54,11 @@ function wasMissed({ status, closedAt, noShowAt }: Booking): boolean {
   return status === 'DISPLACED' && closedAt !== undefined && closedAt >= noShowAt;
 }
 
-/** The hand-over may be before the start only if the asset is free until then, and by at most one day. */
-const isTimeForIt = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {
+/**
+ * The hand-over can't be earlier than the return of another use. It may be up to one day before the booked start, if
+ * the asset is free until that start.
+ */
+const isTimeForHandOver = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {
   const { bookingId, start } = booking;
   const wasReturnedLater = ({ usage }: Booking) => usage?.returnedAt !== undefined && usage.returnedAt > at;
   if (!wasMissed(booking) && bookings.some(wasReturnedLater))
@@ -75,23 +78,23 @@ export const handOverAndReturnFields = {
 };
 
 /**
- * The enterprise's delegates that the asset does not know yet. The event names them, because later steps, such as the
- * bill, do not look up the enterprise.
+ * Returns the enterprise's present delegates that are not in the asset's state yet. The event lists them, because later
+ * steps, such as the bill, do not look up the enterprise but must know who acts for it.
  */
 export function listNewDelegates(
   { delegates }: Asset,
   { enterpriseId, mandates }: RegisteredEnterprise,
   now: Instant,
 ): PersonId[] {
-  const acting = [...mandates.values()]
+  const delegateIds = [...mandates.values()]
     .filter((mandate) => isMandateInForce(mandate, now))
     .map(({ personId }) => personId);
-  return uniq(acting)
+  return uniq(delegateIds)
     .filter((person) => !delegates.get(enterpriseId)?.has(person))
     .sort();
 }
 
-/** If the hand-over was only recorded late, the supposed no-show costs nothing. */
+/** Starts a use. If the booking counted as a no-show because the hand-over was recorded late, its fee is waived. */
 export const RecordHandOver = assetCommand({
   type: 'RecordHandOver',
   mayBeRecordedLater: true,
@@ -99,7 +102,7 @@ export const RecordHandOver = assetCommand({
     'A custodian or coordinator who does not act for the enterprise hands the asset over to it. If the hand-over was in time according to `occurredAt` but is recorded late, the no-show becomes a use again, unless somebody else has taken the slot. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: handOverAndReturnFields,
   lookups: withEnterprise,
-  rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],
+  rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForHandOver, fitsTheMeter],
   decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
     const newDelegates = listNewDelegates(asset, requireExisting(enterprise.state), now);
     const booking = getOrThrow(asset.bookings, data.bookingId);
@@ -113,7 +116,7 @@ export const RecordHandOver = assetCommand({
         ...(newDelegates.length > 0 && { otherDelegateIds: newDelegates }),
       },
     };
-    const waived = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
-    return accept(...waived, ...withDueMaintenance(asset, [handedOver], now));
+    const waiverEvents = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
+    return accept(...waiverEvents, ...withDueMaintenance(asset, [handedOver], now));
   },
 });

@@ -1,4 +1,6 @@
-// An entry that corrects only the times or readings of a booked use keeps the booking, and with it the member's record.
+// A custodian can correct a wrong use by entering the right one from the logbook. Usually the wrong use is withdrawn.
+// But if the entry changes only the times or meter readings of a booked use, the booking is kept and corrected. It then
+// still counts for the member's reliability.
 import { Decimal, latest, systemActor, type Instant, type JsonObject, type Money } from '@jointly/kernel';
 import type { PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -19,8 +21,8 @@ interface EnteredUse {
 }
 
 /**
- * Finds the booked use that the entry corrects and keeps. There is none if the entry is of another member or another
- * day, or has readings that the use was recorded without.
+ * Returns the booking that the entry corrects, if that booking can be kept. It can't be kept if the entry names another
+ * enterprise, starts outside the booked time, or has meter readings that the recorded use lacks.
  */
 export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking | undefined {
   const booking = bookings.get(entry.corrects ?? '');
@@ -31,7 +33,9 @@ export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking
   return isAtBookedTime && !addsReadings ? booking : undefined;
 }
 
-/** Corrects the readings at the hand-over and at the return, where the entry has other values. */
+/**
+ * Returns the events that correct the meter readings of the hand-over and the return, where the entry has other values.
+ */
 function readingEvents({ assetId, readings }: Asset, { usage }: Booking, entry: EnteredUse, correctedBy: PersonId) {
   const enteredReadings = [
     { readingId: usage?.outReadingId, reading: entry.firstReading },
@@ -41,14 +45,17 @@ function readingEvents({ assetId, readings }: Asset, { usage }: Booking, entry: 
   const events: SharedAssetEvent[] = [];
   for (const { readingId, reading } of enteredReadings) {
     if (!readingId || !reading) continue;
-    const was = readings.find((recorded) => recorded.readingId === readingId)?.value;
-    if (!was || new Decimal(was).eq(reading)) continue;
-    events.push({ type: 'MeterReadingCorrected', data: { assetId, readingId, was, reading, correctedBy, reason } });
+    const recordedValue = readings.find((recorded) => recorded.readingId === readingId)?.value;
+    if (!recordedValue || new Decimal(recordedValue).eq(reading)) continue;
+    events.push({
+      type: 'MeterReadingCorrected',
+      data: { assetId, readingId, was: recordedValue, reading, correctedBy, reason },
+    });
   }
   return events;
 }
 
-/** Whether the entry has the recorded times and readings. */
+/** Whether the entry has the same times and readings as the recorded use, so that it would correct nothing. */
 export function repeatsRecord(asset: Asset, booking: Booking, entry: EnteredUse): boolean {
   const { start, end } = correctedUse(booking, { start: entry.startsAt, end: entry.endsAt });
   const isSameTime = start === booking.usage?.handedOverAt && end === booking.usage.returnedAt;
@@ -61,7 +68,7 @@ interface EntryCommand {
   readonly now: Instant;
 }
 
-/** The right readings, the right times and, if the use was billed, the new bill. */
+/** Returns the events that correct the booking's readings and times and, if the use was billed, its bill. */
 export function keptBookingEvents(
   asset: Asset,
   booking: Booking,
@@ -72,11 +79,14 @@ export function keptBookingEvents(
   return [...readings, ...useCorrectionEvents(stateAfter(asset, readings, now), times, now)];
 }
 
-/** The bill that an entry leads to. A booked use is still billed from its booked start. */
+/**
+ * Returns the amount that an entry from the logbook would be billed, for the person who approves it. `paper` is the
+ * input of `RecordPastUse`. A booking that is kept is still billed from its booked start.
+ */
 export function quoteEntry(asset: Asset, paper: JsonObject, now: Instant, isMember = true): Money | undefined {
   const data = paper as unknown as EnteredUse;
   const booking = findKeptBooking(asset, data);
   if (!booking) return quotePastUse(asset, paper, isMember);
-  const after = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);
-  return getOrThrow(after.bookings, booking.bookingId).bill?.amount;
+  const assetAfter = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);
+  return getOrThrow(assetAfter.bookings, booking.bookingId).bill?.amount;
 }

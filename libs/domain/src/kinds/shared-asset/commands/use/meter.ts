@@ -46,13 +46,13 @@ interface Correction {
   readonly reading: string;
 }
 
-/** The booking at whose hand-over or return the meter was read. Undefined for a reading between uses. */
+/** Returns the booking at whose hand-over or return this reading was taken, or undefined for a reading between uses. */
 export const bookingWithReading = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
   bookings.get(readings.find(({ readingId }) => readingId === id)?.bookingId ?? '');
 
 /**
- * The reading must exist, and the corrected value must differ from it. A use that ended long ago is no longer in the
- * state, so its bill could not be corrected.
+ * The reading must exist, and the corrected value must differ from it. The reading must not belong to a use that ended
+ * so long ago that its bill can't be corrected.
  */
 const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
   const reading = asset.readings.find(({ readingId }) => readingId === data.readingId);
@@ -66,12 +66,12 @@ const isNotOwnUse: AssetRule<Correction, object> = (asset, { data, actor }, know
 
 /** With the corrected reading, the use must not cost more than the largest possible amount. */
 const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
-  const corrected = withCorrectedReading(asset, data.readingId, data.reading);
-  const use = bookingWithReading(corrected, data.readingId);
-  return use && useRefusal(corrected, use);
+  const correctedAsset = withCorrectedReading(asset, data.readingId, data.reading);
+  const use = bookingWithReading(correctedAsset, data.readingId);
+  return use && useRefusal(correctedAsset, use);
 };
 
-/** The wrong reading stays on record. */
+/** Corrects a meter reading, and bills its use again if that was billed. The wrong reading stays in the log. */
 export const CorrectMeterReading = needsSecondPerson(
   assetCommand({
     type: 'CorrectMeterReading',
@@ -93,20 +93,21 @@ export const CorrectMeterReading = needsSecondPerson(
     allowedWhenClosed: true,
     decide: ({ now, actor, data }, asset) => {
       const wrongReading = asset.readings.find(({ readingId }) => readingId === data.readingId);
-      const was = orThrow(wrongReading, 'the meter reading to correct').value;
-      const corrected = withCorrectedReading(asset, data.readingId, data.reading);
-      const use = bookingWithReading(corrected, data.readingId);
+      const wrongValue = orThrow(wrongReading, 'the meter reading to correct').value;
+      const correctedAsset = withCorrectedReading(asset, data.readingId, data.reading);
+      const use = bookingWithReading(correctedAsset, data.readingId);
       return accept<SharedAssetEvent>(
-        { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
-        ...(use?.bill ? billEvents(corrected, use, now) : []),
+        { type: 'MeterReadingCorrected', data: { ...data, was: wrongValue, correctedBy: actor } },
+        ...(use?.bill ? billEvents(correctedAsset, use, now) : []),
         // By the corrected reading, maintenance may be due now, or not due any more.
-        ...eventsIfMaintenanceIsDue(withoutFalseAlarm(corrected), now),
+        ...eventsIfMaintenanceIsDue(withoutFalseAlarm(correctedAsset), now),
       );
     },
   }),
   // A second person is needed if a bill rests on the reading.
   (asset, { data }) => isInService(asset) && bookingWithReading(asset, data.readingId)?.bill,
-  // That person must be a bookkeeper who does not act for the user.
+  // The second person must be a treasurer or coordinator who does not act for the enterprise of that use. Both rules
+  // return a refusal, or undefined if they pass.
   (command, asset, known) =>
     (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ?? isBookkeeper(command, asset, known),
 );

@@ -1,4 +1,6 @@
-// A custodian enters a use from the logbook, or withdraws one that is wrong.
+// A custodian enters a past use from the asset's logbook, or withdraws a use that is wrong. An entry can correct an
+// earlier use, which it names in `corrects`. Both commands move money, so they need a second person where the sender or
+// an officer could gain by them.
 import { accept, described, ifSet, lookUpFurther, newId, optional } from '@jointly/kernel';
 import type { AssociationId, Command, JsonObject, PersonId, StreamState } from '@jointly/kernel';
 import { enterpriseRefusal, getRules, isBookkeeper, listOfficers, needsSecondPerson } from '../../../../authority';
@@ -43,8 +45,9 @@ const entryFields = {
 type Entry = Command<FieldValues<typeof entryFields>>;
 
 /**
- * Looks up the enterprises that gain by an entry without being named in it. The asset's owner (`lender`) earns the new
- * charge, and the user of a wrong entry (`formerUser`) gets its charge back. In an approval, the entry is in `said`.
+ * Returns the streams of the enterprises that gain by an entry without being named in it. The asset's owner (`lender`)
+ * earns the new charge. The enterprise of the corrected use (`formerUser`) gets its charge back. `data` is the entry
+ * itself or, in the command that approves it, has the entry in `said`.
  */
 function lookUpBeneficiaries({ owner, bookings }: Asset, association: AssociationId, data: JsonObject = {}) {
   const { corrects } = (data['said'] ?? data) as { readonly corrects?: string };
@@ -63,7 +66,10 @@ function actsForAny(known: object, parties: readonly Party[], people: readonly P
   });
 }
 
-/** A hand-over that somebody saw is withdrawn by two people, and so is any use of the sender's or an officer's firm. */
+/**
+ * Whether withdrawing the use needs a second person. It does if somebody recorded the hand-over, or if the sender or
+ * any officer acts for the enterprise of the use. `user` is the key of that enterprise in `known`.
+ */
 function takesTwoToWithdraw(use: Booking, { actor, now }: Command<unknown>, known: AssociationLookups, user: Party) {
   const isUnwitnessed = use.isFromLogbook ?? use.usage?.isAsBooked;
   if (!isUnwitnessed) return true;
@@ -103,20 +109,26 @@ const correctsPastUse: AssetRule<Entry['data']> = ({ bookings }, { data: { corre
   return corrects === undefined || isPastUse ? undefined : noSuch('use', 'corrects');
 };
 
-/** An enterprise that has left since can still have its own use corrected. */
+/**
+ * The enterprise must be allowed to book. That is not required if the entry corrects the enterprise's own use, so such
+ * a use can be corrected after the enterprise has left.
+ */
 const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, known) =>
   findUse(asset, command.data.corrects)?.enterpriseId === command.data.enterpriseId
     ? enterpriseRefusal(known.enterprise.state)
     : mayBook(asset, command, known);
 
+/**
+ * The entry must change something. Its times and readings must fit the other records, without the use that it corrects.
+ */
 const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   const { data, now } = command;
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
   const keptBooking = findKeptBooking(asset, data);
   if (keptBooking && repeatsRecord(asset, keptBooking, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
-  const cleared = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
+  const assetWithoutWrongUse = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
   const time = { start: data.startsAt, end: data.endsAt };
-  return pastTimeRefusal(cleared, time, now) ?? pastReadingsRefusal(cleared, time, data);
+  return pastTimeRefusal(assetWithoutWrongUse, time, now) ?? pastReadingsRefusal(assetWithoutWrongUse, time, data);
 };
 
 export const RecordPastUse = needsSecondPerson(
@@ -131,14 +143,15 @@ export const RecordPastUse = needsSecondPerson(
     allowedWhenClosed: true,
     decide: (command, asset, known: MemberLookups) => {
       const { id, now } = command;
+      // If the entry changes only the times or readings of a booked use, that booking is corrected and not withdrawn.
       const keptBooking = findKeptBooking(asset, command.data);
       if (keptBooking) return accept(...withDueMaintenance(asset, keptBookingEvents(asset, keptBooking, command), now));
       const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
-      const after = stateAfter(asset, events, now);
+      const assetAfter = stateAfter(asset, events, now);
       const wrongUse = findUse(asset, command.data.corrects);
       const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
-      const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now, { replacesCharge });
-      return accept(...events, ...bill, ...eventsIfMaintenanceIsDue(after, now));
+      const bill = billEvents(assetAfter, getOrThrow(assetAfter.bookings, newBookingId(id)), now, { replacesCharge });
+      return accept(...events, ...bill, ...eventsIfMaintenanceIsDue(assetAfter, now));
     },
   }),
   // This says when a second person is needed.
@@ -149,9 +162,11 @@ export const RecordPastUse = needsSecondPerson(
     if (!wrongUse) return false;
     return !wrongUse.isFromLogbook || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
   },
-  // That person must be a bookkeeper who acts for no enterprise that gains by the entry.
+  // The second person must be a treasurer or coordinator who acts for no enterprise that gains by the entry.
+  // `isBookkeeper` is a rule: it returns a refusal, or undefined if the person has one of these roles.
   (command, asset, known) => {
-    // The list of a person's approvals checks only the rules, and so has not looked up the former user.
+    // This rule also runs for the list of a person's approvals, where `lookupsOf` was not loaded. `lookUpFurther` has
+    // the missing streams loaded.
     const streams = isInService(asset) ? lookUpBeneficiaries(asset, command.association, { ...command.data }) : {};
     return actsForAny(lookUpFurther(known, streams), ['lender', 'formerUser'], [command.actor])
       ? refusal('OWN_MATTER')
@@ -171,6 +186,7 @@ export const WithdrawUse = needsSecondPerson(
     decide: ({ now, data }, asset) =>
       accept(...withdrawalEvents(asset, getOrThrow(asset.bookings, data.bookingId), now, data.reason)),
   }),
+  // This says when a second person is needed.
   (asset, command, known) => {
     const use = findUse(asset, command.data.bookingId);
     return use && takesTwoToWithdraw(use, command, known, 'enterprise');

@@ -58,13 +58,13 @@ function returnedEvent(asset: Asset, { id, occurredAt: at, data }: Command<Retur
   return { type: 'AssetReturned', data: { ...data, ...readingId, ...times, at } };
 }
 
-/** The use must not cost more than the largest possible amount, as a wrong meter reading can make it. */
+/** The use must not cost more than the largest possible amount. A wrong meter reading can lead to such a cost. */
 const isPlausible: AssetRule<Return> = (asset, command) => {
-  const after = stateAfter(asset, [returnedEvent(asset, command)], command.now);
-  return useRefusal(after, getOrThrow(after.bookings, command.data.bookingId));
+  const assetAfter = stateAfter(asset, [returnedEvent(asset, command)], command.now);
+  return useRefusal(assetAfter, getOrThrow(assetAfter.bookings, command.data.bookingId));
 };
 
-/** The use is billed at once if the rules leave no time to correct readings. */
+/** Ends a use. It is billed after the days in which readings can be corrected, or at once if `reviewDays` is 0. */
 export const RecordReturn = assetCommand({
   type: 'RecordReturn',
   mayBeRecordedLater: true,
@@ -76,9 +76,11 @@ export const RecordReturn = assetCommand({
   decide: (command, asset) => {
     const { now } = command;
     const event = returnedEvent(asset, command);
-    const after = stateAfter(asset, [event], now);
+    const assetAfter = stateAfter(asset, [event], now);
     const bill =
-      asset.rules.reviewDays === 0 ? billEvents(after, getOrThrow(after.bookings, event.data.bookingId), now) : [];
-    return accept(...withPromotions(asset, [event, ...bill, ...eventsIfMaintenanceIsDue(after, now)], now));
+      asset.rules.reviewDays === 0
+        ? billEvents(assetAfter, getOrThrow(assetAfter.bookings, event.data.bookingId), now)
+        : [];
+    return accept(...withPromotions(asset, [event, ...bill, ...eventsIfMaintenanceIsDue(assetAfter, now)], now));
   },
 });

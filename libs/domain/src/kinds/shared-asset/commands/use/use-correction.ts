@@ -24,13 +24,16 @@ const keepIfSameMinute = (entered: Instant, recorded: Instant): Instant =>
 
 const toMinute = (time: Instant): string => time.slice(0, 'YYYY-MM-DDTHH:MM'.length);
 
-/** The times of a use that is over, after a correction with these times. */
+/** Returns the start and the end that a finished use has after it is corrected with the entered times. */
 export const correctedUse = (booking: Booking, { start, end }: Slot): Slot => ({
   start: keepIfSameMinute(start, requireUsage(booking).handedOverAt),
   end: keepIfSameMinute(end, requireReturnTime(booking)),
 });
 
-/** Nobody else may have had the asset in this time. It may have broken down during the use. */
+/**
+ * The corrected times must differ from the recorded ones, and nobody else may have had the asset between them. A
+ * downtime is no obstacle, since the asset may have broken down during the use.
+ */
 const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
@@ -39,9 +42,9 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
   if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
   // The time that the booking would occupy in the calendar after the correction.
-  const booked = booking.isFromLogbook ? use : booking;
-  const taken = { start: earliest(use.start, booked.start), end: earliest(use.end, booked.end) };
-  const isTaken = blocksWithin(asset.calendar, taken).some(
+  const bookedTime = booking.isFromLogbook ? use : booking;
+  const occupiedTime = { start: earliest(use.start, bookedTime.start), end: earliest(use.end, bookedTime.end) };
+  const isTaken = blocksWithin(asset.calendar, occupiedTime).some(
     ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
   return isTaken || findOtherUse(asset, booking, use)
@@ -52,31 +55,37 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
 type Corrected = RecordedSharedAssetEvent<'UseCorrected'>['data'];
 type Correction = Omit<Corrected, 'usedMinutes' | 'lateMinutes' | 'consent'> & Partial<Pick<Corrected, 'consent'>>;
 
-/** The right times and, if the use was billed, the new bill. */
+/**
+ * Returns the event with the corrected times and, if the use was billed, the new bill. A correction has a `consent` if
+ * it comes from the enterprise's signed paper, and none if it comes from the logbook.
+ */
 export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
   const { consent, ...ids } = data;
   // A use from the logbook has no booked time of its own, so it is never late.
-  const booked = booking.isFromLogbook ? { ...booking, ...use } : booking;
-  const times = { ...ids, ...use, ...minutesOfUse(booked, use) };
+  const bookedTime = booking.isFromLogbook ? { ...booking, ...use } : booking;
+  const times = { ...ids, ...use, ...minutesOfUse(bookedTime, use) };
   const event: SharedAssetEvent = consent
     ? { type: 'UseCorrected', data: { ...times, consent } }
     : { type: 'UseCorrectedFromLogbook', data: times };
-  const after = stateAfter(asset, [event], now);
-  const corrected = getOrThrow(after.bookings, data.bookingId);
-  return [event, ...(corrected.bill ? billEvents(after, corrected, now) : [])];
+  const assetAfter = stateAfter(asset, [event], now);
+  const correctedBooking = getOrThrow(assetAfter.bookings, data.bookingId);
+  return [event, ...(correctedBooking.bill ? billEvents(assetAfter, correctedBooking, now) : [])];
 }
 
-/** The difference to the earlier bill is charged or given back. */
+/** Corrects the times of a use. The difference to the earlier bill is charged or refunded. */
 export const CorrectUse = memberAssetCommand({
   type: 'CorrectUse',
   description:
     'A coordinator corrects when an asset was handed over and returned, with a signed paper as evidence. Once another person who does not act for the enterprise has confirmed it, a use that was billed is billed again.',
   fields: { ...bookingIdField, ...timesOfUse },
   mandate: 'BOOK',
+  // The correction is recorded from a signed paper, and waits until another person confirms it.
   binds: true,
+  // An earlier correction of the same booking is rejected, if it still waits.
   replacesUnconfirmed: 'SAME_MATTER',
+  // The enterprise can't send this itself. A coordinator who does not act for the enterprise sends it.
   witnesses: ['COORDINATOR'],
   rules: [notInOwnMatter, isOwnBooking, useIsOver, isPast('end'), timesArePossible],
   allowedWhenClosed: true,
@@ -89,10 +98,14 @@ export interface CorrectedUse extends Slot {
   readonly correctedAmount: Money | null;
 }
 
-/** The use that a correction changes. `wordId` names the correction; undefined if none with this id waits. */
+/**
+ * Returns the use that a waiting correction would change. `wordId` is the id under which the correction was recorded
+ * from a signed paper. The result is undefined if no such correction waits.
+ */
 export function findUseToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
   const paper = asset.words.get(wordId);
   if (paper?.command !== CorrectUse.type) return undefined;
+  // `said` is the input of the waiting command.
   const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
   if (!booking?.usage) return undefined;
@@ -102,7 +115,7 @@ export function findUseToCorrect(asset: Asset, wordId: string, now: Instant): Co
   return { start, end, amount: booking.bill?.amount ?? null, correctedAmount };
 }
 
-/** The bill of a use with these times. Undefined if it is not billed yet. */
+/** Returns what the use would be billed with these times, or undefined if it is not billed yet. */
 export function quoteCorrectedTimes(asset: Asset, use: Booking, { start, end }: Slot, now: Instant): Money | undefined {
   const events = useCorrectionEvents(asset, { ...bookingIds(asset, use), start, end }, now);
   return getOrThrow(stateAfter(asset, events, now).bookings, use.bookingId).bill?.amount;
