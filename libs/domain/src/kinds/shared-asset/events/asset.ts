@@ -67,7 +67,9 @@ export const AssetRegistered = defineEvent(
   },
 );
 
-/** What was entered at the registration, and has no command of its own to change it. */
+/**
+ * The fields of the registration that `CorrectAssetDetails` can change. The other fields have commands of their own.
+ */
 export const detailFields = {
   kind: proposedFields.kind,
   meterUnit: proposedFields.meterUnit,
@@ -105,11 +107,11 @@ export const acquisitionFields = {
   supplierId: optional(idSchema, 'The supplier who is owed both. Null if none was named.'),
 };
 
-const acquired = objectSchema({
+const acquisitionSchema = objectSchema({
   assetId: idSchema,
   ...acquisitionFields,
   dueAt: optional(instantSchema),
-  /** Set if somebody else owns it, so that its price is not in this book. */
+  /** Set if an enterprise or an institution owns the asset. Its price is then not posted to the books. */
   isOthers: optionalFlag(),
   replaces: optional(
     objectSchema({ itemId: idSchema, amount: amountSchema, supplierId: optional(idSchema) }),
@@ -119,13 +121,13 @@ const acquired = objectSchema({
 });
 
 /** The id of the account item for an asset's price. Each correction posts a new item. */
-export const buildPriceItemId = ({ assetId, replaces }: Static<typeof acquired>): string =>
+export const buildPriceItemId = ({ assetId, replaces }: Static<typeof acquisitionSchema>): string =>
   replaces ? partId('price', assetId, replaces.itemId) : `${assetId}_price`;
 
 export const AcquisitionRecorded = defineEvent(
   'AcquisitionRecorded',
   'A coordinator recorded the acquisition of an asset whose price is above the association’s limit. It counts once another person has approved it.',
-  acquired.properties,
+  acquisitionSchema.properties,
 );
 
 export const AssetPriceRejected = defineEvent(
@@ -137,7 +139,7 @@ export const AssetPriceRejected = defineEvent(
 export const AssetAcquired = defineEvent(
   'AssetAcquired',
   'The asset was acquired: bought, lent or donated, with its price and depreciation. A later event of this type corrects an earlier one.',
-  acquired.properties,
+  acquisitionSchema.properties,
 );
 
 export const AssetDepreciated = defineEvent(
@@ -169,17 +171,20 @@ export const TariffSet = defineEvent(
     assetId: idSchema,
     tariffId: idSchema,
     ...tariffTermsSchema.properties,
-    /** The wrong tariff with the same start. New bills for its uses follow. */
+    /** The id of the wrong tariff that this one replaces, from the same start. New bills for its uses follow. */
     corrects: optional(idSchema),
   },
 );
 
-/** A price that use is compared with. The event of its declaration and the read model have these fields in common. */
+/**
+ * A baseline is a price that use is compared with, to measure savings. Its declaration and the read model have these
+ * fields in common.
+ */
 export const hireBaselineFields = {
   basis: hireBasisSchema,
   per: hireUnitSchema,
   rate: described(unitPriceSchema, 'What hiring elsewhere costs for one unit of use.'),
-  /** It may name a person. It is kept as long as the asset, since it proves the saving. */
+  /** The source may name a person, so it is encrypted. It is kept as long as the asset, since it proves the saving. */
   source: described(
     personal(reasonSchema, 'assetId'),
     'Who quoted it, or where it is published. Null if it was erased.',

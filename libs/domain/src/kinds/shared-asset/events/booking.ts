@@ -29,7 +29,7 @@ import {
 } from './schemas';
 import { confirmedBySchema, displacementCauseSchema } from './enums';
 
-/** The fields that a booking has from the beginning, in its request and in the booking. */
+/** The fields that the event of a request and the read model of a booking have in common. */
 export const bookingFields = {
   ...slotSchema.properties,
   member: described(
@@ -55,12 +55,12 @@ const quotaPeriod = Type.String({ pattern: '^\\d{4}-(\\d\\d-\\d\\d|W\\d\\d|\\d\\
  * Values that are fixed when a time or a place on the waiting list is requested. Later changes of the rules do not
  * affect them.
  */
-const requested = {
+const requestTerms = {
   ...bookingIdFields,
   ...bookingFields,
   /** The quota period of the start in the asset's time zone: 2026-11-25, 2026-W48 or 2026-11. */
   quotaPeriod: optional(quotaPeriod),
-  /** Its minutes by quota period; absent if all of them fall in the first. */
+  /** The booked minutes in each quota period. Absent if all of them fall in `quotaPeriod`. */
   quotaParts: optional(Type.Array(objectSchema({ period: quotaPeriod, minutes: positiveIntegerSchema }))),
   rulesVersion: rulesVersionSchema,
   /** How a late release and a late return will count, by the rules at this time. */
@@ -85,8 +85,8 @@ export const BookingRequested = defineEvent(
   'BookingRequested',
   'An enterprise requested the asset from start to end. Nobody else can have it in that time.',
   {
-    ...requested,
-    /** The end of the time to decide on it; absent if no decision is needed. */
+    ...requestTerms,
+    /** The time at which the request lapses unless it is approved. Absent if no approval is needed. */
     decideBy: optional(instantSchema),
     ...bookingLinks,
   },
@@ -112,11 +112,11 @@ export const BookingConfirmed = defineEvent(
 export const BookingExtended = defineEvent('BookingExtended', 'A confirmed or running booking got a later end.', {
   ...bookingIdFields,
   end: instantSchema,
-  /** These are for the whole booking, as in BookingRequested. */
-  expectedCharge: requested.expectedCharge,
-  quotaPeriod: requested.quotaPeriod,
-  quotaParts: requested.quotaParts,
-  /** The enterprise's next booking, if the use went on into it. That one ends without a fee. */
+  /** This field and the next two have the values for the whole extended booking, as in BookingRequested. */
+  expectedCharge: requestTerms.expectedCharge,
+  quotaPeriod: requestTerms.quotaPeriod,
+  quotaParts: requestTerms.quotaParts,
+  /** The id of the enterprise's next booking, if this use takes over its time. That booking ends without a fee. */
   joins: optional(idSchema),
   /** Present if the enterprise asked for it. */
   consent: optional(consentSchema),
@@ -194,7 +194,7 @@ export const BookingDisplaced = defineEvent(
   },
 );
 
-const skipped = named(
+const skippedOccurrenceSchema = named(
   'SkippedOccurrence',
   'An occurrence of a series that was not available.',
   objectSchema({
@@ -218,7 +218,7 @@ export const RecurringBookingRequested = defineEvent(
     first: slotSchema,
     booked: integerBetween(1, occurrenceLimit),
     skipped: described(
-      listSchema(skipped, occurrenceLimit),
+      listSchema(skippedOccurrenceSchema, occurrenceLimit),
       'The occurrences that were not available, if the others were booked.',
     ),
   },
@@ -227,7 +227,7 @@ export const RecurringBookingRequested = defineEvent(
 export const WaitlistJoined = defineEvent(
   'WaitlistJoined',
   'An enterprise waits for a slot that is taken. First come, first served.',
-  requested,
+  requestTerms,
 );
 
 export const WaitlistLeft = defineEvent('WaitlistLeft', 'An enterprise left the waitlist, or the slot’s time came.', {

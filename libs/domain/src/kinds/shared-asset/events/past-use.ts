@@ -14,6 +14,7 @@ export const UseEntered = defineEvent(
   {
     ...bookingIdFields,
     ...slotSchema.properties,
+    /** Whether the enterprise was a member when the use was entered. This decides which price it pays. */
     member: Type.Boolean(),
     /** The meter at the start and at the end, if the logbook has it. */
     readings: optional(objectSchema({ first: reading, last: reading })),
@@ -21,7 +22,7 @@ export const UseEntered = defineEvent(
     isInvoicedMonthly: billingChoices.isInvoicedMonthly,
     /** The wrong use that was withdrawn for this one. */
     corrects: optional(idSchema),
-    /** As in AssetHandedOver. */
+    /** The enterprise's delegates that the asset's state does not have yet. They may decide nothing about this use. */
     otherDelegateIds: optional(Type.Array(personIdSchema, { minItems: 1 })),
   },
 );

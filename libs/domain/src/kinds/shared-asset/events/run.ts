@@ -147,7 +147,9 @@ export const CompletedRunCorrected = defineEvent(
   {
     ...runIds,
     absent: someMembers,
-    /** Present if the cost is owed to somebody else than before. */
+    /**
+     * Present if another supplier is owed the cost. It has the new debt and, in `former`, the debt that it replaces.
+     */
     moved: optional(
       objectSchema({
         costId: idSchema,
@@ -168,7 +170,7 @@ export const RunCostShared = defineEvent(
     /** The time of the run. */
     at: instantSchema,
     attended: described(Type.Boolean(), 'Whether the member brought the quantity that it had announced.'),
-    /** The same as in RunScheduled. */
+    /** The amount from which a part of the cost counts in full for reliability. It is copied from RunScheduled. */
     reference: amountSchema,
     ...chargeFields,
     /** The member's part of the earlier cost. */

@@ -75,7 +75,7 @@ const quotaSchema = named(
   objectSchema({ period: calendarPeriodSchema, minutes: described(minutes, 'The minutes booked in it.') }),
 );
 
-/** How uses are billed: in the access rules, and in each booking as they were when it was requested. */
+/** The options for billing uses. They are part of the access rules, and each booking keeps a copy from its request. */
 export const billingChoices = {
   isBilledAsBooked: optional(
     Type.Boolean(),
@@ -84,7 +84,7 @@ export const billingChoices = {
   isInvoicedMonthly: optional(Type.Boolean(), 'Whether one invoice a month lists a member’s uses.'),
 };
 
-/** A change makes a new version. */
+/** The access rules of an asset. Each change of them raises the asset's `rulesVersion`. */
 export const accessRulesSchema = named(
   'AccessRules',
   'The access rules of an asset: who may book it, for how long and how far ahead, and what counts as a kept booking.',

@@ -37,9 +37,12 @@ export const AssetHandedOver = defineEvent(
   {
     ...bookingIdFields,
     ...exchangeFields,
-    /** Set if a use as booked counts as a kept booking. Earlier releases counted it neither way. */
+    /**
+     * For a hand-over with `isAsBooked`, which nobody recorded: set if the booking counts as kept for reliability. Old
+     * events lack this flag, and their bookings count neither for nor against the enterprise.
+     */
     countsAsKept: optionalFlag(),
-    /** People who act for the enterprise and have not done so for this asset yet. They decide nothing about its use. */
+    /** The enterprise's delegates that the asset's state does not have yet. They may decide nothing about this use. */
     otherDelegateIds: optional(Type.Array(personIdSchema, { minItems: 1 })),
   },
 );
@@ -146,9 +149,9 @@ export const UsageBilled = defineEvent(
     /** The earlier bill that this one replaces. */
     replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
-    /** Set if a monthly invoice charges it, at this time. */
+    /** The time of the monthly invoice that will charge this bill. Absent if the bill is charged by itself. */
     invoiceAt: optional(instantSchema),
-    /** The billing of the monthly invoice that this bill lowers. Its credit note does not wait for the month's end. */
+    /** The `billingId` of an issued monthly invoice that this bill lowers. The credit note is issued at once. */
     credits: optional(idSchema),
     isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
     /** The meter readings, if the asset has a meter. */

@@ -1,4 +1,5 @@
-// Functions that all facts about shared assets are made with.
+// Helpers that build the facts about shared assets. A fact says what an event means for an enterprise's participation,
+// savings or reliability. The parameter `part` is the id of the booking or run that a fact is about.
 import {
   ifSet,
   money,
@@ -42,7 +43,7 @@ export interface Commitment {
 }
 
 /**
- * States a commitment, and the most that the enterprise may come to owe by it.
+ * Returns the facts of a commitment: the commitment itself, and the most that the enterprise may have to pay for it.
  * @param event the event that made the commitment
  * @param earlier the event that made the commitment that this one replaces
  */
@@ -80,6 +81,8 @@ export function commitmentEndedFacts(
   return [fact, ...exposureFacts(asset, commitment, zeroValue, part)];
 }
 
-/** The most that the enterprise may come to owe. No deposit secures it. */
+/**
+ * States the most that the enterprise may have to pay, if that is known. `secured` is zero, as there are no deposits.
+ */
 const exposureFacts = (asset: Asset, { enterprise }: Commitment, value: Money | null, part?: string): NewFact[] =>
   value ? [assetFact(asset, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }, part)] : [];

@@ -29,8 +29,8 @@ export function requested(
   { data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>,
 ): NewFact[] {
   const { enterpriseId: enterprise, bookingId } = data;
-  const intended = assetFact(asset, { fact: 'intended', enterprise, quantity: hours(minutesOf(data)) }, bookingId);
-  return [...joinedFacts(asset, enterprise), intended];
+  const intentionFact = assetFact(asset, { fact: 'intended', enterprise, quantity: hours(minutesOf(data)) }, bookingId);
+  return [...joinedFacts(asset, enterprise), intentionFact];
 }
 
 export function confirmed(
@@ -45,33 +45,40 @@ export function confirmed(
   ];
 }
 
-/** The commitment grows, and the asset is due back later. A booking that the use went on into counts neither way. */
+/**
+ * The commitment grows, and the asset is due back later. If the extension takes over the enterprise's next booking
+ * (`joins`), that booking ends and counts neither for nor against the enterprise.
+ */
 export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingExtended'>): NewFact[] {
   const { end, expectedCharge, joins } = event.data;
   const booking = { ...requireBookingOfEvent(asset, event), end, expectedCharge };
-  const joined = asset.bookings.get(joins ?? '');
+  const absorbedBooking = asset.bookings.get(joins ?? '');
   return [
-    ...(joined ? unusedBookingFacts(asset, joined, event, { outcome: neutral }) : []),
+    ...(absorbedBooking ? unusedBookingFacts(asset, absorbedBooking, event, { outcome: neutral }) : []),
     ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, booking.confirmedBy, booking.bookingId),
     ...obligationDueFacts(asset, booking, booking.usage ? 'RETURN' : 'BOOKING', event.association),
   ];
 }
 
-/** The duty counts neither way, whatever was observed before. Stating it again removes the earlier results. */
+/**
+ * Returns the facts by which a duty counts neither for nor against the enterprise. They state the duty again, which
+ * removes its earlier results, and then give it a neutral result.
+ */
 export const voidedDutyFacts = (asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] => [
   ...obligationDueFacts(asset, booking, duty, association),
   ...dutyResultFacts(asset, booking, duty, { outcome: neutral, at: booking.start }),
 ];
 
 /**
- * A booking that is released before its deadline counts neither way. Otherwise an enterprise could seem reliable by
- * booking and releasing all day. A later release counts as partly missed, by the rules at the time of the booking. Only
- * the missed part is stated, so that an excuse removes nothing else.
+ * A booking that is released before its cut-off counts neither for nor against the enterprise. Otherwise an enterprise
+ * could seem reliable by booking and releasing all day. A late release counts as partly missed: with a
+ * `lateReleaseOutcome` of 0.5, releasing 3 of 4 hours misses 0.5 × 0.75 of the duty. Only the missed share is stated,
+ * so that an excuse removes nothing else.
  */
 export function released(asset: Asset, event: RecordedSharedAssetEvent<'BookingReleased'>): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
-  const unforgiven = new Decimal(1).minus(booking.lateReleaseOutcome);
-  const missedShare = unforgiven.times(partReleased(booking, event.data.kept));
+  const unforgivenShare = new Decimal(1).minus(booking.lateReleaseOutcome);
+  const missedShare = unforgivenShare.times(partReleased(booking, event.data.kept));
   if (!event.data.late || missedShare.isZero()) return unusedBookingFacts(asset, booking, event, { outcome: neutral });
   return unusedBookingFacts(asset, booking, event, { outcome: '0', share: missedShare.toDecimalPlaces(6).toFixed() });
 }
@@ -92,12 +99,15 @@ export function excused(asset: Asset, event: RecordedSharedAssetEvent<'BookingEx
   const booking = requireBookingOfEvent(asset, event);
   const { status, noShowAt, closedAt } = booking;
   const at = status === 'RELEASED' ? orThrow(closedAt, 'the time of a release') : noShowAt;
-  // A time that was billed as booked had counted as kept.
-  const restated = booking.usage ? obligationDueFacts(asset, booking, 'BOOKING', event.association) : [];
-  return [...restated, ...bookingResult(asset, booking, event, { outcome: neutral, at })];
+  // A time that was billed as booked has counted as kept. Stating the duty again removes that result.
+  const restatedDutyFacts = booking.usage ? obligationDueFacts(asset, booking, 'BOOKING', event.association) : [];
+  return [...restatedDutyFacts, ...bookingResult(asset, booking, event, { outcome: neutral, at })];
 }
 
-/** The result of a booking. It replaces the one that the event `blamedBy` led to, such as a no-show. */
+/**
+ * States how well the booking was kept. This supersedes the result of an earlier event, such as a no-show, whose id the
+ * booking has in `blamedBy`.
+ */
 export const bookingResult = (
   asset: Asset,
   booking: Booking,
@@ -145,7 +155,10 @@ const obligationTerms = ({ bookingId, start, end, noShowAt, returnGraceHours }: 
     ? { obligation: bookingId, dueAt: start, grace: millisecondsBetween(start, noShowAt) }
     : { obligation: `${bookingId}_return`, dueAt: end, grace: returnGraceHours * 3_600_000 };
 
-/** The party to which the obligation is owed. An owner owes nothing to itself, and its own bookings prove nothing. */
+/**
+ * Returns to whom the enterprise owes its duties: the enterprise that owns the asset, or else the association. The
+ * result is undefined for the owner's own bookings, which prove nothing about its reliability.
+ */
 function findCounterparty({ owner }: Asset, enterprise: EnterpriseId, association: AssociationId) {
   if (owner.enterpriseId === undefined) return { counterparty: association };
   return owner.enterpriseId === enterprise
@@ -160,8 +173,8 @@ export function obligationDueFacts(asset: Asset, booking: Booking, duty: Duty, a
   if (!counterparty) return [];
   const { obligation, dueAt } = obligationTerms(booking, duty);
   // The grace period is not in whole days. `dutyResultFacts` takes it into account.
-  const due = { obligation, of: duty, enterprise, ...counterparty, dueAt, graceDays: 0, value };
-  return [assetFact(asset, { fact: 'obligationDue', ...due }, bookingId)];
+  const dueFields = { obligation, of: duty, enterprise, ...counterparty, dueAt, graceDays: 0, value };
+  return [assetFact(asset, { fact: 'obligationDue', ...dueFields }, bookingId)];
 }
 
 /** The result of an obligation. It has an id if a later fact may supersede it. */

@@ -1,3 +1,6 @@
+// Facts about joint runs, in which several members use an asset together. A member that joins commits itself to bring a
+// quantity, and its attendance counts for its reliability. Most functions here are named after the event whose facts
+// they return.
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent } from '../events';
@@ -27,7 +30,7 @@ export function runCancelled(asset: Asset, event: RecordedSharedAssetEvent<'RunC
   );
 }
 
-/** The enterprises that were present acted together. */
+/** States a `tie` between the enterprises that were present, which means that they have worked together. */
 export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
   const { runId, absent } = data;
   const parties = [...getRun(asset, runId).participants.keys()].filter((enterprise) => !absent.includes(enterprise));
@@ -35,18 +38,18 @@ export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'R
 }
 
 /**
- * The obligation to be present with the announced quantity. Its weight is the enterprise's part of the cost. A
- * corrected cost states it again.
+ * States the member's obligation to attend with the announced quantity, and whether it was kept. The member's part of
+ * the cost is the obligation's value. A corrected cost states both facts again.
  */
 export function attendanceCounted(_asset: Asset, event: RecordedSharedAssetEvent<'RunCostShared'>): NewFact[] {
   const { runId, enterpriseId: enterprise, at, amount, attended: wasThere } = event.data;
   const obligation = `${runId}_${enterprise}`;
   const terms = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
-  const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...terms };
+  const dueFact = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...terms };
   // `share` says that this settles the whole obligation, and `outcome` whether it was kept.
   const observation = { outcome: wasThere ? '1' : '0', share: '1', observedAt: at };
   return [
-    assetFact(event.data, due, runId),
+    assetFact(event.data, dueFact, runId),
     assetFact(event.data, { fact: 'obligationDischarged', obligation, enterprise, ...observation }, runId),
   ];
 }

@@ -21,7 +21,10 @@ import {
 import type { HireBasis } from '../events/enums';
 import { factIds } from '../../../parts/fact-ids';
 
-/** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
+/**
+ * How firm a saving against each kind of baseline is. A hire rate is `HARD`, since there is evidence of a real price.
+ * The cost of owning an asset is `SOFT`, since it is computed from estimates.
+ */
 export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
   HIRE_RATE: 'HARD',
   OWN_OWNERSHIP: 'SOFT',
@@ -32,8 +35,9 @@ export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetH
   const booking = requireBookingOfEvent(asset, event);
   const { isAsBooked, countsAsKept, at } = event.data;
   return [
-    // The commitment of a displaced booking had ended.
+    // The commitment of a displaced booking has ended, so it is stated again.
     ...(booking.status === 'DISPLACED' ? confirmed(asset, event) : []),
+    // `isAsBooked` means that nobody recorded the hand-over. Without `countsAsKept`, such a booking does not count.
     ...bookingResult(asset, booking, event, { outcome: isAsBooked && !countsAsKept ? neutral : '1', at }),
     ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
@@ -51,8 +55,8 @@ export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOve
 }
 
 /**
- * Only the time of the return counts, since damage is a claim until somebody decides on it. The return may have been
- * overdue, or recorded with another time. This result then replaces the earlier one.
+ * States whether the asset was returned in time. Its condition does not count, since damage is only a claim until
+ * somebody decides on it. This result supersedes an earlier one, from an overdue return or from a wrong time.
  */
 export function returned(
   asset: Asset,
@@ -66,7 +70,7 @@ export function returned(
   return returnResult(asset, booking, event, { outcome, at: use.end });
 }
 
-/** The result of the return. It replaces the one that the event `returnJudgedBy` led to. */
+/** States the result of the return. It supersedes the result of the earlier event in the booking's `returnJudgedBy`. */
 const returnResult = (
   asset: Asset,
   booking: Booking,
@@ -75,7 +79,10 @@ const returnResult = (
 ): NewFact[] =>
   dutyResultFacts(asset, booking, 'RETURN', { ...observation, ...factIds('return', eventId, booking.returnJudgedBy) });
 
-/** The return is not late if the asset broke down during the use, before it was due back. */
+/**
+ * Returns the outcome of a return. It falls from "1" to "0" during the grace period. A late return is neutral if the
+ * asset broke down during the use, before it was due back.
+ */
 function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
   const { end, returnGraceHours } = booking;
   const isExcused = use.end > end && countDowntimeMinutes(asset, booking, use) > 0;
@@ -97,7 +104,9 @@ export function withdrawn(asset: Asset, event: RecordedSharedAssetEvent<'UseWith
   ];
 }
 
-/** The saving of the use against each baseline, and the amount of its bill. A corrected bill states both again. */
+/**
+ * States the saving of the use against each baseline, and the amount of its bill. A corrected bill states both again.
+ */
 export function saved(
   asset: Asset,
   { data, eventId }: RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>,

@@ -7,7 +7,7 @@ import type { AccessRules, Opening } from '../events/schemas';
 const contradiction = (message: string, field: string): Refusal =>
   refusal('ACCESS_RULES_CONTRADICT', { how: message, field: `rules.${field}` });
 
-/** The refusal for rules by which nobody could book. */
+/** Returns a refusal if the rules would let nobody book, or if their opening hours are invalid. */
 export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {
   const { minimumMinutes, maximumMinutes, quota, openingHours } = rules;
   if (minimumMinutes > maximumMinutes)
@@ -20,7 +20,10 @@ export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {
   return findFirstRefusal(openingHours, (opening, index) => openingRefusal(rules, opening, index));
 }
 
-/** Times of day are written so that they sort as text. */
+/**
+ * Returns a refusal if these opening hours don't end after they begin, or overlap earlier ones in the list. Times of
+ * day, such as "08:00", can be compared as text.
+ */
 function openingRefusal({ openingHours }: AccessRules, { weekday, start, end }: Opening, index: number) {
   const field = `openingHours.${index}`;
   if (start >= end)

@@ -31,7 +31,10 @@ export const isCustodianOrCoordinator: AssetRule<unknown, AssociationLookups> = 
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'a custodian of the asset or a coordinator' });
 
-/** Looks up the enterprises that could owe something for a booking. The asset may not know all their delegates. */
+/**
+ * Returns the streams of the enterprises that could owe something for a booking, because its cut-off has passed. Rules
+ * need these streams to see who acts for the enterprises, since the asset's state may lack some delegates.
+ */
 export function lookUpUsers({ bookings }: Asset, association: AssociationId) {
   const bookingsPastCutOff = [...bookings.values()].filter(({ cutOffPassed }) => cutOffPassed);
   return Object.fromEntries(
@@ -39,7 +42,9 @@ export function lookUpUsers({ bookings }: Asset, association: AssociationId) {
   );
 }
 
-/** Returns those of the enterprises from `lookUpUsers` that the person acts or acted for. */
+/**
+ * Returns the enterprises that the person acts or acted for, among those that `lookUpUsers` has loaded into `known`.
+ */
 export function findOwnUsers(known: object, person: PersonId): EnterpriseId[] {
   const enterpriseIds: EnterpriseId[] = [];
   // `known` also has other streams, such as the association's. Only an enterprise has mandates.
@@ -49,7 +54,7 @@ export function findOwnUsers(known: object, person: PersonId): EnterpriseId[] {
   return enterpriseIds;
 }
 
-/** The actor must never have acted for the enterprise of this use. */
+/** Returns a refusal if the actor acts, or ever acted, for the enterprise of this use. */
 export function ownUseRefusal({ delegates }: Asset, use: Booking | undefined, actor: PersonId, known = {}) {
   if (!use) return undefined;
   const isKnownDelegate = delegates.get(use.enterpriseId)?.has(actor);
@@ -82,7 +87,7 @@ export const bookingIsKnown: AssetRule<OfBooking> = ({ bookings }, { data, now }
  */
 export const isOwnBooking: AssetRule<OfBooking & ByEnterprise & OnBehalf> = ({ bookings }, { data, now }) => {
   const booking = bookings.get(data.bookingId);
-  // What was recorded in time can be confirmed later.
+  // `confirmed` is set when a second person confirms a command from a signed paper. The booking may be old by then.
   const isInTime = data.confirmed !== undefined || isCorrectable(booking, now);
   return isInTime && booking?.enterpriseId === data.enterpriseId ? undefined : noSuchBooking;
 };

@@ -1,19 +1,31 @@
+// A baseline is a rate that the use of a shared asset is compared with, to measure what members save.
 import type { Decimal } from '@jointly/kernel';
 import { moneyToDecimal } from '@jointly/kernel';
 import type { OwnershipCost } from '../events/schemas';
 import type { Asset, HireBaseline } from '../state/asset';
 
-/** The cost of one unit of use for somebody who owns such an asset alone, in major units with 6 decimals. */
+/**
+ * Returns the cost of one unit of use for somebody who owns such an asset alone, in major units with 6 decimals. It is
+ * the yearly depreciation, interest and fixed costs, divided by the yearly use, plus the variable cost of a unit.
+ */
 export function ownershipRate(cost: OwnershipCost): Decimal {
   const price = moneyToDecimal(cost.price);
   const salvage = moneyToDecimal(cost.salvage);
-  const fixed = moneyToDecimal(cost.fixedPerYear);
-  const wear = price.minus(salvage).div(cost.lifeYears);
+  const yearlyFixedCosts = moneyToDecimal(cost.fixedPerYear);
+  const yearlyDepreciation = price.minus(salvage).div(cost.lifeYears);
   // The asset's average value is the mean of price and salvage value. The owner pays or loses interest on it.
-  const capital = price.plus(salvage).div(2).times(cost.capitalRate);
-  return wear.plus(capital).plus(fixed).div(cost.annualUnits).plus(cost.variablePerUnit.amount).toDecimalPlaces(6);
+  const yearlyInterest = price.plus(salvage).div(2).times(cost.capitalRate);
+  return yearlyDepreciation
+    .plus(yearlyInterest)
+    .plus(yearlyFixedCosts)
+    .div(cost.annualUnits)
+    .plus(cost.variablePerUnit.amount)
+    .toDecimalPlaces(6);
 }
 
-/** The rate that this one replaces once it is verified. Another correction may have replaced the one that it names. */
+/**
+ * Returns the baseline that a correction replaces once it is verified, or undefined if the baseline is no correction.
+ * The wrong one is found by the time from which it applies, since another correction may have replaced it by now.
+ */
 export const findWrongRate = ({ baselines }: Asset, { basis, correctsFrom }: HireBaseline): HireBaseline | undefined =>
   correctsFrom && baselines.find((rate) => rate.basis === basis && rate.verifiedAt === correctsFrom);

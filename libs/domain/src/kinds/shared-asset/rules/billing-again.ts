@@ -9,7 +9,7 @@ import { tariffAt } from '../state/tariffs';
 import { calculateBillDifference } from '../state/uninvoiced';
 import { billEvents } from './billing';
 
-/** One append has room for this many bills. The same correction then bills the next ones. */
+/** One append to the log has room for this many bills. Sending the same correction again bills the next ones. */
 const mostBilledAgain = 400;
 
 export const findTariff = ({ tariffs }: Asset, id: string | undefined): Tariff | undefined =>
@@ -21,16 +21,21 @@ export const listUsesUnder = (asset: Asset, tariff: Tariff, now: Instant): Booki
     (use) => use.usage && isCorrectable(use, now) && tariffAt(asset, use.usage.handedOverAt) === tariff,
   );
 
-export const withTariffReplaced = (asset: Asset, wrong: Tariff, right: Tariff): Asset => ({
+export const withTariffReplaced = (asset: Asset, wrongTariff: Tariff, correctedTariff: Tariff): Asset => ({
   ...asset,
-  tariffs: asset.tariffs.map((tariff) => (tariff === wrong ? right : tariff)),
+  tariffs: asset.tariffs.map((tariff) => (tariff === wrongTariff ? correctedTariff : tariff)),
 });
 
-/** New bills for the uses whose amount changes, the earliest first. */
-export function billedAgainEvents(asset: Asset, wrong: Tariff, right: Tariff, now: Instant): SharedAssetEvent[] {
-  const corrected = withTariffReplaced(asset, wrong, right);
-  return sortBy(listUsesUnder(asset, wrong, now), ['start'])
-    .flatMap((use) => (use.bill ? billEvents(corrected, use, now) : []))
+/** Returns new bills for the uses whose amount changes by the corrected tariff, the earliest use first. */
+export function billedAgainEvents(
+  asset: Asset,
+  wrongTariff: Tariff,
+  correctedTariff: Tariff,
+  now: Instant,
+): SharedAssetEvent[] {
+  const correctedAsset = withTariffReplaced(asset, wrongTariff, correctedTariff);
+  return sortBy(listUsesUnder(asset, wrongTariff, now), ['start'])
+    .flatMap((use) => (use.bill ? billEvents(correctedAsset, use, now) : []))
     .filter(({ data }) => calculateBillDifference(data as Rebilled) !== 0)
     .slice(0, mostBilledAgain);
 }
@@ -44,17 +49,17 @@ export interface BillDifference {
   readonly difference: Money;
 }
 
-/** What a correction of the tariff with this id would change for each enterprise. */
+/** Returns how much more or less each enterprise would owe if the tariff with this id were corrected to `terms`. */
 export function listBillDifferences(
   asset: Asset,
   tariffId: string | undefined,
   terms: Omit<TariffTerms, 'startsAt'>,
   now: Instant,
 ): BillDifference[] {
-  const wrong = findTariff(asset, tariffId);
-  if (!wrong) return [];
-  const right = { ...terms, startsAt: wrong.startsAt, tariffId: wrong.tariffId };
-  const bills = billedAgainEvents(asset, wrong, right, now).map(({ data }) => data as Rebilled);
+  const wrongTariff = findTariff(asset, tariffId);
+  if (!wrongTariff) return [];
+  const correctedTariff = { ...terms, startsAt: wrongTariff.startsAt, tariffId: wrongTariff.tariffId };
+  const bills = billedAgainEvents(asset, wrongTariff, correctedTariff, now).map(({ data }) => data as Rebilled);
   return [...groupBy(bills, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, enterpriseBills]) => ({
     enterpriseId,
     uses: enterpriseBills.length,

@@ -1,4 +1,6 @@
-// Calculates what a use costs, and what the same use would have cost elsewhere.
+// Calculates the bill for a use of an asset, and the fees for no-shows and late releases. A use is priced by the tariff
+// at its hand-over: by the hour, by the meter or by the booking. The bill also says what the same use would have cost
+// by each baseline, such as a hire rate, so that the saving can be shown.
 import {
   daysAfter,
   Decimal,
@@ -38,14 +40,17 @@ type Bill = Pick<
 >;
 
 interface Timing {
+  /**
+   * The time whose month decides which monthly invoice has the bill. The default is the parameter `at` of `billEvents`.
+   */
   readonly billedAt?: Instant | undefined;
-  /** A wrong use that was withdrawn for this one had been charged, and is credited at once. */
+  /** Set if this use replaces a withdrawn use that was charged already. The bill is then invoiced at once. */
   readonly replacesCharge?: boolean;
 }
 
 /**
- * The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`,
- * or after the end of the month of `billedAt` if it is invoiced monthly.
+ * Returns the event that bills a finished use, or that replaces its earlier bill. Payment is due some days after `at`.
+ * With monthly invoices, it is due some days after the invoice.
  */
 export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: Timing = {}): SharedAssetEvent[] {
   const { bill: earlierBill, member: isMember } = booking;
@@ -77,15 +82,18 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   ];
 }
 
-/** The invoice is issued in the last moment of the month, so that December's uses count for the old year. */
+/**
+ * Returns the time of the monthly invoice, if the booking is invoiced monthly. That is the last millisecond of the
+ * month, so that December's uses count for the old year.
+ */
 const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, billedAt: Instant): Instant | undefined =>
   isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
 
-/** The monthly invoice of the use, if the new amount is less than what was invoiced. */
+/** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */
 const findCreditedBilling = (asset: Asset, use: Booking, amount: Money): string | undefined =>
   amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
 
-/** The owner of the asset earns the charge, minus the part that the association keeps. */
+/** If an enterprise owns the asset, returns what it earns of the charge: all but the association's fee. */
 export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
   const { enterpriseId } = owner;
   if (enterpriseId === undefined) return {};
@@ -100,8 +108,8 @@ export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money):
 const feeParts: Readonly<Record<FeeCause, string>> = { NO_SHOW: 'no-show', LATE_RELEASE: 'late-release' };
 
 /**
- * The fee by the tariff at the booking's start, if there is one. It is at most the fee that was known when the booking
- * was confirmed. For a part of the booked time, it is that part of the fee.
+ * Returns the event that charges a fee, if the tariff at the booking's start has one. The fee is at most what it was
+ * when the booking was confirmed. `part` is the fraction of the booked time that the fee is charged for.
  */
 export function bookingFeeEvents(
   asset: Asset,
@@ -157,9 +165,9 @@ function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booki
 }
 
 /**
- * A use is billed from the booked start, or the hand-over if that was earlier, until the return. Nobody else could use
- * the asset during this time. After an early return it is free for others. Nobody pays for the time in which it was out
- * of service, or in which the previous user still had it.
+ * Returns the minutes to bill. They count from the booked start, or from an earlier hand-over, until the return, since
+ * nobody else could use the asset then. Nobody pays for time in which the asset was out of service, or in which the
+ * previous user still had it.
  */
 function billedMinutes(asset: Asset, booking: Booking): number {
   const { handedOverAt } = requireUsage(booking);
@@ -175,9 +183,10 @@ function minutesInService(asset: Asset, booking: Booking, start: Instant): numbe
 
 /** The meter readings at the hand-over and the return, with later corrections. An excused use has no units. */
 function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from: string; to: string } | undefined {
-  const value = (id?: string): string | undefined => readings.findLast(({ readingId }) => readingId === id)?.value;
-  const from = value(usage?.outReadingId);
-  const to = value(usage?.inReadingId);
+  const findReadingValue = (id?: string): string | undefined =>
+    readings.findLast(({ readingId }) => readingId === id)?.value;
+  const from = findReadingValue(usage?.outReadingId);
+  const to = findReadingValue(usage?.inReadingId);
   return from === undefined || to === undefined ? undefined : { from, to: excused ? from : to };
 }
 

@@ -40,9 +40,10 @@ export function bookingTerms(
     member,
     rulesVersion,
     ...quotaTerms(asset, slot),
-    cutOffAt: later(slot.start, -minutes(rules.cutOffHours * 60)),
-    // A use as booked begins at once, so that nobody can release a time that they are using.
-    noShowAt: earliest(slot.end, later(slot.start, isBilledAsBooked ? 0 : minutes(rules.noShowMinutes))),
+    cutOffAt: later(slot.start, -minutesToMilliseconds(rules.cutOffHours * 60)),
+    // If the booked time is billed without a hand-over, the use begins by itself at `noShowAt`. That is then the booked
+    // start, so that nobody can release a time that they are using.
+    noShowAt: earliest(slot.end, later(slot.start, isBilledAsBooked ? 0 : minutesToMilliseconds(rules.noShowMinutes))),
     ...(isBilledAsBooked && { isBilledAsBooked }),
     ...(rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
     lateReleaseOutcome: rules.lateReleaseOutcome,
@@ -64,12 +65,13 @@ export function quotaTerms({ rules, timeZone }: Asset, slot: Slot) {
 const graceMinutes = 5;
 
 /**
- * A booking that was made by mistake can be taken back for a few minutes, also after the cut-off. An enterprise gets
- * this grace once for the same time, or it could keep that time for free by booking it again and again.
+ * Returns the end of the grace period, if a booking is made after its cut-off or just before it. In these few minutes,
+ * a booking that was made by mistake can be released for free. An enterprise gets only one grace period for the same
+ * time, or it could keep that time for free by booking it again and again.
  */
 export function graceTerms({ rules, bookings }: Asset, enterpriseId: EnterpriseId, slot: Slot, now: Instant) {
-  const graceEndsAt = later(now, minutes(graceMinutes));
-  const cutOffAt = later(slot.start, -minutes(rules.cutOffHours * 60));
+  const graceEndsAt = later(now, minutesToMilliseconds(graceMinutes));
+  const cutOffAt = later(slot.start, -minutesToMilliseconds(rules.cutOffHours * 60));
   if (cutOffAt >= graceEndsAt) return {};
   const wasTakenBack = (booking: Booking) =>
     booking.status === 'RELEASED' && isInGrace(booking, booking.closedAt ?? now);
@@ -82,8 +84,8 @@ export function graceTerms({ rules, bookings }: Asset, enterpriseId: EnterpriseI
 export const isInGrace = ({ graceEndsAt }: Booking, at: Instant): boolean =>
   graceEndsAt !== undefined && at < graceEndsAt;
 
-/** Minutes in milliseconds, as `later` takes them. */
-const minutes = (count: number): number => count * 60_000;
+/** Converts minutes to milliseconds. */
+const minutesToMilliseconds = (count: number): number => count * 60_000;
 
 /** Members may book, and others if the access rules allow it. */
 export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, { enterprise }) =>
@@ -94,10 +96,15 @@ export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, 
 export function quotaRefusal(asset: Asset, enterpriseId: EnterpriseId, slot: Slot): Refusal | undefined {
   const { rules, timeZone, quotaUse } = asset;
   if (!rules.quota) return undefined;
-  const { minutes: maxMinutes, period: kind } = rules.quota;
+  const { minutes: maxMinutes, period: periodKind } = rules.quota;
   for (const { period, minutes } of quotaParts(slot, rules, timeZone)) {
-    const left = Math.max(0, maxMinutes - quotaUse.get(quotaKey(enterpriseId, period), 0));
-    if (minutes > left) return refusal('QUOTA_EXCEEDED', { minutes: maxMinutes, period: kind.toLowerCase(), left });
+    const remainingMinutes = Math.max(0, maxMinutes - quotaUse.get(quotaKey(enterpriseId, period), 0));
+    if (minutes > remainingMinutes)
+      return refusal('QUOTA_EXCEEDED', {
+        minutes: maxMinutes,
+        period: periodKind.toLowerCase(),
+        left: remainingMinutes,
+      });
   }
   return undefined;
 }
@@ -110,15 +117,15 @@ interface Request extends Slot {
 /** A booking can only replace a displaced booking of the same enterprise. */
 export const replacesDisplaced: AssetRule<Request> = ({ bookings }, { data }) => {
   if (data.insteadOf === undefined) return undefined;
-  const before = bookings.get(data.insteadOf);
-  if (before?.enterpriseId === data.enterpriseId && before.status === 'DISPLACED') return undefined;
+  const replacedBooking = bookings.get(data.insteadOf);
+  if (replacedBooking?.enterpriseId === data.enterpriseId && replacedBooking.status === 'DISPLACED') return undefined;
   return refusal('NOT_DISPLACED');
 };
 
-/** A request lapses at this time if nobody decides on it, and at the latest at its start. */
+/** Returns the time at which a request lapses if nobody decides on it. That is the booked start at the latest. */
 export const decideBy = ({ rules }: Asset, { start }: Slot, { now }: Pick<Command, 'now'>): Instant =>
-  earliest(start, later(now, minutes(rules.approvalHours * 60)));
+  earliest(start, later(now, minutesToMilliseconds(rules.approvalHours * 60)));
 
-/** A held time becomes free at this time, and at the latest at its start. */
+/** Returns the time at which a held slot becomes free again. That is the booked start at the latest. */
 export const holdUntil = ({ rules }: Asset, { start }: Slot, now: Instant): Instant =>
-  earliest(start, later(now, minutes(rules.holdMinutes)));
+  earliest(start, later(now, minutesToMilliseconds(rules.holdMinutes)));

@@ -1,4 +1,5 @@
-// Compares billed uses with a corrected hire price.
+// A billed use is compared with baselines, such as a hire rate, to measure its saving. When a baseline is corrected,
+// recent uses are compared again. Their bills stay as they are.
 import type { Instant } from '@jointly/kernel';
 import type { SharedAssetEvent } from '../events';
 import type { Asset } from '../state/asset';
@@ -7,26 +8,29 @@ import { isRecentBooking } from '../state/old-bookings';
 import { baselineCosts } from './billing';
 
 /** One append has room for this many comparisons. */
-const mostAtOnce = 400;
+const maxUsesPerAppend = 400;
 
 /**
- * Compares the next uses, in the order of their ids. If more remain, the last event says so, and a process asks for
- * them. Uses that are no longer kept stay as they are.
+ * Returns the events that compare recent uses with the corrected baseline, in the order of their ids and beginning
+ * after `afterBookingId`. If not all fit into one append, the last event has `continuesWith`, and a process then sends
+ * a command for the rest.
  */
 export function comparedAgainEvents(
   asset: Asset,
   { baselineId, afterBookingId = '' }: { readonly baselineId: string; readonly afterBookingId?: string },
   now: Instant,
 ): SharedAssetEvent[] {
-  const remaining = asset.bookings.filter((booking, id) => id > afterBookingId && isRecentBooking(booking, now));
-  const uses = [...remaining.sortBy((_booking, id) => id).values()].flatMap((booking) => {
+  const remainingBookings = asset.bookings.filter(
+    (booking, id) => id > afterBookingId && isRecentBooking(booking, now),
+  );
+  const uses = [...remainingBookings.sortBy((_booking, id) => id).values()].flatMap((booking) => {
     if (!booking.bill) return [];
     const baselines = baselineCosts(asset, booking);
     const use = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
     return baselines.some((rate) => rate.baselineId === baselineId) ? [use] : [];
   });
-  return uses.slice(0, mostAtOnce).map((use, index) => {
-    const hasMore = index === mostAtOnce - 1 && uses.length > mostAtOnce;
+  return uses.slice(0, maxUsesPerAppend).map((use, index) => {
+    const hasMore = index === maxUsesPerAppend - 1 && uses.length > maxUsesPerAppend;
     return { type: 'UseComparedAgain', data: { ...use, ...(hasMore && { continuesWith: baselineId }) } };
   });
 }

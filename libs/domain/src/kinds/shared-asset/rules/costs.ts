@@ -5,8 +5,8 @@ import type { Asset } from '../state/asset';
 import { sumPriceAndGrants } from './depreciation';
 
 /**
- * The refusal if the consortium that owns the asset may not spend `addition` on top of the asset's price and its
- * approved costs. Earlier runs are not counted, since their participants paid for them.
+ * Returns a refusal if a consortium owns the asset and may not spend `addition` on top of the asset's price and its
+ * approved costs. The costs of earlier joint runs are not counted, since their participants paid for them.
  */
 export function costRefusal(
   { assetId, currency, acquisition, costs }: Asset,
@@ -15,6 +15,6 @@ export function costRefusal(
 ) {
   const validCosts = [...costs.values()].filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
   const price = acquisition ? [sumPriceAndGrants(acquisition)] : [];
-  const spent = [addition, ...price, ...validCosts.map(({ amount }) => amount)];
-  return spendingRefusal(known, { on: assetId, total: sumMoney(spent, currency) });
+  const amounts = [addition, ...price, ...validCosts.map(({ amount }) => amount)];
+  return spendingRefusal(known, { on: assetId, total: sumMoney(amounts, currency) });
 }

@@ -1,4 +1,5 @@
-// An asset loses value over its life. The loss is entered in the books, month by month.
+// An asset loses value over its life, and the loss is entered in the books every 30 days. For example, an asset with a
+// price of 1,000, a salvage value of 270 and a life of 2 years loses 1 a day.
 import {
   addMoney,
   days,
@@ -33,18 +34,21 @@ export function depreciation(acquisition: Acquisition, from: Instant, until: Ins
 function lossUntil({ acquiredAt, price, salvage, lifeYears }: Acquisition, at: Instant): Money {
   const life = days(lifeYears * daysPerYear);
   const age = Math.min(life, Math.max(0, millisecondsBetween(acquiredAt, at)));
-  const lost = new Decimal(price.minor - salvage.minor).times(age).div(life);
-  return money(lost.toDecimalPlaces(0).toNumber(), price.currency);
+  const lostAmount = new Decimal(price.minor - salvage.minor).times(age).div(life);
+  return money(lostAmount.toDecimalPlaces(0).toNumber(), price.currency);
 }
 
 /** How often the loss in value is entered in the books. */
 const entryInterval = days(30);
 
-/** The next entry, as long as the asset still loses value. */
+/** Returns the deadline for the next entry of depreciation, as long as the asset still loses value. */
 export const depreciationDue = ({ acquisition, status }: Asset): readonly Deadline[] =>
   acquisition && status === 'SHARED' ? nextEntry(acquisition) : [];
 
-/** The result is cached, since every command on an asset asks for its deadlines, and few change its acquisition. */
+/**
+ * Returns the deadline for the next entry. `oncePerState` caches the result for each `acquisition` object, since every
+ * command on an asset asks for its deadlines, and few commands change its acquisition.
+ */
 const nextEntry = oncePerState((acquisition: Acquisition): readonly Deadline[] => {
   const { depreciatedUntil: from } = acquisition;
   const losesValue = from && depreciation(acquisition, from, farFuture).minor > 0;
@@ -58,7 +62,7 @@ const farFuture = '9999' as Instant;
 const lastEntryAt = (from: Instant, now: Instant): Instant =>
   later(from, Math.floor(millisecondsBetween(from, now) / entryInterval) * entryInterval);
 
-/** If several entries were due, they are combined into one. */
+/** Returns the event that enters the depreciation that is due. Several intervals that have passed get one entry. */
 export function depreciationEvents(asset: Asset, now: Instant): SharedAssetEvent[] {
   const { assetId } = asset;
   const acquisition = orThrow(asset.acquisition, 'the acquisition of the asset');
@@ -67,15 +71,21 @@ export function depreciationEvents(asset: Asset, now: Instant): SharedAssetEvent
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition, from, until) } }];
 }
 
-/** After a correction, the books get the loss in value that they would have if the purchase had been right at once. */
+/**
+ * Returns the event that adjusts the depreciation after an acquisition was corrected. The books then have the total
+ * that they would have if the acquisition had been recorded correctly at first.
+ */
 export function depreciationCorrectionEvents(
   { assetId, acquisition }: Asset,
-  corrected: Acquisition,
+  correctedAcquisition: Acquisition,
   now: Instant,
 ): SharedAssetEvent[] {
   if (!acquisition?.depreciatedUntil) return [];
-  const until = lastEntryAt(corrected.acquiredAt, now);
-  const amount = subtractMoney(lossUntil(corrected, until), lossUntil(acquisition, acquisition.depreciatedUntil));
+  const until = lastEntryAt(correctedAcquisition.acquiredAt, now);
+  const amount = subtractMoney(
+    lossUntil(correctedAcquisition, until),
+    lossUntil(acquisition, acquisition.depreciatedUntil),
+  );
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount } }];
 }
 

@@ -26,7 +26,7 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
     : undefined;
 }
 
-/** Another use of the asset in this time, also after the end of its booking. */
+/** Finds another booking whose enterprise had the asset during this time, even if that was after its booked end. */
 export const findOtherUse = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): Booking | undefined =>
   bookings.find(
     ({ bookingId: otherBookingId, usage }) =>
@@ -35,7 +35,7 @@ export const findOtherUse = ({ bookings }: Asset, { bookingId }: Booking, time: 
       overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? time.end }, time),
   );
 
-/** Returns the fee, if one was charged. */
+/** Returns the event that refunds the booking's fee, if one was charged. */
 export function feeWaivedEvents(
   asset: Asset,
   booking: Booking,

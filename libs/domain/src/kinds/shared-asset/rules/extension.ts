@@ -1,4 +1,5 @@
-// An enterprise keeps the asset for longer: because it asks to, or because its next booking follows.
+// Extends a booking. An enterprise can ask for a later end. A running use is also extended automatically if the same
+// enterprise has the next booking: the use then takes over that booking's time.
 import { later, type Instant, type Refusal } from '@jointly/kernel';
 import type { RecordedSharedAssetEvent } from '../events';
 import { refusal } from '../refusals';
@@ -18,7 +19,10 @@ export function extendedEvent(asset: Asset, booking: Booking, extension: Pick<Ex
   return { type: 'BookingExtended', data: { ...bookingIds(asset, booking), ...terms, ...extension } } as const;
 }
 
-/** A late return stays on record if it is overdue, or if another enterprise lost a booking while the asset was away. */
+/**
+ * Whether it is too late to extend the booking, because the extension would hide a late return. That is so if the
+ * return is recorded as overdue, or if another enterprise lost a booking during the delay.
+ */
 function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: Booking, now: Instant): boolean {
   const isRecordedAsOverdue = returnJudgedBy !== undefined;
   if (isRecordedAsOverdue) return true;
@@ -34,31 +38,37 @@ function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: B
 /** The refusal if the booking can't last until `end`. */
 export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, now: Instant): Refusal | undefined {
   const { rules, timeZone } = asset;
-  const added = { start: booking.end, end };
+  const addedTime = { start: booking.end, end };
   if (!isOnTheMinute(end)) return refusal('NOT_ON_THE_MINUTE', { field: 'end' });
   if (end <= booking.end || end <= now) return refusal('NOT_A_LATER_END');
   if (minutesOf({ start: booking.start, end }) > rules.maximumMinutes)
     return refusal('TOO_LONG', { most: `${rules.maximumMinutes} minutes` });
   if (isTooLate(asset, booking, now)) return refusal('RETURN_IS_LATE');
-  if (!isOpen(asset, added)) return refusal('OUTSIDE_OPENING_HOURS', { timeZone, field: 'end' });
-  if (isTaken(asset, added)) return refusal('NOT_FREE_FOR_LONGER');
-  return unavailableRefusal(asset, now) ?? quotaRefusal(asset, booking.enterpriseId, added);
+  if (!isOpen(asset, addedTime)) return refusal('OUTSIDE_OPENING_HOURS', { timeZone, field: 'end' });
+  if (isTaken(asset, addedTime)) return refusal('NOT_FREE_FOR_LONGER');
+  return unavailableRefusal(asset, now) ?? quotaRefusal(asset, booking.enterpriseId, addedTime);
 }
 
-/** The enterprise's own use that still runs before this booking, with nobody else's time between them. */
+/**
+ * Finds the running use that can take over the booking `next`. It must be the same enterprise's use, with nothing else
+ * in the calendar between the two.
+ */
 export function findUseToContinue(asset: Asset, next: Booking): Booking | undefined {
   if (next.status !== 'CONFIRMED') return undefined;
-  const before = blocksWithin(asset.calendar, { start: firstHandOver(next), end: next.start }).at(-1);
-  const running = before && asset.bookings.get(before.id);
-  if (running?.status !== 'IN_USE' || running.enterpriseId !== next.enterpriseId) return undefined;
-  return running.usage?.isAsBooked || isTooLate(asset, running, next.start) ? undefined : running;
+  const previousBlock = blocksWithin(asset.calendar, { start: firstHandOver(next), end: next.start }).at(-1);
+  const runningUse = previousBlock && asset.bookings.get(previousBlock.id);
+  if (runningUse?.status !== 'IN_USE' || runningUse.enterpriseId !== next.enterpriseId) return undefined;
+  return runningUse.usage?.isAsBooked || isTooLate(asset, runningUse, next.start) ? undefined : runningUse;
 }
 
-/** The event by which a running use takes over the enterprise's next booking. `booking` is either of the two. */
+/**
+ * Returns the event by which a running use takes over the enterprise's next booking, if it can. `booking` is either the
+ * running use or that next booking.
+ */
 export function findContinuation(asset: Asset, booking: Booking) {
-  const [following] = blocksWithin(asset.calendar, { start: booking.end, end: later(booking.end, 1) });
-  const followingBooking = following && asset.bookings.get(following.id);
+  const [followingBlock] = blocksWithin(asset.calendar, { start: booking.end, end: later(booking.end, 1) });
+  const followingBooking = followingBlock && asset.bookings.get(followingBlock.id);
   const next = booking.status === 'IN_USE' ? followingBooking : booking;
-  const running = next && findUseToContinue(asset, next);
-  return running && extendedEvent(asset, running, { end: next.end, joins: next.bookingId });
+  const runningUse = next && findUseToContinue(asset, next);
+  return runningUse && extendedEvent(asset, runningUse, { end: next.end, joins: next.bookingId });
 }

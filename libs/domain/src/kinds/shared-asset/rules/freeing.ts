@@ -1,4 +1,6 @@
-// What follows when time of an asset is no longer available, or becomes free again.
+// When a period of an asset is no longer available, the bookings in it are displaced: they end, and their enterprises
+// are offered other times. When a period becomes free, bookings on the waiting list are promoted: the time is held for
+// their enterprises.
 import { sortBy } from 'es-toolkit';
 import {
   daysAfter,
@@ -22,14 +24,17 @@ import { freeSlots, isTaken, unavailableRefusal } from './slots';
 import { isUnderway } from '../state/phase';
 import type { Asset, Booking } from '../state/asset';
 
-/** Why a period is cleared. A late return clears none: it only displaces a booking that can't begin in time. */
+/**
+ * Why all bookings in a period are displaced. A late return is no such cause: it displaces only a booking that can't
+ * begin in time.
+ */
 export type DisplacementCause = Exclude<RecordedSharedAssetEvent<'BookingDisplaced'>['data']['cause'], 'LATE_RETURN'>;
 
 /**
- * Clears a period in which the asset is not available after all. Bookings that have not begun are displaced and offered
- * other times, and runs are cancelled. The parts of them outside this period become free, and `withPromotions` offers
- * these to enterprises on the waiting list. A run that has begun is not cancelled, since it took place. It can be
- * completed, or a coordinator cancels it.
+ * Returns the events that clear a period in which the asset is not available. Bookings that have not begun are
+ * displaced, and joint runs that have not begun are cancelled. Their time outside the period becomes free, which the
+ * caller offers to the waiting list with `withPromotions`. A run that has begun stays, until a coordinator completes or
+ * cancels it.
  */
 export function displaceBookings(
   asset: Asset,
@@ -45,12 +50,14 @@ export function displaceBookings(
     asset.runs.valueSeq().filter((run) => isUnderway(run) && overlap(run, slot) && run.start >= now),
   );
   // A retired asset has no other times to offer.
-  const displaced =
+  const displacements =
     cause === 'RETIREMENT'
-      ? bookings.map((booking) => ({ booking, offered: [] }))
+      ? bookings.map((booking) => ({ booking, offeredSlots: [] }))
       : findAlternatives(asset, slot, bookings);
   return [
-    ...displaced.map(({ booking, offered }) => bookingDisplacedEvent(asset, booking, cause, causeId, offered)),
+    ...displacements.map(({ booking, offeredSlots }) =>
+      bookingDisplacedEvent(asset, booking, cause, causeId, offeredSlots),
+    ),
     ...runs.map(({ runId }): SharedAssetEvent => {
       return { type: 'RunCancelled', data: { assetId: asset.assetId, runId, cause } };
     }),
@@ -64,29 +71,29 @@ export function bookingDisplacedEvent(
   booking: Booking,
   cause: RecordedSharedAssetEvent<'BookingDisplaced'>['data']['cause'],
   causeId: string | undefined,
-  offered: readonly Slot[],
+  offeredSlots: readonly Slot[],
 ): SharedAssetEvent {
-  const displacement = { cause, ...ifSet({ causeId }), alternatives: [...offered] };
+  const displacement = { cause, ...ifSet({ causeId }), alternatives: [...offeredSlots] };
   return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...displacement } };
 }
 
 const searchedDays = 31;
 
 /**
- * Finds up to three free times for each displaced booking. The first one of each is then treated as taken, so that no
- * two enterprises get the same first choice.
+ * Finds up to three free times for each displaced booking. A booking's first alternative is then treated as taken, so
+ * that no two enterprises get the same first choice.
  */
 function findAlternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]) {
   // The period that displaces the bookings is not free either.
   let calendar = withBlock(asset.calendar, { id: 'displacing', of: 'DOWNTIME', ...slot });
   return bookings.map((booking) => {
-    const offered = freeSlots(
+    const offeredSlots = freeSlots(
       { rules: asset.rules, timeZone: asset.timeZone, calendar },
       { from: slot.end, until: daysAfter(slot.end, searchedDays), minutes: minutesOf(booking), count: 3 },
     );
-    const [firstChoice] = offered;
+    const [firstChoice] = offeredSlots;
     if (firstChoice) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...firstChoice });
-    return { booking, offered };
+    return { booking, offeredSlots };
   });
 }
 
@@ -103,28 +110,38 @@ export function withPromotions(
   let assetAfter = stateAfter(asset, events, now);
   if (assetAfter.status !== 'SHARED' || unavailableRefusal(assetAfter, now)) return events;
   for (const bookingId of assetAfter.waitlist) {
-    const entry = getOrThrow(assetAfter.bookings, bookingId);
-    if (entry.start <= now || isTaken(assetAfter, entry) || quotaRefusal(assetAfter, entry.enterpriseId, entry))
+    const waitingBooking = getOrThrow(assetAfter.bookings, bookingId);
+    if (
+      waitingBooking.start <= now ||
+      isTaken(assetAfter, waitingBooking) ||
+      quotaRefusal(assetAfter, waitingBooking.enterpriseId, waitingBooking)
+    )
       continue;
-    const promotion = promotedEvent(assetAfter, entry, now);
+    const promotion = promotedEvent(assetAfter, waitingBooking, now);
     promotions.push(promotion);
     assetAfter = stateAfter(assetAfter, [promotion], now);
   }
   return [...events, ...promotions];
 }
 
-/** If bookings need approval, the time is held as long as people have to decide on any other request. */
-function promotedEvent(asset: Asset, entry: Booking, now: Instant): SharedAssetEvent {
-  const ids = bookingIds(asset, entry);
+/**
+ * Returns the event that holds the time for a waiting booking. If bookings need approval, the hold lasts as long as a
+ * request waits for approval.
+ */
+function promotedEvent(asset: Asset, waitingBooking: Booking, now: Instant): SharedAssetEvent {
+  const ids = bookingIds(asset, waitingBooking);
   if (asset.rules.approval !== 'REQUIRED')
-    return { type: 'BookingPromoted', data: { ...ids, expiresAt: holdUntil(asset, entry, now) } };
-  const requestedBy = orThrow(entry.requestedBy, 'the person who joined the waiting list');
-  return { type: 'BookingPromoted', data: { ...ids, expiresAt: decideBy(asset, entry, { now }), requestedBy } };
+    return { type: 'BookingPromoted', data: { ...ids, expiresAt: holdUntil(asset, waitingBooking, now) } };
+  const requestedBy = orThrow(waitingBooking.requestedBy, 'the person who joined the waiting list');
+  return {
+    type: 'BookingPromoted',
+    data: { ...ids, expiresAt: decideBy(asset, waitingBooking, { now }), requestedBy },
+  };
 }
 
 /**
- * The state after these events, which are not recorded yet. So their ids and metadata are placeholders. No event that
- * frees time may depend on them.
+ * Returns the state that the asset will have after these events, which are not recorded yet. Their ids and metadata are
+ * placeholders, so a decision must not depend on those.
  */
 export const stateAfter = (asset: Asset, events: readonly SharedAssetEvent[], now: Instant): Asset =>
   events.reduce<Asset>((state, event) => evolveSharedAsset(state, withPlaceholders(asset, event, now)), asset);

@@ -1,4 +1,4 @@
-// A meter only rises. These rules check new and corrected readings by that.
+// Checks new and corrected meter readings. A meter only rises, so a later reading can't be lower than an earlier one.
 import { Decimal, type Refusal } from '@jointly/kernel';
 import { isNotBefore } from '../../../joint-action/in-order';
 import { refusal } from '../refusals';
@@ -30,11 +30,11 @@ const fallingRefusal = ({ value, at }: MeterReading): Refusal => refusal('READIN
 /** The refusal if the corrected value is not between the previous reading and the next one. */
 export function correctionRefusal({ readings }: Metered, readingId: string, value: string): Refusal | undefined {
   const index = readings.findIndex((reading) => reading.readingId === readingId);
-  const before = index > 0 ? readings.get(index - 1) : undefined;
-  const after = readings.get(index + 1);
-  if (before && isBelow(value, before.value)) return fallingRefusal(before);
-  if (!after || !isBelow(after.value, value)) return undefined;
-  return refusal('READING_ABOVE_NEXT', { value: after.value, at: after.at });
+  const previousReading = index > 0 ? readings.get(index - 1) : undefined;
+  const nextReading = readings.get(index + 1);
+  if (previousReading && isBelow(value, previousReading.value)) return fallingRefusal(previousReading);
+  if (!nextReading || !isBelow(nextReading.value, value)) return undefined;
+  return refusal('READING_ABOVE_NEXT', { value: nextReading.value, at: nextReading.at });
 }
 
 const isBelow = (value: string, than: string): boolean => new Decimal(value).lt(than);

@@ -7,10 +7,10 @@ import { calculateBillDifference, usesOfNextInvoice } from '../state/uninvoiced'
 import { ownersPart } from './billing';
 import { slotText } from './local-time';
 
-/** Only a bill with this time waits for an invoice. */
+/** Returns the time of the bill's invoice. Every bill that waits for an invoice has one. */
 const requireInvoiceTime = ({ invoiceAt }: UninvoicedUse): Instant => orThrow(invoiceAt, 'the time of an invoice');
 
-/** Returns the deadline of the next invoice only. The caller asks again after that was issued. */
+/** Returns the deadline of the next invoice only. The caller asks again after that invoice was issued. */
 export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
   const firstUse = uninvoiced?.[0];
   return firstUse ? [{ name: `invoice:${firstUse.chargeId}`, due: requireInvoiceTime(firstUse) }] : [];
@@ -28,11 +28,13 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   return { type: 'UsesInvoiced', data: { assetId, enterpriseId, member, ...ownersPart(asset, total), memberInvoice } };
 }
 
-/** The line of a corrected bill has the difference. */
+/**
+ * Returns the line of the invoice for a bill. For a corrected bill, the line has the difference to the earlier bill.
+ */
 function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
   const { replaces, quantity, rate, minimumApplied } = use;
   const isRateTimesQuantity = !replaces && !minimumApplied;
-  const priced = isRateTimesQuantity && {
+  const priceFields = isRateTimesQuantity && {
     quantity: quantity.value,
     unit: quantity.unit,
     unitPrice: orThrow(rate, 'the rate of a billed use').amount,
@@ -40,7 +42,7 @@ function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
   return {
     kind: 'OTHER',
     name: slotText(use, timeZone),
-    ...priced,
+    ...priceFields,
     ...(replaces && { isCorrection: true }),
     minor: calculateBillDifference(use),
   };

@@ -24,15 +24,16 @@ export function* openings({ rules, timeZone }: OpenAt, within: Slot): Generator<
     yield within;
     return;
   }
-  let open: Slot | undefined;
+  let openPeriod: Slot | undefined;
   for (const next of dailyOpenings(rules.openingHours, timeZone, within)) {
-    if (open && next.start <= open.end) open = { start: open.start, end: latest(open.end, next.end) };
+    if (openPeriod && next.start <= openPeriod.end)
+      openPeriod = { start: openPeriod.start, end: latest(openPeriod.end, next.end) };
     else {
-      if (open) yield open;
-      open = next;
+      if (openPeriod) yield openPeriod;
+      openPeriod = next;
     }
   }
-  if (open) yield open;
+  if (openPeriod) yield openPeriod;
 }
 
 function* dailyOpenings(hours: readonly Opening[], timeZone: string, within: Slot): Generator<Slot> {
@@ -40,18 +41,18 @@ function* dailyOpenings(hours: readonly Opening[], timeZone: string, within: Slo
   for (const { date, startsAt, isRegular } of localDays(within, timeZone))
     for (const opening of hoursByWeekday.get(weekdayOf(date)) ?? []) {
       const window = isRegular ? openingAfter(startsAt, opening) : openingOnDate(date, opening, timeZone);
-      const inside = { start: latest(within.start, window.start), end: earliest(within.end, window.end) };
-      if (inside.start < inside.end) yield inside;
+      const clippedWindow = { start: latest(within.start, window.start), end: earliest(within.end, window.end) };
+      if (clippedWindow.start < clippedWindow.end) yield clippedWindow;
     }
 }
 
 /** The days that a time touches. A regular day has 24 hours, so the clocks don't change on it. */
 function* localDays({ start, end }: Slot, timeZone: string) {
   const findMidnight = (day: Temporal.PlainDate) => day.toZonedDateTime(timeZone).epochMilliseconds;
-  const last = Date.parse(end);
+  const endMilliseconds = Date.parse(end);
   let date = localTime(start, timeZone).toPlainDate();
   let startsAt = findMidnight(date);
-  while (startsAt <= last) {
+  while (startsAt <= endMilliseconds) {
     const next = date.add({ days: 1 });
     const endsAt = findMidnight(next);
     yield { date, startsAt, isRegular: endsAt - startsAt === millisecondsAt('24:00') };
@@ -63,15 +64,18 @@ function* localDays({ start, end }: Slot, timeZone: string) {
 /** The milliseconds from midnight to a time of day, such as "18:30". */
 const millisecondsAt = (time: string): number => (Number(time.slice(0, 2)) * 60 + Number(time.slice(3))) * 60_000;
 
-/** Counting from midnight is much quicker than asking the time zone, and a statement has the openings of a year. */
+/**
+ * Returns the opening hours on a day without a change of clocks, counted from its midnight. That is much quicker than
+ * asking the time zone, which matters when a statement needs the opening hours of a whole year.
+ */
 const openingAfter = (midnight: number, { start, end }: Opening): Slot => ({
   start: instant(midnight + millisecondsAt(start)),
   end: instant(midnight + millisecondsAt(end)),
 });
 
 /**
- * A local time that does not exist when clocks go forward becomes the next existing one. If a local time exists twice
- * when clocks go back, opening is at the first and closing at the second.
+ * Returns the opening hours on a day on which the clocks change. A local time that the clocks skip is moved forward. If
+ * a local time occurs twice, the asset opens at the first occurrence and closes at the second.
  */
 function openingOnDate(date: Temporal.PlainDate, { start, end }: Opening, timeZone: string): Slot {
   const toDateTime = (time: string) => date.toPlainDateTime(Temporal.PlainTime.from(time));

@@ -25,7 +25,10 @@ export const useIsOver = onBooking(({ status }) =>
   status === 'RETURNED' || status === 'BILLED' ? undefined : refusal('NOT_RETURNED', { status }),
 );
 
-/** The bill becomes zero first, since a withdrawn use has none. */
+/**
+ * Returns the events that withdraw a use. A billed use is first billed again as excused, which makes its amount zero
+ * and so refunds the charge.
+ */
 export const withdrawalEvents = (asset: Asset, use: Booking, now: Instant, reason?: string): SharedAssetEvent[] => [
   ...(use.bill ? billEvents(asset, { ...use, excused: true }, now) : []),
   { type: 'UseWithdrawn', data: { ...bookingIds(asset, use), ...ifSet({ reason }) } },
@@ -34,7 +37,10 @@ export const withdrawalEvents = (asset: Asset, use: Booking, now: Instant, reaso
 const longestUseDays = 92;
 const minutesPerDay = 1440;
 
-/** The refusal if the enterprise can't have had the asset in this time. It may have broken down during the use. */
+/**
+ * Returns a refusal if the enterprise can't have had the asset in this time. A downtime is no obstacle, since the asset
+ * may have broken down during the use.
+ */
 export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal | undefined {
   const { acquisition, commissionedAt = now, calendar, bookings } = asset;
   const arrivedAt = earliest(acquisition?.acquiredAt ?? commissionedAt, commissionedAt);
@@ -50,7 +56,7 @@ export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal
   return isTaken ? refusal('USE_OVERLAPS') : undefined;
 }
 
-/** The refusal if these units would cost more than the largest possible amount, at either price. */
+/** Returns a refusal if these units would cost a member or a non-member more than the largest possible amount. */
 function unitsRefusal({ basis, member, nonMember }: Tariff, units: Quantity): Refusal | undefined {
   if (basis !== 'METER') return undefined;
   return (
@@ -64,7 +70,10 @@ interface Readings {
   readonly lastReading?: string;
 }
 
-/** Readings are needed only for a price by the meter. They have to lie between those before and after the use. */
+/**
+ * Returns a refusal if the meter readings of a past use are missing or impossible. They are required only if the price
+ * is by the meter. They have to lie between the readings before and after the use.
+ */
 export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, lastReading }: Readings) {
   const { meterUnit: unit, readings } = asset;
   const isRead = firstReading !== undefined || lastReading !== undefined;
@@ -76,23 +85,27 @@ export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, la
   const last = new Decimal(lastReading);
   if (last.lt(first)) return refusal('READING_FALLS', { value: firstReading, at: time.start, field: 'lastReading' });
   const tariff = tariffAt(asset, time.start);
-  const tooDear = tariff && unitsRefusal(tariff, quantityFromDecimal(last.minus(first), unit));
-  return tooDear ?? outOfOrderRefusal(readings, time, first, last);
+  const priceRefusal = tariff && unitsRefusal(tariff, quantityFromDecimal(last.minus(first), unit));
+  return priceRefusal ?? outOfOrderRefusal(readings, time, first, last);
 }
 
 /**
- * A meter only rises. So recorded readings before the use can't be above `first`, those after it can't be below `last`,
- * and those during it have to lie between the two.
+ * Returns a refusal if the use's first and last readings contradict the recorded ones. A meter only rises. So readings
+ * before the use can't be above `first`, those after it can't be below `last`, and those during it lie between the two.
  */
 function outOfOrderRefusal(readings: Asset['readings'], use: Slot, first: Decimal, last: Decimal) {
-  const higher = readings.findLast(({ at, value }) => {
+  const tooHighReading = readings.findLast(({ at, value }) => {
     const highestPossible = at <= use.start ? first : last;
     return at < use.end && highestPossible.lt(value);
   });
-  if (higher) return refusal('READING_FALLS', { value: higher.value, at: higher.at, field: 'firstReading' });
-  const lower = readings.find(({ at, value }) => {
+  if (tooHighReading)
+    return refusal('READING_FALLS', { value: tooHighReading.value, at: tooHighReading.at, field: 'firstReading' });
+  const tooLowReading = readings.find(({ at, value }) => {
     const lowestPossible = at >= use.end ? last : first;
     return at > use.start && lowestPossible.gt(value);
   });
-  return lower && refusal('READING_ABOVE_NEXT', { value: lower.value, at: lower.at, field: 'lastReading' });
+  return (
+    tooLowReading &&
+    refusal('READING_ABOVE_NEXT', { value: tooLowReading.value, at: tooLowReading.at, field: 'lastReading' })
+  );
 }

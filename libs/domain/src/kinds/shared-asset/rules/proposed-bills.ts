@@ -1,4 +1,5 @@
-// What an approver is shown of changes to past uses and their bills.
+// Calculates what an approver is shown for a proposed tariff or a proposed change of a past use. Parameters of the type
+// `JsonObject` are the input of the command that waits. A field that is returned as undefined is hidden.
 import { isEqual } from 'es-toolkit';
 import {
   Decimal,
@@ -20,11 +21,11 @@ export function describeUse({ bookings }: Asset, bookingId: JsonValue | undefine
   return { enterpriseId, startsAt: usage?.handedOverAt, endsAt: usage?.returnedAt, bill: bill?.amount };
 }
 
-/** Whether an entry gives a use to another enterprise. */
+/** Whether an entry from the logbook corrects a use, and names another enterprise than that use has. */
 export const changesUser = (asset: Asset, { corrects, enterpriseId }: JsonObject): boolean =>
   corrects !== undefined && describeUse(asset, corrects).enterpriseId !== enterpriseId;
 
-/** The price of the use, by default for a member. A downtime during it lowers the bill. */
+/** Returns the price of a use that is entered from the logbook. The real bill is lower if the use had a downtime. */
 export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): Money | undefined {
   const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = entry as Record<string, Instant>;
   if (!start || !end) return undefined;
@@ -38,15 +39,15 @@ export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): 
 export const withoutIdlePrice = ({ rules }: Asset, { member, nonMember }: JsonObject) =>
   !rules.nonMembers && isEqual(member, nonMember) ? { nonMember: undefined } : {};
 
-/** From when a corrected tariff applies, and what each enterprise then owes more or less. */
+/** Returns from when a corrected tariff applies, and how much more or less each enterprise then owes. */
 export function describeTariffCorrection(asset: Asset, { corrects, ...terms }: JsonObject, now: Instant) {
-  const wrong = findTariff(asset, corrects as string | undefined);
-  if (!wrong) return {};
-  const accounts = listBillDifferences(asset, wrong.tariffId, terms as unknown as TariffTerms, now).map(
+  const wrongTariff = findTariff(asset, corrects as string | undefined);
+  if (!wrongTariff) return {};
+  const accounts = listBillDifferences(asset, wrongTariff.tariffId, terms as unknown as TariffTerms, now).map(
     ({ enterpriseId, difference }) => ({
       enterpriseId,
       [difference.minor < 0 ? 'owesLess' : 'owesMore']: absoluteAmount(difference),
     }),
   );
-  return { corrects: undefined, startsAt: wrong.startsAt, accounts };
+  return { corrects: undefined, startsAt: wrongTariff.startsAt, accounts };
 }

@@ -63,8 +63,8 @@ export function joiningEndRefusal(
 }
 
 /**
- * The refusal for a quantity with which nobody can join the run. It does not depend on what others bring, since trying
- * different quantities would reveal that.
+ * Returns a refusal if the enterprise can't join the run with this quantity. The check ignores what others bring, since
+ * a member could otherwise find that out by trying different quantities.
  */
 export function joiningRefusal(run: Run, enterpriseId: EnterpriseId, quantity: Quantity): Refusal | undefined {
   const { capacity, participants } = run;
@@ -86,7 +86,10 @@ export function joiningEndedEvent({ assetId }: Asset, run: Run): SharedAssetEven
   return { type: 'RunJoiningClosed', data: { assetId, runId, ...participation } };
 }
 
-/** Enterprises take part in the order in which they joined, as long as there is capacity for their quantity. */
+/**
+ * Decides who takes part in the run. Enterprises get a place in the order in which they joined, if their quantity still
+ * fits into the capacity. The others are `leftOut`.
+ */
 function fillCapacity({ participants, capacity }: Run) {
   const leftOut: EnterpriseId[] = [];
   let quantity = new Decimal(0);
@@ -124,15 +127,15 @@ export function runCostStatedEvents(asset: Asset, run: Run, { bill, known, now }
   return [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)];
 }
 
-/** A run's cost as events have it, with the earlier cost that it replaces. */
-export const runCostData = ({ assetId }: Asset, { runId, bill: earlier }: Run, bill: RunBill) => ({
+/** Returns the fields that the events about a run's cost have, including the earlier cost that this one replaces. */
+export const runCostData = ({ assetId }: Asset, { runId, bill: earlierBill }: Run, bill: RunBill) => ({
   assetId,
   runId,
   ...bill,
-  ...(earlier && { replaces: { costId: earlier.costId, cost: earlier.cost } }),
+  ...(earlierBill && { replaces: { costId: earlierBill.costId, cost: earlierBill.cost } }),
 });
 
-/** Each participant's part of a run's cost. The parts add up exactly. */
+/** Returns an event for each participant, with its part of the run's cost. The parts add up exactly. */
 export function costSharedEvents(
   { assetId }: Asset,
   run: Run,

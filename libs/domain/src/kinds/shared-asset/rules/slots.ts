@@ -23,14 +23,17 @@ export interface Search extends Within {
 export interface Within {
   readonly from: Instant;
   readonly until: Instant;
-  /** If present, times in the past or too far ahead are left out, and all times if nothing can be booked now. */
+  /**
+   * If present, only times that can be booked at this moment are found: none in the past, none too far ahead, and none
+   * at all while maintenance is due or the asset is out of service without a known end.
+   */
   readonly now?: Instant;
 }
 
 /** The refusal if the asset's rules or its calendar don't allow this time, with free times to choose instead. */
 export function slotRefusal(asset: Asset, wanted: Slot & OfEnterprise, now: Instant): Refusal | undefined {
-  const refused = basicSlotRefusal(asset, wanted, now);
-  return refused?.code === slotTaken.code ? takenRefusal(asset, wanted, now) : refused;
+  const firstRefusal = basicSlotRefusal(asset, wanted, now);
+  return firstRefusal?.code === slotTaken.code ? takenRefusal(asset, wanted, now) : firstRefusal;
 }
 
 interface OfEnterprise {
@@ -48,8 +51,8 @@ const slotTaken = refusal('SLOT_TAKEN', { instead: 'Join the waitlist for it.' }
 export function boundsRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
   const { minimumMinutes, maximumMinutes } = asset.rules;
   const minutes = minutesOf(slot);
-  const refused = spanRefusal(asset, slot, now);
-  if (refused) return refused;
+  const firstRefusal = spanRefusal(asset, slot, now);
+  if (firstRefusal) return firstRefusal;
   if (minutes < minimumMinutes) return refusal('TOO_SHORT', { minutes: minimumMinutes });
   if (minutes > maximumMinutes) return refusal('TOO_LONG', { most: `${maximumMinutes} minutes` });
   return isOpen(asset, slot) ? undefined : refusal('OUTSIDE_OPENING_HOURS', { timeZone: asset.timeZone });
@@ -57,8 +60,8 @@ export function boundsRefusal(asset: Asset, slot: Slot, now: Instant): Refusal |
 
 /** A booking must begin and end at whole minutes, in the future and not too far ahead. */
 function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
-  const refused = timeRefusal(slot, now);
-  if (refused || !isTooFar(asset, slot, now)) return refused;
+  const firstRefusal = timeRefusal(slot, now);
+  if (firstRefusal || !isTooFar(asset, slot, now)) return firstRefusal;
   return refusal('TOO_FAR_AHEAD', { days: asset.rules.horizonDays });
 }
 
@@ -76,10 +79,13 @@ function timeRefusal({ start, end }: Slot, now: Instant): Refusal | undefined {
   return start < now ? refusal('IN_THE_PAST') : undefined;
 }
 
-/** The refusal if `part` is no shorter part of a booked time. The other access rules allowed this time already. */
+/**
+ * Returns a refusal if a booking can't be shortened to `part`. Opening hours and the other access rules are not checked
+ * again, since they allowed the whole booked time.
+ */
 export function partRefusal({ rules, timeZone }: Asset, booked: Slot, part: Slot, now: Instant): Refusal | undefined {
-  const refused = timeRefusal(part, now);
-  if (refused) return refused;
+  const firstRefusal = timeRefusal(part, now);
+  if (firstRefusal) return firstRefusal;
   const isWithin = part.start >= booked.start && part.end <= booked.end;
   if (!isWithin || minutesOf(part) === minutesOf(booked))
     return refusal('NOT_A_SHORTER_PART', { booked: slotText(booked, timeZone) });
@@ -103,8 +109,8 @@ const minutesPerDay = 1440;
  * fit the calendar, but the rules for bookings do not apply.
  */
 export function runRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
-  const refused = spanRefusal(asset, slot, now);
-  if (refused) return refused;
+  const firstRefusal = spanRefusal(asset, slot, now);
+  if (firstRefusal) return firstRefusal;
   if (minutesOf(slot) > longestBlockDays * minutesPerDay)
     return refusal('TOO_LONG', { most: `${longestBlockDays} days` });
   return unavailableRefusal(asset, now) ?? (isTaken(asset, slot) ? takenRefusal(asset, slot, now) : undefined);
@@ -129,11 +135,11 @@ function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Re
   const isTakenBySameEnterprise = blocksWithin(asset.calendar, slot).some(
     ({ id }) => slot.enterpriseId !== undefined && asset.bookings.get(id)?.enterpriseId === slot.enterpriseId,
   );
-  const freeSlots = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));
-  const next = freeSlots.length > 0 && `Free next: ${freeSlots.join(', ')} (${asset.timeZone}).`;
+  const slotTexts = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));
+  const suggestion = slotTexts.length > 0 && `Free next: ${slotTexts.join(', ')} (${asset.timeZone}).`;
   if (isTakenBySameEnterprise)
-    return refusal('SLOT_IS_YOURS', { instead: next || 'Release that booking first, or choose another time.' });
-  return next ? refusal('SLOT_TAKEN', { instead: next }) : slotTaken;
+    return refusal('SLOT_IS_YOURS', { instead: suggestion || 'Release that booking first, or choose another time.' });
+  return suggestion ? refusal('SLOT_TAKEN', { instead: suggestion }) : slotTaken;
 }
 
 /** Limits the search for other times. Otherwise each refusal could read a full calendar to its end. */
@@ -146,14 +152,17 @@ export function nextFreeSlots(state: SharedAssetState, start: Instant, end: Inst
   return freeSlots(state, { from: start, until, minutes: minutesOf({ start, end }), count: 3, now });
 }
 
-/** Free times of this length, one after another, the earliest first. The search begins at a quarter of an hour. */
+/**
+ * Returns up to `search.count` free slots of `search.minutes` each, the earliest first. They don't overlap. The start
+ * of the search is rounded up to a quarter of an hour.
+ */
 export function freeSlots(schedule: Schedule, search: Search): Slot[] {
   const slots: Slot[] = [];
   if (search.minutes <= 0) return slots;
   const length = search.minutes * 60_000;
-  for (const free of freeSpans(schedule, search)) {
-    let slot = slotAt(free.start, length);
-    while (slot.end <= free.end) {
+  for (const freeSpan of freeSpans(schedule, search)) {
+    let slot = slotAt(freeSpan.start, length);
+    while (slot.end <= freeSpan.end) {
       slots.push(slot);
       if (slots.length === search.count) return slots;
       slot = slotAt(slot.end, length);
@@ -183,8 +192,8 @@ const quarterHour = 15 * 60_000;
 const roundUpToQuarterHour = (at: Instant): Instant => instant(Math.ceil(Date.parse(at) / quarterHour) * quarterHour);
 
 /**
- * The times without any block, the earliest first. The calendar is read week by week, since most searches end in the
- * first one.
+ * Yields the parts of a period in which nothing occupies the calendar, the earliest first. The calendar is read week by
+ * week, since most searches end in the first week.
  */
 function* gaps(calendar: Calendar, { start, end }: Slot): Generator<Slot> {
   let freeFrom = start;

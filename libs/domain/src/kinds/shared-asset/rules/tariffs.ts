@@ -30,14 +30,14 @@ export interface Priced {
  * Whether any price or fee of the tariff is higher than in the former one. A tariff with another unit counts as dearer,
  * since the two can't be compared.
  */
-export function isDearer(tariff: TariffTerms, former: TariffTerms): boolean {
-  if (tariff.basis !== former.basis) return true;
+export function isDearer(tariff: TariffTerms, formerTariff: TariffTerms): boolean {
+  if (tariff.basis !== formerTariff.basis) return true;
   const hasHigherPrice =
-    new Decimal(tariff.member.amount).gt(former.member.amount) ||
-    new Decimal(tariff.nonMember.amount).gt(former.nonMember.amount);
-  const hasHigherMinimum = (tariff.minimumCharge?.minor ?? 0) > (former.minimumCharge?.minor ?? 0);
+    new Decimal(tariff.member.amount).gt(formerTariff.member.amount) ||
+    new Decimal(tariff.nonMember.amount).gt(formerTariff.nonMember.amount);
+  const hasHigherMinimum = (tariff.minimumCharge?.minor ?? 0) > (formerTariff.minimumCharge?.minor ?? 0);
   const fees = feesByCause(tariff);
-  const formerFees = feesByCause(former);
+  const formerFees = feesByCause(formerTariff);
   const hasHigherFee = fees.NO_SHOW > formerFees.NO_SHOW || fees.LATE_RELEASE > formerFees.LATE_RELEASE;
   return hasHigherPrice || hasHigherMinimum || hasHigherFee;
 }
@@ -59,18 +59,18 @@ export function tariffNoticePeriod({ rules, bookings }: Asset): number {
 
 export function priceQuantity(tariff: Tariff, member: boolean, quantity: Quantity): Priced {
   const rate = member ? tariff.member : tariff.nonMember;
-  const exact = priceTimes(rate, new Decimal(quantity.value));
+  const unroundedAmount = priceTimes(rate, new Decimal(quantity.value));
   const { minimumCharge } = tariff;
-  const minimumApplied = minimumCharge !== undefined && exact.lt(moneyToDecimal(minimumCharge));
-  const amount = minimumApplied ? minimumCharge : roundMoney(exact, rate.currency);
+  const minimumApplied = minimumCharge !== undefined && unroundedAmount.lt(moneyToDecimal(minimumCharge));
+  const amount = minimumApplied ? minimumCharge : roundMoney(unroundedAmount, rate.currency);
   return { rate, quantity, amount, minimumApplied };
 }
 
 type Priceable = Pick<Asset, 'tariffs' | 'meterUnit' | 'currency'>;
 
 /**
- * The expected price of a booking. If the tariff is by the hour, it follows from the booked hours; with another unit it
- * is the minimum charge. It is zero if use is free, and null if it depends on the actual use only.
+ * Returns the expected price of a booking, which is zero without a tariff. A price by the hour or by the booking is
+ * known in advance. A price by the meter is not, so the result is then the minimum charge, or null if there is none.
  */
 export function expectedCharge(asset: Priceable, slot: Slot, member: boolean): Money | null {
   const tariff = tariffAt(asset, slot.start);
@@ -90,6 +90,6 @@ export const oneBooking: Quantity = { value: '1', unit: 'booking' };
 export const minutesBetween = (from: Instant, until: Instant): number =>
   Math.max(0, Math.floor(millisecondsBetween(from, until) / 60_000));
 
-/** With 6 decimals: 50 minutes are 0.833333 h. */
+/** Converts minutes to a quantity of hours with 6 decimals: 50 minutes are 0.833333 h. */
 export const hours = (minutes: number): Quantity =>
   quantityFromDecimal(new Decimal(minutes).div(60).toDecimalPlaces(6), hourUnit);

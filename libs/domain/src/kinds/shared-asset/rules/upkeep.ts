@@ -11,8 +11,8 @@ import type { Asset } from '../state/asset';
 import { isIntervalUsedUp } from '../state/wear';
 
 /**
- * When maintenance is due by date. Planned maintenance postpones this until its planned end. If it was not recorded as
- * done by then, maintenance is due.
+ * Returns the time at which maintenance falls due by date. Scheduled maintenance postpones that time until its own end.
+ * The result is undefined if the plan has no interval in days, or if maintenance is due already.
  */
 function dueByDate({ status, plan, maintenance }: Asset): Instant | undefined {
   if (status === 'RETIRED' || !plan || plan.due || plan.everyDays === undefined) return undefined;
@@ -40,7 +40,7 @@ export function eventsIfMaintenanceIsDue(asset: Asset, now: Instant): SharedAsse
   return maintenanceDueEvents(asset, 'METER');
 }
 
-/** The events and, if maintenance is due after them, the event that says so. */
+/** Returns the events, followed by `MaintenanceFellDue` if maintenance is due after them. */
 export const withDueMaintenance = (
   asset: Asset,
   events: readonly SharedAssetEvent[],
@@ -59,8 +59,10 @@ const mostDisplaced = 200;
 /** The refusal if the time contains too many bookings to displace at once; `instead` says what to do. */
 export function displacementRefusal(asset: Asset, slot: Slot, { field, instead }: Remedy): Refusal | undefined {
   const bookings = asset.bookings.count((booking) => isUpcoming(booking) && overlap(booking, slot));
-  const hit = bookings + asset.runs.count((run) => isUnderway(run) && overlap(run, slot));
-  return hit <= mostDisplaced ? undefined : refusal('TOO_MANY_BOOKINGS', { hit, most: mostDisplaced, instead, field });
+  const displacedCount = bookings + asset.runs.count((run) => isUnderway(run) && overlap(run, slot));
+  return displacedCount <= mostDisplaced
+    ? undefined
+    : refusal('TOO_MANY_BOOKINGS', { hit: displacedCount, most: mostDisplaced, instead, field });
 }
 
 interface Remedy {

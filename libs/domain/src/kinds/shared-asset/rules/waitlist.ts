@@ -20,7 +20,7 @@ type WaitlistRequest = Pick<Command<Slot & ByEnterprise>, 'data' | 'now'>;
 /** The refusal if an enterprise can't wait for this time. */
 export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined =>
   overlapRefusal(asset, data) ??
-  // Opening hours, the length of bookings and how far ahead they can be made.
+  // This checks the opening hours, the length of the booking, and how far ahead it is.
   boundsRefusal(asset, data, now) ??
   // Maintenance that is due prevents waiting. A downtime without a known end does not.
   (isOutOfService(asset, now) ? undefined : unavailableRefusal(asset, now)) ??
@@ -28,18 +28,18 @@ export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Re
 
 /** An enterprise can't wait twice for the same time, or for a time that it has booked. */
 function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
-  const overlapping = bookings.find(
+  const overlappingBooking = bookings.find(
     (booking) =>
       booking.enterpriseId === data.enterpriseId &&
       overlap(booking, data) &&
       (isUpcoming(booking) || booking.status === 'WAITLISTED'),
   );
-  if (!overlapping) return undefined;
-  return overlapping.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
+  if (!overlappingBooking) return undefined;
+  return overlappingBooking.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
 }
 
 function fullRefusal({ waitlist, bookings }: Asset, enterprise: EnterpriseId): Refusal | undefined {
-  const placesTaken = waitlist.count((waiting) => getOrThrow(bookings, waiting).enterpriseId === enterprise);
+  const placesTaken = waitlist.count((bookingId) => getOrThrow(bookings, bookingId).enterpriseId === enterprise);
   if (placesTaken >= maxPlacesPerEnterprise)
     return refusal('WAITLIST_FULL', { taken: maxPlacesPerEnterprise, by: 'by this enterprise', field: 'enterpriseId' });
   return waitlist.size < maxPlaces

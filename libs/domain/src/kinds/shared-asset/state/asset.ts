@@ -19,7 +19,7 @@ export type BookingTerms = Omit<
 /** The hand-over and the return, with the meter's readings if the asset has a meter. */
 interface Usage {
   readonly handedOverAt: Instant;
-  /** Set if nobody recorded the hand-over, so that the booked time counts. */
+  /** Set if nobody recorded the hand-over. The booked time then counts as the time of use. */
   readonly isAsBooked?: boolean;
   readonly outReadingId?: string;
   readonly returnedAt?: Instant;
@@ -39,6 +39,7 @@ interface Bill {
   readonly billedBy: EventId;
 }
 
+/** A bill that waits for a monthly invoice, with the time of its use. */
 export type UninvoicedUse = RecordedSharedAssetEvent<'UsageBilled'>['data'] & Slot;
 
 /** The fee for a no-show or a late release, until it is waived. */
@@ -57,7 +58,7 @@ export interface Booking extends BookingTerms {
   readonly cutOffPassed: boolean;
   readonly usage?: Usage;
   readonly bill?: Bill;
-  /** The billing of the first monthly invoice that has the use. */
+  /** The id of the first monthly invoice that lists the use. */
   readonly billingId?: string;
   readonly fee?: Fee;
   /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
@@ -71,14 +72,16 @@ export interface Booking extends BookingTerms {
   readonly closedAt?: Instant;
   /** The booking's next deadline; `withBooking` sets it. */
   readonly dueAt?: Instant;
-  /** The event that confirmed it. The facts of a release supersede its fact. */
+  /** The event that confirmed or last extended the booking. A release needs its id to supersede the commitment. */
   readonly confirmedBy?: EventId;
   /**
    * The highest possible fees in minor units, by the tariff for its start at the time of the confirmation. A later
    * tariff can't increase them.
    */
   readonly feesAtMost?: Readonly<Record<FeeCause, number>>;
-  /** The latest event that judged whether the asset came back in time. The fact of a later one supersedes its fact. */
+  /**
+   * The latest event that judged whether the asset came back in time. The next judgement needs its id to supersede it.
+   */
   readonly returnJudgedBy?: EventId;
 }
 
@@ -108,7 +111,7 @@ export interface HireBaseline {
   readonly verifiedAt?: Instant;
   /** For a correction: from when the wrong rate applied. */
   readonly correctsFrom?: Instant;
-  /** Set once a use was compared with it, or with a rate that it replaces. */
+  /** Set once a use was compared with this baseline, or with the wrong baseline that it replaces. */
   readonly isCompared?: true;
 }
 
@@ -172,7 +175,7 @@ export interface Run extends Omit<RecordedSharedAssetEvent<'RunScheduled'>['data
   readonly bill?: RunBill;
   /** Set once another person has approved a cost of it. */
   readonly isCostApproved?: true;
-  /** A cost that another person still has to approve. */
+  /** A cost that another person still has to approve, or that was rejected. `by` is the person who entered it. */
   readonly stated?: RunBill & { readonly by: PersonId; readonly isRejected?: true };
 }
 
@@ -189,7 +192,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly status: 'SHARED' | 'RETIRED';
   readonly custodians: Set<PersonId>;
   readonly acquisition?: Acquisition;
-  /** Its price, while another person still has to approve it. */
+  /** An acquisition whose price another person still has to approve. `by` is the person who entered it. */
   readonly recorded?: Omit<RecordedSharedAssetEvent<'AssetAcquired'>['data'], 'evidence'> & { readonly by: PersonId };
   readonly commissionedAt?: Instant;
   /** The revision of the event that last changed the access rules. */
@@ -204,7 +207,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly agenda: Map<number, Set<string>>;
   /** The UTC day on which old bookings were last removed. */
   readonly day: number;
-  /** In the order in which they joined. */
+  /** The ids of the bookings on the waiting list, in the order in which they joined it. */
   readonly waitlist: List<string>;
   /** The minutes that an enterprise has used of its quota, by `<enterprise>|<period>`. */
   readonly quotaUse: Map<string, number>;
@@ -218,11 +221,14 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly plan?: MaintenancePlan;
   /** The number of ownership shares of each holder. */
   readonly shares: Map<EnterpriseId, number>;
-  /** What was issued to each enterprise and not withdrawn, with the events that issued it. */
+  /** The shares that were issued to each enterprise and not withdrawn, with the events that issued them. */
   readonly issues?: Map<EnterpriseId, { readonly shares: number; readonly eventIds: readonly EventId[] }>;
   /** Reports of damage by id, with the reporter and the enterprise whose booking it names. */
   readonly damages?: Map<string, { readonly by: PersonId; readonly enterpriseId?: EnterpriseId }>;
-  /** The latest record of maintenance, with what it replaced in the plan. Only this one can be withdrawn. */
+  /**
+   * The latest record of maintenance, which is the only one that can be withdrawn. `planBefore` has the values of the
+   * plan that a withdrawal restores.
+   */
   readonly lastMaintenance?: {
     readonly maintenanceId: string;
     readonly planBefore?: Pick<MaintenancePlan, 'lastDoneAt' | 'lastReading'>;
@@ -232,6 +238,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   /** The bills that wait for a monthly invoice, in the order of billing. */
   readonly uninvoiced?: readonly UninvoicedUse[];
   readonly runs: Map<string, Run>;
+  /** The people who are known to act, or to have acted, for each enterprise. */
   readonly delegates: Delegates;
   /** Members' commands from signed papers that another person still has to confirm. */
   readonly words: UnconfirmedCommands;

@@ -8,7 +8,7 @@ import type { Asset, Booking } from './asset';
 import type { BookingStatus } from '../events/enums';
 import { requireUsage } from './usage';
 
-/** Whether it can still be released or displaced, because the asset was not handed over yet. */
+/** Whether the booking has its slot and the asset was not handed over yet. It can then be released or displaced. */
 export const isUpcoming = ({ status }: Booking): boolean =>
   status === 'REQUESTED' || status === 'HELD' || status === 'CONFIRMED';
 
@@ -36,15 +36,18 @@ export const partReleased = (booking: Slot, kept?: Slot): Decimal =>
 export const quotaKey = (enterpriseId: string, period: string): string => `${enterpriseId}|${period}`;
 
 /**
- * The asset with a changed booking. Only this function derives calendar, quota and deadlines from the booking's status,
- * so that they always agree.
+ * Returns the asset with this booking added or replaced. It also updates the calendar, the use of quotas and the
+ * deadlines, so that they always agree with the booking's status.
  */
 export function withBooking(asset: Asset, booking: Booking): Asset {
-  const before = asset.bookings.get(booking.bookingId);
+  const formerBooking = asset.bookings.get(booking.bookingId);
   const { dueAt: _, ...rest } = booking;
   const dueAt = nextDueAt(booking);
-  const after = dueAt === undefined ? rest : { ...rest, dueAt };
-  return { ...withBookingReplaced(asset, before, after), bookings: asset.bookings.set(after.bookingId, after) };
+  const newBooking = dueAt === undefined ? rest : { ...rest, dueAt };
+  return {
+    ...withBookingReplaced(asset, formerBooking, newBooking),
+    bookings: asset.bookings.set(newBooking.bookingId, newBooking),
+  };
 }
 
 /** The asset with a change to an existing booking. */
@@ -56,26 +59,29 @@ export const amendedBooking = (
 
 /** The asset without an old booking, or without a place on the waiting list that has ended. */
 export function withoutBooking(asset: Asset, bookingId: string): Asset {
-  const before = asset.bookings.get(bookingId);
-  return { ...withBookingReplaced(asset, before, undefined), bookings: asset.bookings.delete(bookingId) };
+  const formerBooking = asset.bookings.get(bookingId);
+  return { ...withBookingReplaced(asset, formerBooking, undefined), bookings: asset.bookings.delete(bookingId) };
 }
 
 /** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */
-function withBookingReplaced(asset: Asset, before: Booking | undefined, after: Booking | undefined): Asset {
-  const removed = before && findBookingBlock(before);
-  const added = after && findBookingBlock(after);
-  const cleared = removed ? withoutBlock(asset.calendar, removed) : asset.calendar;
-  const quotaUseWithout = addToQuotaUse(asset.quotaUse, before, -1);
-  const agendaWithout = removeFromAgenda(asset.agenda, before);
+function withBookingReplaced(asset: Asset, formerBooking: Booking | undefined, newBooking: Booking | undefined): Asset {
+  const removedBlock = formerBooking && findBookingBlock(formerBooking);
+  const addedBlock = newBooking && findBookingBlock(newBooking);
+  const calendarWithoutFormer = removedBlock ? withoutBlock(asset.calendar, removedBlock) : asset.calendar;
+  const quotaUseWithoutFormer = addToQuotaUse(asset.quotaUse, formerBooking, -1);
+  const agendaWithoutFormer = removeFromAgenda(asset.agenda, formerBooking);
   return {
     ...asset,
-    calendar: added ? withBlock(cleared, added) : cleared,
-    quotaUse: addToQuotaUse(quotaUseWithout, after, 1),
-    agenda: addToAgenda(agendaWithout, after),
+    calendar: addedBlock ? withBlock(calendarWithoutFormer, addedBlock) : calendarWithoutFormer,
+    quotaUse: addToQuotaUse(quotaUseWithoutFormer, newBooking, 1),
+    agenda: addToAgenda(agendaWithoutFormer, newBooking),
   };
 }
 
-/** The occupied time: from the start, or from an earlier hand-over, until the end, or until an earlier return. */
+/**
+ * Returns the time that a booking occupies in the calendar, if any. It lasts from the start, or from an earlier
+ * hand-over, until the end, or until an earlier return.
+ */
 export function findBookingBlock(booking: Booking): Block | undefined {
   if (!occupyingStatuses.includes(booking.status)) return undefined;
   const { handedOverAt = booking.start, returnedAt = booking.end } = booking.usage ?? {};
@@ -118,7 +124,8 @@ function nextDueAt(booking: Booking): Instant | undefined {
       // Then the use is billed.
       return requireUsage(booking).reviewEndsAt;
     case 'IN_USE':
-      // Then a use as booked ends. Any other return counts as missed, which is recorded once.
+      // A use without a recorded hand-over ends by itself at the booked end. Any other use becomes overdue at the end
+      // of its grace period, unless that is recorded already.
       if (requireUsage(booking).isAsBooked) return booking.end;
       return booking.returnJudgedBy === undefined ? graceEnd(booking) : undefined;
     case 'BILLED':
@@ -143,7 +150,7 @@ type Agenda = Asset['agenda'];
 /** A cache of `firstDay`. An agenda is immutable, so the object itself is the key. */
 const firstDays = new WeakMap<Agenda, number | undefined>();
 
-/** The first day with a deadline. It is remembered, since most bookings of a full calendar don't change it. */
+/** Returns the first day with a deadline. It is cached, since most changes of a full calendar don't affect it. */
 export function firstDay(agenda: Agenda): number | undefined {
   if (!firstDays.has(agenda)) firstDays.set(agenda, agenda.keySeq().min());
   return firstDays.get(agenda);

@@ -11,8 +11,8 @@ export interface Block extends Slot {
 }
 
 /**
- * Blocks by the UTC days that they touch. So the cost of a question depends on the blocks near its period and not on
- * all of them.
+ * Lists each block under every UTC day that it touches. So a search reads only the blocks near its period, however many
+ * the calendar has.
  */
 export interface Calendar {
   readonly byDay: Map<number, List<Block>>;
@@ -36,7 +36,7 @@ export const withBlock = (calendar: Calendar, block: Block): Calendar => ({
   ),
 });
 
-/** Frees a block. It must be the same as when it was added. */
+/** Returns the calendar without the block. The block must have the same id and times as when it was added. */
 export const withoutBlock = (calendar: Calendar, block: Block): Calendar => ({
   byDay: listTouchedDays(block).reduce((days, day) => {
     const remainingBlocks = days.get(day, List<Block>()).filter(({ id }) => id !== block.id);

@@ -15,9 +15,9 @@ export const allActForEnterprise = (
 ): boolean => people.every((person) => delegates.get(enterpriseId)?.has(person));
 
 /**
- * The minutes of this time in which the asset was out of service. A downtime that began after the booking's end is not
- * counted, since the asset should have been back by then. Nor is one that only people of the booking's own enterprise
- * reported, since nobody lowers their own bill.
+ * Counts the minutes of a period in which the asset was out of service, for this booking's bill. A downtime that began
+ * after the booking's end is not counted, since the asset should have been back by then. A downtime that only people of
+ * the booking's own enterprise reported is not counted either, since nobody may lower their own bill.
  */
 export function countDowntimeMinutes(asset: Asset, booking: Booking, { start, end }: Slot): number {
   let countedUntil = start;
@@ -25,15 +25,18 @@ export function countDowntimeMinutes(asset: Asset, booking: Booking, { start, en
   // Reports may overlap if they were recorded later.
   for (const downtime of downtimesUntil(asset, end).sortBy((period) => period.start)) {
     if (allActForEnterprise(asset, booking, downtime.reporters)) continue;
-    const counted = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
-    if (downtime.start >= booking.end || counted.start >= counted.end) continue;
-    minutes += Math.ceil(minutesOf(counted));
-    countedUntil = counted.end;
+    const periodToCount = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
+    if (downtime.start >= booking.end || periodToCount.start >= periodToCount.end) continue;
+    minutes += Math.ceil(minutesOf(periodToCount));
+    countedUntil = periodToCount.end;
   }
   return minutes;
 }
 
-/** All downtimes that lower bills. The present one lasts at least until `now`. */
+/**
+ * Returns the past downtimes, and the present one as if it ended at `now`. The present one is left out if only the
+ * asset's user has reported it.
+ */
 export const downtimesUntil = ({ pastDowntimes, downtime }: Asset, now: Instant) =>
   downtime && !downtime.isUnconfirmed
     ? pastDowntimes.push({ start: downtime.start, end: now, reporters: downtime.reporters })

@@ -1,4 +1,5 @@
-// Keeps the state of an asset small.
+// Keeps the state of an asset small, by removing old bookings, runs, readings, tariffs and downtimes. The log still has
+// all of them.
 import { partition, sortBy } from 'es-toolkit';
 import type { List } from 'immutable';
 import { daysBefore, earliest, latest, type RecordedEvent, type Instant, type JsonObject } from '@jointly/kernel';
@@ -7,7 +8,7 @@ import { countsToQuota, firstHandOver, withoutBooking } from './bookings';
 import { dayOf } from './calendar';
 import type { Asset, Booking, Run } from './asset';
 
-/** Longer than any quota period, so that the use in the current one is known. */
+/** How long a booking is kept after it ended. This is longer than any quota period, so quotas stay correct. */
 const keptDays = 32;
 
 /** Runs (joint productions or tests on the asset) are kept longer, since their cost may be corrected late. */
@@ -16,7 +17,7 @@ const runsKeptDays = 365;
 /** Uses can be corrected until the accounts of their year are closed. */
 const usesKeptDays = 400;
 
-/** An asset that is used many times a day keeps only so many uses beyond the last month. */
+/** The most uses that are kept beyond `keptDays`. This matters for an asset that is used many times a day. */
 const mostOlderUses = 2_000;
 
 const cleanUpEveryDays = 7;
@@ -30,19 +31,20 @@ const cleanUpEveryDays = 7;
 export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedEvent): Asset {
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
-  const trimmed = withoutOldBookingsAndRuns({ ...asset, day }, recordedAt, listIdsInUse(asset, data));
-  return withoutWhatNoBillNeeds(trimmed, usesKeptSince(recordedAt));
+  const trimmedAsset = withoutOldBookingsAndRuns({ ...asset, day }, recordedAt, listIdsInUse(asset, data));
+  return withoutWhatNoBillNeeds(trimmedAsset, usesKeptSince(recordedAt));
 }
 
 /**
- * The ids of bookings and runs that are kept however old they are: those about which something waits for a second person,
- * and the one that this event is about, since further events of its decision may follow.
+ * Returns the ids of the bookings and runs that are kept however old they are. These are the ones that a command names
+ * while it waits for a second person (`changes` and `words`). They also include the one that the present event names,
+ * since further events of the same decision may follow.
  */
 function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
   // `said` holds the fields of a command that waits for a second person, or that this event approves.
-  const waiting = [...Object.values(changes), ...words.values()].map(({ said: command }) => command);
-  const approved = (eventData['said'] ?? {}) as JsonObject;
-  return [eventData, approved, ...waiting].flatMap(({ bookingId, corrects, runId, readingId }) => [
+  const waitingInputs = [...Object.values(changes), ...words.values()].map(({ said: command }) => command);
+  const approvedInput = (eventData['said'] ?? {}) as JsonObject;
+  return [eventData, approvedInput, ...waitingInputs].flatMap(({ bookingId, corrects, runId, readingId }) => [
     bookingId,
     corrects,
     runId,
@@ -52,18 +54,18 @@ function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eve
 
 function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonly unknown[]): Asset {
   const keepFrom = keptSince(now);
-  const older = [...asset.bookings.values()].filter(
+  const olderBookings = [...asset.bookings.values()].filter(
     (booking) => !isRecentBooking(booking, now) && !idsInUse.includes(booking.bookingId),
   );
-  const [uses, unusedBookings] = partition(older, (booking) => isCorrectable(booking, now));
+  const [uses, unusedBookings] = partition(olderBookings, (booking) => isCorrectable(booking, now));
   const usesBeyondLimit = sortBy(uses, ['start', 'bookingId']).slice(0, -mostOlderUses);
-  const old = [...unusedBookings, ...usesBeyondLimit];
-  const trimmed = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
+  const bookingsToRemove = [...unusedBookings, ...usesBeyondLimit];
+  const trimmedAsset = bookingsToRemove.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
-    ...trimmed,
-    calendar: { byDay: trimmed.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: trimmed.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
+    ...trimmedAsset,
+    calendar: { byDay: trimmedAsset.calendar.byDay.filter((_, day) => day >= firstDay) },
+    runs: trimmedAsset.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
   };
 }
 
@@ -74,7 +76,10 @@ const keptSince = (now: Instant): Instant => daysBefore(now, keptDays);
 
 export const usesKeptSince = (now: Instant): Instant => daysBefore(now, usesKeptDays);
 
-/** Whether something new can be decided about the booking. This depends on the time, and not on the last clean-up. */
+/**
+ * Whether the booking exists and is recent enough for a new decision about it. This depends only on its age, and not on
+ * when the state was last cleaned up.
+ */
 export const isCorrectable = (booking: Booking | undefined, now: Instant): boolean =>
   booking !== undefined && !isTooOld(booking, booking.usage ? usesKeptSince(now) : keptSince(now));
 
@@ -84,7 +89,7 @@ export const isRecentBooking = (booking: Booking, now: Instant): boolean => !isT
 const isTooOld = (booking: Booking, keepFrom: Instant): boolean =>
   booking.closedAt !== undefined && forgettableFrom(booking, booking.closedAt) < keepFrom;
 
-/** A booking that counts towards a quota is needed until its booked time has ended. */
+/** Returns the time from which a booking's age counts. If it uses quota, that is its booked end at the earliest. */
 const forgettableFrom = (booking: Booking, closedAt: Instant): Instant =>
   countsToQuota(booking) ? latest(closedAt, booking.end) : closedAt;
 
@@ -99,7 +104,7 @@ function withoutWhatNoBillNeeds(asset: Asset, keepFrom: Instant): Asset {
   };
 }
 
-/** The last item for which the condition holds, and all after it. */
+/** Drops the items before the last one for which the condition holds. */
 function keepFromLastMatch<Item>(list: List<Item>, holds: (item: Item) => boolean): List<Item> {
   const lastMatch = list.findLastIndex(holds);
   return lastMatch <= 0 ? list : list.slice(lastMatch);

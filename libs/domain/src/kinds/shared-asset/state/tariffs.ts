@@ -3,7 +3,10 @@ import type { TariffTerms } from '../events/schemas';
 import type { FeeCause } from '../events/enums';
 import type { Asset, Tariff } from './asset';
 
-/** The tariff that applies at this time. A use before bookings were opened has the tariff with which they were opened. */
+/**
+ * Returns the tariff that applies at this time. A time before the asset was commissioned gets the tariff that applied
+ * at the commissioning.
+ */
 export function tariffAt(asset: Pick<Asset, 'tariffs' | 'commissionedAt'>, at: Instant): Tariff | undefined {
   const pricedAt = latest(at, asset.commissionedAt ?? at);
   return asset.tariffs.findLast(({ startsAt }) => startsAt <= pricedAt);

@@ -1,4 +1,6 @@
-// The bills that wait for a monthly invoice or for a credit note.
+// If an asset's uses are invoiced monthly, their bills wait in the queue `uninvoiced` until the month ends. A corrected
+// bill is queued too, and counts with its difference to the earlier bill. If it lowers an invoice that was issued
+// already, it names that invoice in `credits`, and gets a credit note at once.
 import { difference, partition, sumBy } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from './asset';
@@ -32,16 +34,20 @@ export const sumCharged = (asset: Asset, { bookingId, bill }: Booking): number =
 
 const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefined || use.isInvoicedAtOnce === true;
 
-/** What is issued at once comes before the month's invoices. A credit note has all bills of its use that still wait. */
+/**
+ * Returns the queue with this bill added. A monthly bill goes to the end. A bill that is issued at once goes before all
+ * monthly bills, and takes along the bills of the same use that still wait.
+ */
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
   const { bookingId, credits, invoiceAt, dueAt } = bill;
   if (!isIssuedAtOnce(bill) || !invoiceAt) return [...uninvoiced, bill];
   const [billsOfSameUse, otherBills] = partition(uninvoiced, (use) => use.bookingId === bookingId);
-  const [atOnce, monthly] = partition(otherBills, isIssuedAtOnce);
-  const broughtForward = billsOfSameUse.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt }));
-  return [...atOnce, ...broughtForward, bill, ...monthly];
+  const [immediateBills, monthlyBills] = partition(otherBills, isIssuedAtOnce);
+  const billsBroughtForward = billsOfSameUse.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt }));
+  return [...immediateBills, ...billsBroughtForward, bill, ...monthlyBills];
 }
 
+/** Removes the bills of the next invoice from the queue, and notes the invoice's id on their bookings. */
 export function withNextInvoiceIssued(asset: Asset, billingId: string): Asset {
   const uses = usesOfNextInvoice(asset);
   let { bookings } = asset;

@@ -2,7 +2,10 @@
 import { Decimal } from '@jointly/kernel';
 import type { Asset, MaintenancePlan } from './asset';
 
-/** Maintenance that was due because of a wrong reading is no longer due. It may still be due by date. */
+/**
+ * Returns the asset with its maintenance no longer due, if it was due by the meter and the readings don't support that
+ * any more. This happens when a wrong reading is corrected or removed.
+ */
 export const withoutFalseAlarm = (asset: Asset): Asset =>
   asset.plan?.due === 'METER' && !isIntervalUsedUp(asset.plan, asset)
     ? { ...asset, plan: { ...asset.plan, due: null } }

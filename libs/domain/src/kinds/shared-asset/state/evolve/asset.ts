@@ -12,7 +12,7 @@ import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
   // `creates` marks the only event that needs no existing asset.
-  AssetRegistered: { creates: registered },
+  AssetRegistered: { creates: createAsset },
   AccessRulesChanged: (asset, { data: { rules, rulesVersion }, revision }) => ({
     ...asset,
     rules,
@@ -22,16 +22,16 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   AssetDetailsCorrected: (asset, { data }) => ({ ...omit(asset, ['meterUnit', 'shareCapital']), ...data }),
   CustodiansNamed: (asset, { data }) => ({ ...asset, custodians: Set(data.custodians) }),
   // `recorded` waits for another person's approval, which leads to `AssetAcquired`.
-  AcquisitionRecorded: (asset, { data: { evidence: _, ...acquired }, metadata: { actor: by } }) => ({
+  AcquisitionRecorded: (asset, { data: { evidence: _, ...acquisition }, metadata: { actor: by } }) => ({
     ...asset,
-    recorded: { ...acquired, by },
+    recorded: { ...acquisition, by },
   }),
   AssetPriceRejected: ({ recorded: _, ...asset }) => asset,
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
     const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
-    const inBooks = !data.isOthers && { itemId: buildPriceItemId(data), depreciatedUntil: data.acquiredAt };
-    return { ...asset, acquisition: { ...acquisition, ...inBooks } };
+    const bookkeepingFields = !data.isOthers && { itemId: buildPriceItemId(data), depreciatedUntil: data.acquiredAt };
+    return { ...asset, acquisition: { ...acquisition, ...bookkeepingFields } };
   },
   AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({
     ...asset,
@@ -54,6 +54,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     return { ...asset, baselines: asset.baselines.set(baselineId, baseline) };
   },
   HireBaselineVerified: (asset, { data: { baselineId, replaces, isAfterUse: isCompared }, recordedAt }) => {
+    // A baseline applies from `verifiedAt`. A correction applies from the same time as the wrong baseline did.
     const { correctsFrom: verifiedAt = recordedAt } = getOrThrow(asset.baselines, baselineId);
     const baselines = replaces === undefined ? asset.baselines : asset.baselines.delete(replaces);
     return { ...asset, baselines: updateOrThrow(baselines, baselineId, { verifiedAt, ...ifSet({ isCompared }) }) };
@@ -61,7 +62,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   HireBaselineRejected: (asset, { data }) => ({ ...asset, baselines: asset.baselines.delete(data.baselineId) }),
 };
 
-function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
+function createAsset({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
   const { title: _, custodians, ...asset } = data;
   return {
     status: 'SHARED',
@@ -86,11 +87,11 @@ function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegiste
   };
 }
 
-/** The reading at the commissioning. The event contains no id for it, so the id is made from the event's. */
+/** Returns the meter reading at the commissioning, if there is one. Its id is made from the id of the event. */
 const firstReading = ({ data, eventId, occurredAt }: RecordedSharedAssetEvent<'AssetCommissioned'>): MeterReading[] =>
   data.reading === undefined ? [] : [{ readingId: `reading_${eventId}`, at: occurredAt, value: data.reading }];
 
-/** A tariff that begins at the same time as another replaces it. */
+/** Adds a tariff in the order of the starts. It replaces a tariff that begins at the same time. */
 const withTariff = (tariffs: List<Tariff>, tariff: Tariff): List<Tariff> =>
   tariffs
     .filter(({ startsAt }) => startsAt !== tariff.startsAt)

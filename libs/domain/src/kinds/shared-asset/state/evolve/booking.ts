@@ -20,7 +20,7 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
       ...remainingFees(asset, data),
     }),
   BookingHeld: withHeldBooking,
-  BookingPromoted: (asset, event) => withHeldBooking(withoutWaiting(asset, event), event),
+  BookingPromoted: (asset, event) => withHeldBooking(withoutWaitlistPlace(asset, event), event),
   BookingConfirmed: (asset, { data, eventId }) => {
     const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
     const tariff = tariffAt(asset, booking.start);
@@ -30,11 +30,11 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   BookingExtended: (asset, event) => {
     const { bookingId, joins } = event.data;
     // `joins` names the enterprise's next booking, whose time the extended one takes over.
-    const freed =
+    const assetWithoutNextBooking =
       joins === undefined ? asset : endBookingAs('RELEASED')(asset, { ...event, data: { bookingId: joins } });
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['quotaPeriod', 'quotaParts']);
     const terms = omit(event.data, ['assetId', 'joins', 'consent']);
-    return withBooking(freed, { ...booking, ...terms, confirmedBy: event.eventId });
+    return withBooking(assetWithoutNextBooking, { ...booking, ...terms, confirmedBy: event.eventId });
   },
   ReleaseCutOffPassed: (asset, { data }) => amendedBooking(asset, data, { cutOffPassed: true }),
   BookingDeclined: endBookingAs('DECLINED'),
@@ -58,14 +58,14 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
       requestedBy,
     });
   },
-  WaitlistLeft: (asset, event) => withoutWaiting(withoutBooking(asset, event.data.bookingId), event),
+  WaitlistLeft: (asset, event) => withoutWaitlistPlace(withoutBooking(asset, event.data.bookingId), event),
 };
 
 type Requested = RecordedSharedAssetEvent<'BookingRequested'>['data'];
 
 /**
- * The limit on the fees of a booking that replaces a released one, as after shortening it. Both together can't cost
- * more than the release of the whole time.
+ * Returns the limit on the fees of a booking that replaces a released one, as when a booking is shortened. The fee that
+ * the release has cost is deducted, so that both bookings together cost no more than releasing the whole time.
  */
 function remainingFees({ bookings }: Asset, { insteadOf = '' }: Requested) {
   // No booking has the id '', so nothing is found if this one replaces none.
@@ -76,7 +76,10 @@ function remainingFees({ bookings }: Asset, { insteadOf = '' }: Requested) {
 
 type OfBooking = Pick<RecordedEvent, 'recordedAt' | 'eventId'> & { readonly data: { readonly bookingId: string } };
 
-/** Leaves out sealed fields, and fields that only the request needs. */
+/**
+ * Returns the fields of a request that the state keeps. It leaves out encrypted fields, and those that only the request
+ * needs.
+ */
 const storedTerms = ({
   assetId: _,
   rulesVersion: _version,
@@ -91,9 +94,9 @@ function withHeldBooking(asset: Asset, { data }: RecordedSharedAssetEvent<'Booki
   return amendedBooking(asset, data, { status: 'HELD', expiresAt: data.expiresAt });
 }
 
-const withoutWaiting = (asset: Asset, { data }: OfBooking): Asset => ({
+const withoutWaitlistPlace = (asset: Asset, { data }: OfBooking): Asset => ({
   ...asset,
-  waitlist: asset.waitlist.filter((waiting) => waiting !== data.bookingId),
+  waitlist: asset.waitlist.filter((waitingBookingId) => waitingBookingId !== data.bookingId),
 });
 
 /** Makes the fold that ends a booking with this status. `isNotKept` is set if its enterprise is to blame. */

@@ -1,4 +1,6 @@
-// Computes the state of an asset from its events.
+// Computes the state of an asset from its events. After each event, `withDelegate` remembers who acted for an
+// enterprise, and `withoutOldBookings` keeps the state small. `withUnconfirmedCommands` keeps track of the commands
+// from signed papers that wait for a second person.
 import type { RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';

@@ -28,11 +28,16 @@ export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershi
   }),
 };
 
+/** Changes the number of shares that the enterprise holds. `addedShares` is negative if it loses some. */
 function withShares(asset: Asset, enterprise: EnterpriseId, addedShares: number): Asset {
   const count = asset.shares.get(enterprise, 0) + addedShares;
   return { ...asset, shares: count === 0 ? asset.shares.delete(enterprise) : asset.shares.set(enterprise, count) };
 }
 
+/**
+ * Changes the number of shares that were issued to the enterprise. Transfers don't count here, since only issued shares
+ * can be withdrawn.
+ */
 function withIssue(
   asset: Asset,
   enterprise: EnterpriseId,

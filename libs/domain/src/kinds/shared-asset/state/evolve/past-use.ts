@@ -15,7 +15,7 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
   UseEntered: (asset, event) => {
     const { enterpriseId, otherDelegateIds = [] } = event.data;
     const delegates = otherDelegateIds.reduce(
-      (extended, person) => addDelegate(extended, enterpriseId, person),
+      (knownDelegates, person) => addDelegate(knownDelegates, enterpriseId, person),
       asset.delegates,
     );
     return withBooking({ ...asset, delegates, readings: withReadings(asset, event.data) }, toBooking(asset, event));
@@ -23,8 +23,9 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
   UseWithdrawn: (asset, { data: { bookingId }, recordedAt: closedAt }) => {
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['usage', 'bill', 'blamedBy', 'dispute']);
     const readings = asset.readings.filter((reading) => reading.bookingId !== bookingId);
-    const cleared = withoutFalseAlarm({ ...withoutCancelledLines(asset, bookingId), readings });
-    return withBooking(cleared, { ...booking, status: 'RELEASED', closedAt });
+    // `withoutFalseAlarm` resets maintenance that was due only because of the removed readings.
+    const assetWithoutUse = withoutFalseAlarm({ ...withoutCancelledLines(asset, bookingId), readings });
+    return withBooking(assetWithoutUse, { ...booking, status: 'RELEASED', closedAt });
   },
   UseDisputed: (asset, { data }) => amendedBooking(asset, data, { dispute: 'OPEN' }),
   UseUpheld: (asset, { data }) => amendedBooking(asset, data, { dispute: 'UPHELD' }),
@@ -51,16 +52,19 @@ function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking 
   };
 }
 
-/** The readings stay in the order of time. */
-function withReadings({ readings }: Asset, { bookingId, start, end, readings: entered }: Entered['data']) {
-  if (!entered) return readings;
+/** Returns the asset's meter readings with the two readings of the entered use inserted, in the order of time. */
+function withReadings({ readings }: Asset, { bookingId, start, end, readings: enteredReadings }: Entered['data']) {
+  if (!enteredReadings) return readings;
   const firstIndex = readings.count(({ at }) => at <= start);
-  const withFirst = readings.insert(firstIndex, { ...entered.first, at: start, bookingId });
+  const withFirst = readings.insert(firstIndex, { ...enteredReadings.first, at: start, bookingId });
   const lastIndex = withFirst.count(({ at }) => at < end);
-  return withFirst.insert(lastIndex, { ...entered.last, at: end, bookingId });
+  return withFirst.insert(lastIndex, { ...enteredReadings.last, at: end, bookingId });
 }
 
-/** A use that was on no invoice yet needs neither a line nor a second one that takes it back. */
+/**
+ * Removes the bills of a withdrawn use from those that wait for a monthly invoice, if they add up to zero. Otherwise
+ * the invoice would have one line for the use and a second line that takes it back.
+ */
 function withoutCancelledLines(asset: Asset, bookingId: string): Asset {
   const { uninvoiced = [] } = asset;
   if (uninvoiced.length === 0 || sumUninvoiced(asset, bookingId) !== 0) return asset;

@@ -16,9 +16,9 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     runs: asset.runs.set(terms.runId, { ...terms, participants: Map(), joiningClosed: false }),
     calendar: withBlock(asset.calendar, toRunBlock(terms)),
   }),
-  RunMoved: (asset, { data: { assetId: _, ...moved } }) => ({
-    ...withRun(asset, moved, { ...moved, joiningClosed: false }),
-    calendar: withBlock(calendarWithoutRun(asset, moved.runId), toRunBlock(moved)),
+  RunMoved: (asset, { data: { assetId: _, ...newTimes } }) => ({
+    ...withRun(asset, newTimes, { ...newTimes, joiningClosed: false }),
+    calendar: withBlock(calendarWithoutRun(asset, newTimes.runId), toRunBlock(newTimes)),
   }),
   RunTermsCorrected: (asset, { data: { assetId: _, ...terms } }) => {
     const run = omit(getOrThrow(asset.runs, terms.runId), ['minimum']);
@@ -45,7 +45,8 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const stated = { ...toBill(cost), by: metadata.actor };
     return awaitsApproval ? withRun(asset, data, { stated }) : withBill(asset, cost);
   },
-  // A run without another cost keeps the supplier and the due date, for the cost that is entered next.
+  // If the run has no shared cost yet, the rejected cost stays in `stated`, marked as rejected. The cost that is
+  // entered next takes its supplier and its due date from there.
   RunCostRejected: (asset, { data: { runId } }) => {
     const { stated, ...run } = getOrThrow(asset.runs, runId);
     const rejectedCost = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
@@ -54,10 +55,11 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
   CompletedRunCorrected: (asset, { data: { runId, absent, moved } }) => {
     const { completed } = getOrThrow(asset.runs, runId);
+    // `moved` is the new debt, if another supplier is owed the cost.
     const bill = moved && omit(moved, ['former']);
     return withRun(asset, { runId }, ifSet({ completed: completed && { ...completed, absent }, bill }));
   },
-  // The state does not need it, since the member's account has it.
+  // A member's part of the cost is kept in the member's account, and not in the asset's state.
   RunCostShared: unchanged,
 };
 
@@ -70,6 +72,7 @@ type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
 const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces']);
 
+/** Sets the cost that the participants share, and removes any cost that waits for approval (`stated`). */
 function withBill(asset: Asset, cost: StatedCost): Asset {
   const { stated: _, ...run } = getOrThrow(asset.runs, cost.runId);
   return { ...asset, runs: asset.runs.set(cost.runId, { ...run, bill: toBill(cost) }) };
@@ -80,8 +83,8 @@ function withClosedRun(
   asset: Asset,
   { data, recordedAt }: RecordedSharedAssetEvent<'RunCancelled' | 'RunCompleted'>,
 ): Asset {
-  const after = withRun(asset, data, { joiningClosed: true, closedAt: recordedAt });
-  return { ...after, calendar: calendarWithoutRun(asset, data.runId) };
+  const assetAfter = withRun(asset, data, { joiningClosed: true, closedAt: recordedAt });
+  return { ...assetAfter, calendar: calendarWithoutRun(asset, data.runId) };
 }
 
 export const calendarWithoutRun = ({ calendar, runs }: Asset, runId: string): Calendar =>

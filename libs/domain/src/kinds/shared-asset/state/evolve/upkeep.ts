@@ -12,11 +12,15 @@ import { addDelegate } from '../../../../authority/delegates';
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
   DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy, actsFor = [] } }) => {
-    const delegates = actsFor.reduce((extended, id) => addDelegate(extended, id, reportedBy), asset.delegates);
+    // `actsFor` lists the enterprises that the reporter acts for. The reporter is remembered as their delegate.
+    const delegates = actsFor.reduce(
+      (knownDelegates, id) => addDelegate(knownDelegates, id, reportedBy),
+      asset.delegates,
+    );
     const reporters = uniq([...(asset.downtime?.reporters ?? []), reportedBy]);
     return withDowntime(withoutDowntime({ ...asset, delegates }), { downtimeId, start, expectedEndAt, reporters });
   },
-  // Nobody knows how long it will last, so it takes no time from the calendar.
+  // The asset's user reports a breakdown. Nobody knows how long it will last, so it blocks no time in the calendar.
   BreakdownReported: (asset, { data: { downtimeId }, occurredAt: start, metadata }) => ({
     ...asset,
     downtime: { downtimeId, start, expectedEndAt: start, reporters: [metadata.actor], isUnconfirmed: true },
@@ -74,12 +78,12 @@ const maintenanceBlock = ({ maintenanceId: id, start, end }: Maintenance): Block
 
 function withMaintenance(asset: Asset, { maintenanceId, start, end }: Maintenance): Asset {
   const maintenance = { maintenanceId, start, end };
-  const scheduled = {
+  const assetWithMaintenance = {
     ...asset,
     maintenance: asset.maintenance.set(maintenanceId, maintenance),
     calendar: withBlock(asset.calendar, maintenanceBlock(maintenance)),
   };
-  return withPlan(scheduled, { due: null });
+  return withPlan(assetWithMaintenance, { due: null });
 }
 
 export const withoutMaintenance = (asset: Asset, id: string): Asset => ({

@@ -17,7 +17,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   AssetHandedOver: (asset, { data }) => {
     const { bookingId, enterpriseId, at, readingId, isAsBooked, otherDelegateIds } = data;
     const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId, isAsBooked }) };
-    // A booking that had counted as a no-show is in use after all.
+    // If the hand-over is recorded late, the booking has counted as a no-show. The fields from that are removed.
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['closedAt', 'blamedBy', 'excused']);
     const delegates = otherDelegateIds
       ? asset.delegates.update(enterpriseId, Set(), (delegateIds) => delegateIds.union(otherDelegateIds))
@@ -47,12 +47,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
     const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
     // A corrected bill replaces an earlier one, which has already closed the booking.
-    const closed = !replaces && { closedAt: recordedAt };
+    const closedAtField = !replaces && { closedAt: recordedAt };
     const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
     const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
-    const waiting = isToBeInvoiced && { uninvoiced: addUninvoiced(asset, { ...data, ...time }) };
-    const compared = withComparedRates(asset, data.baselines);
-    return amendedBooking({ ...compared, ...waiting }, data, { status: 'BILLED', bill, ...closed });
+    const uninvoicedField = isToBeInvoiced && { uninvoiced: addUninvoiced(asset, { ...data, ...time }) };
+    const assetAfter = withComparedRates(asset, data.baselines);
+    return amendedBooking({ ...assetAfter, ...uninvoicedField }, data, { status: 'BILLED', bill, ...closedAtField });
   },
   UseComparedAgain: (asset, { data, eventId: billedBy }) => {
     const { bill } = getOrThrow(asset.bookings, data.bookingId);
@@ -84,9 +84,10 @@ const billedTime = ({ start, end, usage }: Booking) => ({
   end: usage?.returnedAt ?? end,
 });
 
-const withComparedRates = (asset: Asset, compared: readonly { readonly baselineId: string }[]): Asset => ({
+/** Marks the baselines that a use was compared with. */
+const withComparedRates = (asset: Asset, comparisons: readonly { readonly baselineId: string }[]): Asset => ({
   ...asset,
-  baselines: compared.reduce(
+  baselines: comparisons.reduce(
     (baselines, { baselineId }) => baselines.update(baselineId, (rate) => rate && { ...rate, isCompared: true }),
     asset.baselines,
   ),
@@ -107,7 +108,7 @@ function withReading(asset: Asset, { at, readingId, reading: value, bookingId }:
 
 type Corrected = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook'>;
 
-/** The meter readings keep their times. Only the times of the use change. */
+/** Sets the corrected times of a use, and ends a dispute about it. Its meter readings keep their times. */
 function withCorrectedTimes(asset: Asset, { data, eventId }: Corrected): Asset {
   const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
   const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
