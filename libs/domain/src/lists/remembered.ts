@@ -1,4 +1,5 @@
-// What people chose for the columns of imported lists, so that the next list with the same headings needs no choices.
+// When people import a list, such as a spreadsheet of prices, they say what each column contains and answer questions
+// about unclear cells. These choices are remembered, so that the next list with the same headings needs none.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineCommand, defineEvent, described, named, recordAs, type Aggregate, type EventOf } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../authority';
@@ -9,7 +10,7 @@ import { listChoicesStream } from '../framework/streams';
 
 const shortText = (description: string) => described(Type.String({ maxLength: 30 }), description);
 
-/** From A to ZZ. */
+/** The number of a spreadsheet's columns from A to ZZ. */
 export const mostListColumns = 702;
 
 export const columnChoiceSchema = named(

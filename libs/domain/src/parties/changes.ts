@@ -21,7 +21,7 @@ import { type ChangeEvent } from '../framework/proposed-changes';
 const presentValues = (proposed: Values, present: Values): Values =>
   Object.fromEntries(Object.keys(proposed).map((field) => [field, present[field]]));
 
-/** The same role of the same person, if it is in force. */
+/** Returns the terms of the proposed role as the person holds it at present. They are empty if it is not in force. */
 function heldRole({ personId, role }: Values, { grants }: ActiveAssociation, now: Instant): Values {
   const heldGrant = grants.find((grant) => grant.personId === personId && grant.role === role && isInForce(grant, now));
   // The purpose of an audit is sealed into an earlier event, and can't be opened here.
@@ -48,7 +48,10 @@ const clusterChanges: ChangesByEvent<ClusterEvent, Cluster> = {
   },
 };
 
-/** One confirmation covers all enterprises that were recorded from signed lists. */
+/**
+ * Lists the network's enterprises that were recorded from signed lists and wait for confirmation (`awaits`). One
+ * confirmation covers all of them.
+ */
 const unconfirmedEnterprises = (_: unknown, { enterprises, awaits }: Network): Values => ({
   enterpriseIds: [...enterprises].filter((id) => awaits.has(id)).sort(),
 });
@@ -58,7 +61,8 @@ const networkChanges: ChangesByEvent<NetworkEvent, Network> = {
     leftOut: ['enterpriseId', 'leadership'],
     effects: (data, network) => {
       const { leadership, previous, awaits } = network;
-      // The present leader gets a mandate of these enterprises.
+      // The present leader gets a mandate of these enterprises. While an election waits for confirmation, the present
+      // leader is still the previous one.
       const presentLeader = leadership && awaits.has(leadership.electionId) ? previous : leadership;
       const { electionId: _, ...terms } = presentLeader ?? {};
       return { ...unconfirmedEnterprises(data, network), leader: terms };
@@ -80,7 +84,8 @@ const networkChanges: ChangesByEvent<NetworkEvent, Network> = {
 const ownFirmGains = ['ownFirmId', 'ownFirmGain', 'clearsRecord', 'memberCount', 'accounts'] as const;
 
 const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
-  // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
+  // Of a corrected entry, only a new login (`identity`) waits for confirmation, so the other fields are hidden. The
+  // login is hidden too: it is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
     leftOut: [
       'subjectId',
@@ -101,6 +106,7 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
   ContactProposed: {
     before: ({ personId, phone }) => {
       const detail = phone === undefined ? 'email' : 'phone';
+      // An `EntryDetail` stands for the present value in the person's entry, which this state does not have.
       return { [detail]: new EntryDetail(personId, detail) };
     },
   },
@@ -114,6 +120,7 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
         : { [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) },
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
+  // This event and the next hold a whole command that waits. The fields of its input (`said`) are shown.
   ChangeProposed: {
     leftOut: ['said', 'subjectId', 'accountsDigest', ...ownFirmGains],
     adds: (change) => ({

@@ -40,16 +40,18 @@ const rulesProposalId = (): string => 'rules';
 const stageProposalId = ({ clusterId }: { readonly clusterId: string }): string => `${clusterId}-stage`;
 
 /**
- * What a coordinator recorded alone and a second person confirms: roles, stages of clusters, corrected logins, new
- * telephone numbers and e-mail addresses, and what enterprises agreed to on a signed paper.
+ * The proposals about parties, such as roles, stages of clusters, corrected logins and new telephone numbers. `opened`
+ * describes the proposal that an event opens, if any. `approved`, `lapsed` and `rejected` give the ids of the proposals
+ * that an event ends: as a function of the event's data, or as the name of the field with the id. `changes` (by event)
+ * and `changesOfPapers` (by command) say what the approver is shown.
  */
 export const partyProposals: ProposalsOf<PartyEvent> = {
   opened: {
     EntryCorrected: ({ subjectId, identity }) => {
       if (identity === undefined) return undefined;
       const personId = subjectId as PersonId;
-      const confirming = { approve: 'ConfirmLogin', reject: 'RejectLogin', data: { personId } };
-      return { id: loginProposalId(personId), kind: 'LOGIN', personId, ...confirming };
+      const decisionCommands = { approve: 'ConfirmLogin', reject: 'RejectLogin', data: { personId } };
+      return { id: loginProposalId(personId), kind: 'LOGIN', personId, ...decisionCommands };
     },
     ContactProposed: (data) => {
       const { personId, contactId } = data;
@@ -79,7 +81,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         terms: toTerms({ role, end, clusterIds, actionIds, predecessorId }),
         approve: 'ConfirmRole',
         reject: 'RevokeRole',
-        // A role that was confirmed before stays as it was.
+        // With `onlyProposed`, a rejection does not revoke the same role if the person holds it already.
         data: { personId, role, onlyProposed: true },
       },
     PaymentAccountProposed: ({ paymentAccountId: id, ...account }) => ({
@@ -164,7 +166,8 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     LoginConfirmed: ({ personId }) => loginProposalId(personId),
     // A contact without `contactId` was confirmed with the person's role or mandate, not by a proposal.
     ContactConfirmed: (data) => (data.contactId === undefined ? undefined : contactProposalId(data)),
-    // It confirms the signed lists that others recorded and, if the election waited too, the leader.
+    // This ends the proposal of the signed lists, unless some enterprises still wait (`othersWait`). If it confirms a
+    // leader, it also ends the proposal of the election.
     NetworkConfirmed: ({ networkId, leadership, othersWait }) => [
       ...(othersWait ? [] : [networkId]),
       ...(leadership ? [leadership.electionId] : []),
@@ -201,7 +204,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   },
 };
 
-/** The id of the commitment from a signed paper that this event makes binding, if it does. */
+/** If the event results from confirming a command from a signed paper, returns the id of that command's proposal. */
 export function confirmedPaperCommandId({ data }: RecordedEvent<DomainEvent>): string | undefined {
   const consent = data['consent'] as JsonObject | undefined;
   return consent?.['how'] === 'CONFIRMED_ON_BEHALF' ? (consent['wordId'] as string) : undefined;

@@ -18,7 +18,7 @@ import { actionOfEdit } from './entry/binding-texts';
 type ProposedChange = Extract<ChangeEvent, { type: 'ChangeProposed' }>['data'];
 type RecordedPaper = EventOf<typeof WordRecorded>['data'];
 
-/** The fields that a proposal takes over from the input, to say what it is about. */
+/** The fields that are copied from the command's input to the proposal, to say what the proposal is about. */
 const subjectFields = [
   'assetId',
   'campaignId',
@@ -36,6 +36,8 @@ const subjectFields = [
 export function describeProposedChange({ changeId, command, said, ownFirmId }: ProposedChange): Proposal {
   const subjectId = (said['actionId'] ?? said['roundId']) as string | undefined;
   const party = said['party'] as { readonly id: EnterpriseId } | undefined;
+  // `ownFirmId` is set if the command favours its sender's firm. All such commands share one pair of deciding commands.
+  // Any other command has its own pair, which is named after it.
   const steps = ownFirmId
     ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }
     : { approve: `Approve${command}`, reject: `Reject${command}`, data: { changeId, said } };
@@ -59,7 +61,8 @@ export function describeRecordedPaper(
   const { category, id: actionId } = parseStreamId(stream);
   const kind = category.charAt(0).toUpperCase() + category.slice(1);
   const fields = Object.entries(said);
-  // Each kind names its joint action by a field of its own: `purchaseId`, `assetId`.
+  // Each kind of joint action has its own field for its id, such as `purchaseId` or `assetId`. It is found by its
+  // value.
   const actionField = Object.fromEntries(fields.filter(([, value]) => value === actionId));
   const otherFields = fields.filter(([field]) => field !== 'enterpriseId' && !(field in actionField));
   return {

@@ -1,4 +1,4 @@
-// Creates an association.
+// The command that creates an association, and the association's aggregate with the list of all its commands.
 import { Type } from '@sinclair/typebox';
 import {
   accept,
@@ -54,14 +54,15 @@ const createAssociationFields = {
 type Lookups = PlatformLookups & PersonLookups & Readonly<Record<`officer:${string}`, StreamState<PersonState>>>;
 type CreateAssociationRule = Policy<FieldValues<typeof createAssociationFields>, AssociationState, Lookups>;
 
+/** No association may have this id yet. The id `platform` is reserved. */
 const idIsFree: CreateAssociationRule = ({ association }, { status }) =>
   status === 'ACTIVE' || association === platform ? refusal('ASSOCIATION_EXISTS') : undefined;
 
 /** The currency, time zone and language must exist, and no rule may be in another currency. */
 const profileIsValid: CreateAssociationRule = ({ data: { currency, timeZone, locale = 'en', rules } }) => {
   if (!isCurrency(currency)) return refusal('UNKNOWN_CURRENCY');
-  const refused = timeZoneRefusal(timeZone) ?? localeRefusal(locale);
-  if (refused) return refused;
+  const settingRefusal = timeZoneRefusal(timeZone) ?? localeRefusal(locale);
+  if (settingRefusal) return settingRefusal;
   return rules && foreignAmount(rules, currency, 'rules.');
 };
 

@@ -5,6 +5,7 @@ import { byCoordinator } from './officers';
 import { associationCommand } from './define';
 import { localeSchema } from '../../party-states/association/events';
 
+/** Returns a refusal if the text is no well-formed language tag. `Intl` throws a RangeError for such a text. */
 export function localeRefusal(locale: string): Refusal | undefined {
   try {
     Intl.getCanonicalLocales(locale);

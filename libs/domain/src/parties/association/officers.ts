@@ -99,16 +99,16 @@ const staysImpartial: Policy<Pick<GrantRoleInput, 'personId' | 'role'>, Associat
 type GrantTerms = Omit<RoleGrant, 'scope' | 'awaits'>;
 
 /**
- * The association must keep a coordinator without an end date or limits. So the last one's role can't be replaced or
- * taken over by a role that has them.
+ * The association must keep a coordinator whose role has no end date and is not limited to some clusters or joint
+ * actions. So a role with an end or limits can't replace the role of the last such coordinator.
  */
 const aLastingCoordinatorStays: Policy<GrantTerms, AssociationState, unknown> = ({ data }, association) => {
   const { personId, role, end, predecessorId = personId, ...limits } = data;
   const isRestricted = end !== undefined || isLimited(limits);
   if (role !== 'COORDINATOR' || !isRestricted) return undefined;
   const { grants } = requireExisting(association);
-  const replacesLastOne = isLastCoordinator(grants, personId) || isLastCoordinator(grants, predecessorId);
-  return replacesLastOne ? refusal('LAST_COORDINATOR') : undefined;
+  const replacesLastCoordinator = isLastCoordinator(grants, personId) || isLastCoordinator(grants, predecessorId);
+  return replacesLastCoordinator ? refusal('LAST_COORDINATOR') : undefined;
 };
 
 const predecessorHoldsRole: GrantRoleRule = ({ now, data: { personId, role, predecessorId } }, association) => {
@@ -138,7 +138,10 @@ export const GrantRole = associationCommand({
   decide: ({ data }) => accept({ type: 'RoleGranted', data: { ...data, awaitsConfirmation: true } }),
 });
 
-/** A lookup needs an id. No enterprise has the id "none". */
+/**
+ * Returns the stream of the member that the sender acts for. A lookup can't be left out, so without a `memberId` it
+ * names the id "none", which no enterprise has.
+ */
 export const lookUpMember = ({ association, data }: Pick<Command<{ memberId?: string }>, 'association' | 'data'>) => ({
   enterprise: enterpriseStream(association, data.memberId ?? 'none'),
 });
@@ -152,22 +155,21 @@ const confirmRoleFields = {
 type ConfirmRoleLookups = PersonLookups & EnterpriseLookups;
 type ConfirmRoleRule = Policy<FieldValues<typeof confirmRoleFields>, AssociationState, ConfirmRoleLookups>;
 
-/**
- * The second person has a role, or is the delegate of a member for which the person who granted the role never acted.
- */
+/** The confirming person must have a role, or be the delegate of a member for which the granting person never acted. */
 const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { state: member } }) => {
   if (association.status === 'ABSENT') return noSuch('association');
   const grantedBy = waitingGrant(association.grants, command.data)?.awaits;
   return officerOrDelegateRefusal(association, member, command, grantedBy);
 };
 
+/** The role must wait for confirmation. Neither the person who granted it nor the person who gets it may confirm it. */
 const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
-  const by = waitingGrant(requireExisting(association).grants, data)?.awaits;
-  const refused = secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
-  return refused ?? (actor === data.personId ? refusal('OWN_MATTER') : undefined);
+  const grantedBy = waitingGrant(requireExisting(association).grants, data)?.awaits;
+  const proposerRefusal = secondPersonRefusal(actor, grantedBy ? { by: grantedBy } : noSuch('proposal'));
+  return proposerRefusal ?? (actor === data.personId ? refusal('OWN_MATTER') : undefined);
 };
 
-/** Other coordinators may have left since the role was granted. */
+/** Checks again that a lasting coordinator stays, since other coordinators may have left since the role was granted. */
 const aCoordinatorStillStays: ConfirmRoleRule = (command, association, known) => {
   const data = orThrow(waitingGrant(requireExisting(association).grants, command.data), 'the waiting grant');
   return aLastingCoordinatorStays({ ...command, data }, association, known);
@@ -242,6 +244,7 @@ export const RevokeRole = needsSecondPerson(
     rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
     decide: recordAs('RoleRevoked'),
   }),
+  // A second person is needed to end another person's role that is in force. The next argument says who that can be.
   (association, command) => command.actor !== command.data.personId && endsRole(association, command),
   requiresOffice,
 );

@@ -28,8 +28,10 @@ export const [ConfirmPaymentAccount, RejectPaymentAccount] = associationApproval
   rules: [keepsBooks],
   fields: { paymentAccountId: described(idSchema, 'The account.') },
   findProposal: (association, data) => {
-    const { proposedAccount: proposed } = requireExisting(association);
-    return proposed?.paymentAccountId === data.paymentAccountId ? { by: proposed.proposedBy } : noSuch('proposal');
+    const { proposedAccount } = requireExisting(association);
+    return proposedAccount?.paymentAccountId === data.paymentAccountId
+      ? { by: proposedAccount.proposedBy }
+      : noSuch('proposal');
   },
   approve: {
     type: 'ConfirmPaymentAccount',

@@ -50,33 +50,35 @@ const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
 };
 
 /** Decimals are compared as numbers, so "0.10" equals "0.1". A fee or a tax that is absent is zero. */
-function isSameValue(proposed: StatedRules[RuleName] = '0', present: StatedRules[RuleName] = '0'): boolean {
-  const isDecimal = typeof proposed === 'string' && /^\d/.test(proposed);
-  return isDecimal ? new Decimal(proposed).eq(present as string) : canonicalJson(proposed) === canonicalJson(present);
+function isSameValue(proposedValue: StatedRules[RuleName] = '0', presentValue: StatedRules[RuleName] = '0'): boolean {
+  const isDecimal = typeof proposedValue === 'string' && /^\d/.test(proposedValue);
+  return isDecimal
+    ? new Decimal(proposedValue).eq(presentValue as string)
+    : canonicalJson(proposedValue) === canonicalJson(presentValue);
 }
 
 /** What these optional rules mean while they are not set. */
 const impliedRules = { financialYearStartMonth: 1, reliabilityMinimumMonths: 1, networkNames: 'BOOKKEEPERS' } as const;
 
-/** The names of the rules that have other values than the present ones. */
-export function changedRules(rules: SomeRules, present: StatedRules): RuleName[] {
-  const rulesInEffect = { ...impliedRules, ...present };
+/** Returns the names of the rules whose values in `rules` differ from the present values. */
+export function changedRules(rules: SomeRules, presentRules: StatedRules): RuleName[] {
+  const rulesInEffect = { ...impliedRules, ...presentRules };
   return (Object.keys(rules) as RuleName[]).filter((name) => !isSameValue(rules[name], rulesInEffect[name]));
 }
 
-const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>
-  mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], present[name]) ?? false;
+const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, presentRules: StatedRules): boolean =>
+  mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], presentRules[name]) ?? false;
 
 function rulesChangedEvent(
-  { rules: before }: ActiveAssociation,
+  { rules: formerRules }: ActiveAssociation,
   data: SomeRules,
   { confirmed }: { readonly confirmed?: true } = {},
 ): AssociationEvent {
-  const rules = { ...withRules(before, data), version: before.version + 1 };
+  const rules = { ...withRules(formerRules, data), version: formerRules.version + 1 };
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }
 
-const inItsCurrency: Policy<SomeRules, AssociationState, unknown> = ({ data }, association) =>
+const amountsAreInOwnCurrency: Policy<SomeRules, AssociationState, unknown> = ({ data }, association) =>
   foreignAmount(data, requireExisting(association).currency);
 
 export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
@@ -85,19 +87,20 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
     'A coordinator changes one or more of the association’s rules. Stricter limits apply at once. All other changes wait for another person. Rules that are left out stay as they are, and earlier decisions keep the version that they used. It takes two people unless it only makes limits stricter.',
   stream: ({ association }) => associationStream(association),
   input: someRulesSchema,
-  policies: [byCoordinator, inItsCurrency],
+  policies: [byCoordinator, amountsAreInOwnCurrency],
   decide: ({ id, data }, state) => {
     const association = requireExisting(state);
-    const present = flattenRuleSettings(association.rules);
-    const changed = changedRules(data, present);
-    const waiting = changed.filter((name) => !mayBeChangedAlone(name, data, present));
-    if (waiting.length === 0) return accept(rulesChangedEvent(association, data));
-    const atOnce = changed.filter((name) => !waiting.includes(name));
-    const immediateChange = atOnce.length > 0 ? [rulesChangedEvent(association, pick(data, atOnce))] : [];
-    // The proposal comes last, because RulesChanged ends the one that waits.
+    const presentRules = flattenRuleSettings(association.rules);
+    const changedNames = changedRules(data, presentRules);
+    const namesToConfirm = changedNames.filter((name) => !mayBeChangedAlone(name, data, presentRules));
+    if (namesToConfirm.length === 0) return accept(rulesChangedEvent(association, data));
+    const namesChangedAtOnce = changedNames.filter((name) => !namesToConfirm.includes(name));
+    const immediateChange =
+      namesChangedAtOnce.length > 0 ? [rulesChangedEvent(association, pick(data, namesChangedAtOnce))] : [];
+    // The proposal comes last, because a RulesChanged event ends any proposal that waits.
     return accept(...immediateChange, {
       type: 'RulesProposed',
-      data: { ruleChangeId: defineIdKind('ruleChange')(id), rules: pick(data, waiting) },
+      data: { ruleChangeId: defineIdKind('ruleChange')(id), rules: pick(data, namesToConfirm) },
     });
   },
 });
@@ -109,23 +112,24 @@ type DecisionRule = Policy<Decision, AssociationState, EnterpriseLookups>;
 const decidingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
 
 /**
- * People with one of the `decidingRoles` decide. If only the proposer has one, any other officer or a delegate of
- * another member does. A second person is needed even then, since a coordinator could end the roles of all others.
+ * A person with one of the `decidingRoles` may decide on proposed rules. If only the proposer has such a role, any
+ * other officer or a delegate of another member may decide. A second person is needed even then, since a coordinator
+ * could otherwise end the roles of all others and decide alone.
  */
 const mayDecide: DecisionRule = (command, association, { enterprise }) => {
-  const refused = roleRefusal(association, command, decidingRoles);
-  if (!refused || association.status === 'ABSENT' || !association.proposedRules) return refused;
+  const missingRoleRefusal = roleRefusal(association, command, decidingRoles);
+  if (!missingRoleRefusal || association.status === 'ABSENT' || !association.proposedRules) return missingRoleRefusal;
   const { by } = association.proposedRules;
   const isProposerOnlyDecider = !association.grants.some(
     (grant) =>
       grant.personId !== by && decidingRoles.includes(grant.role) && isInForce(grant, command.now) && !isLimited(grant),
   );
-  return isProposerOnlyDecider && !officerOrDelegateRefusal(association, enterprise.state, command, by)
-    ? undefined
-    : refused;
+  if (!isProposerOnlyDecider) return missingRoleRefusal;
+  const isOfficerOrDelegate = !officerOrDelegateRefusal(association, enterprise.state, command, by);
+  return isOfficerOrDelegate ? undefined : missingRoleRefusal;
 };
 
-/** The proposed rules with this id. Old proposals have no id, and are matched by a command without one. */
+/** Returns the proposed rules if they have this id. Old proposals have no id, and match a command without one. */
 const waitingChange = (association: AssociationState, { ruleChangeId }: Decision) => {
   const { proposedRules } = requireExisting(association);
   return proposedRules?.ruleChangeId === ruleChangeId ? proposedRules : undefined;

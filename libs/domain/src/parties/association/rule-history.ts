@@ -5,10 +5,13 @@ import { changedRules } from './rule-changes';
 import { flattenRuleSettings, type AssociationRules } from '../../party-states/association/rules';
 import type { ActiveAssociation } from '../../party-states/association/state';
 
-/** The rules that differ from those of the version before, with their former values. */
+/**
+ * Compares a version of the rules with the version before it. It returns the rules that changed, with their new values,
+ * and in `former` all values of the version before.
+ */
 export function compareWithFormerRules(rules: AssociationRules, { formerRules }: ActiveAssociation) {
-  const earlier = formerRules.find((formerRule) => formerRule.rules.version === rules.version - 1);
-  const former = flattenRuleSettings(orThrow(earlier, 'the previous version of the rules').rules);
-  const changed = flattenRuleSettings(rules);
-  return { rules: pick(changed, changedRules(changed, former)), former };
+  const previousVersion = formerRules.find((formerRule) => formerRule.rules.version === rules.version - 1);
+  const former = flattenRuleSettings(orThrow(previousVersion, 'the previous version of the rules').rules);
+  const newValues = flattenRuleSettings(rules);
+  return { rules: pick(newValues, changedRules(newValues, former)), former };
 }
