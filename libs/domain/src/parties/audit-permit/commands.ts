@@ -1,4 +1,4 @@
-// Auditors look at the log, and each look is recorded.
+// An auditor needs a permit to read the log. The command here checks the permit, and records each access.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, type Aggregate, type Policy } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
@@ -14,18 +14,19 @@ import { unchanged } from '../../framework/fold-table';
 const input = objectSchema(lookFields);
 type Input = Static<typeof input>;
 
-const limitedViews: readonly Input['view'][] = ['FINDINGS', 'EXPORT', 'REPORT'];
+const selfFilteringViews: readonly Input['view'][] = ['FINDINGS', 'EXPORT', 'REPORT'];
 
 const isPermitted: Policy<Input, AuditPermitState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
   const permit = findAuditPermit(grantsIn(association.state), actor, now);
   if (!permit) return refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
   // A permit can be limited to some joint actions. What the auditor looks at (`about`) must then be one of them.
-  const { actions } = permit.scope;
+  const { actions: permittedActionIds } = permit.scope;
   // A checkpoint reveals no event, and auditors keep checkpoints from the beginning, so every auditor may have it.
   // Findings, exports and reports leave out by themselves what the permit does not cover.
-  const isForAll = data.at === 'CHECKPOINT' || (data.about === undefined && limitedViews.includes(data.view));
-  const isWithin = !actions || isForAll || actions.includes(data.about ?? '');
-  return isWithin ? undefined : refusal('OUTSIDE_PERMIT');
+  const isOpenToEveryPermit =
+    data.at === 'CHECKPOINT' || (data.about === undefined && selfFilteringViews.includes(data.view));
+  const isWithinPermit = !permittedActionIds || isOpenToEveryPermit || permittedActionIds.includes(data.about ?? '');
+  return isWithinPermit ? undefined : refusal('OUTSIDE_PERMIT');
 };
 
 /** Sent before each answer to an auditor, so that every access is recorded. */

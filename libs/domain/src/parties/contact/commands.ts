@@ -8,7 +8,7 @@ import type { Contact } from '../../party-states/contact/state';
 import { contactSchema } from '../../party-states/contact/events';
 import { personCommand, personApproval } from '../person/define';
 
-/** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */
+/** Derives the id of a proposed telephone number or e-mail address from the id of the command that proposes it. */
 export const newContactId = defineIdKind('contact');
 
 const thisContactFields = {
@@ -19,8 +19,9 @@ const thisContactFields = {
 type Decision = FieldValues<typeof thisContactFields>;
 
 /**
- * If people enter their own contact, the person who recorded their login can't confirm it. That person could have
- * signed in with the login, and entered the contact in the owner's name.
+ * Refuses an officer who recorded the person's login, if the new contact was entered under that login. The officer
+ * could have signed in with it, and entered the contact in the person's name.
+ * `signInBy` is whoever recorded the login or the code with which the person was signed in at that time.
  */
 const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups> = (
   { actor, data },

@@ -21,7 +21,7 @@ type ContactChanges = Static<typeof input>;
 export const removedContacts = (personId: PersonId, { removes = [] }: ContactChanges): ContactEvent[] =>
   removes.map((contact) => ({ type: 'ContactRemoved', data: { personId, contact } }));
 
-/** One proposal for the telephone number and one for the e-mail address, where they are given. */
+/** Builds one proposal for the telephone number and one for the e-mail address, if the input has them. */
 export const proposedContacts = (
   personId: PersonId,
   { phone, email }: ContactChanges,
@@ -32,7 +32,10 @@ export const proposedContacts = (
     data: { personId, contactId: newContactId(command), [field]: value },
   }));
 
-/** An officer confirms a new contact. Otherwise whoever borrows a phone could have its owner's codes sent elsewhere. */
+/**
+ * Removes contacts at once, but only proposes new ones, which an officer must confirm. Otherwise whoever borrows a
+ * phone could have its owner's sign-in codes sent elsewhere.
+ */
 export const ChangeOwnContacts = defineCommand<ContactChanges, PersonState, PersonLookups, PersonEvent>({
   type: 'ChangeOwnContacts',
   description:

@@ -1,5 +1,7 @@
 // An enterprise or a person can be entered twice by mistake. Two officers then join the entries: the "original" stays,
 // and the "duplicate" leaves all lists. The commands are decided on the stream of the duplicate.
+// A mandate is a person's right to act for an enterprise as its delegate. The duplicate's mandates pass to the
+// original.
 import {
   accept,
   defineIdKind,
@@ -56,7 +58,7 @@ const lookups = ({ association, data }: Command<Pair>) => ({
 
 const findJoin = (entry: Entry): MayBeDuplicate['join'] => ('join' in entry ? entry.join : undefined);
 const requireJoinTerms = (entry: Entry): Join => orThrow(findJoin(entry), 'the joining of the entries').terms;
-/** "enterprise" or "person", from the beginning of the id. Other entries can't be joined. */
+/** Reads "enterprise" or "person" from the beginning of the id. Returns undefined for entries that can't be joined. */
 const entryKind = (id: string) => /^(enterprise|person)_/.exec(id)?.[1];
 const isMemberEntry = (entry: Entry): boolean => 'membership' in entry && isMember(entry);
 
@@ -70,27 +72,35 @@ const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, origin
   return isMemberEntry(duplicate) && !isMemberEntry(original) ? refusal('ORIGINAL_IS_NO_MEMBER') : undefined;
 };
 
-/** A command sees only roles. The API searches the log for the rest of a history, and names it in `withHistory`. */
+/**
+ * Refuses a duplicate that has a history, such as an order or a role. The roles are in the association's state. For
+ * everything else the API searches the log, and puts the ids of the entries with a history into `withHistory`.
+ */
 const hasNoHistory: Policy<Pair & { readonly withHistory?: readonly string[] }, Entry, Lookups> = (
   { data: { duplicateId, originalId, withHistory = [] } },
   _duplicate,
   { association },
 ) => {
-  const ids = [...withHistory, ...grantsIn(association.state).map(({ personId }) => personId)];
-  if (!ids.includes(duplicateId)) return undefined;
-  return refusal(ids.includes(originalId) ? 'BOTH_HAVE_HISTORY' : 'ENTRY_HAS_HISTORY');
+  const idsWithHistory = [...withHistory, ...grantsIn(association.state).map(({ personId }) => personId)];
+  if (!idsWithHistory.includes(duplicateId)) return undefined;
+  return refusal(idsWithHistory.includes(originalId) ? 'BOTH_HAVE_HISTORY' : 'ENTRY_HAS_HISTORY');
 };
 
-/** Dues and payments that were withdrawn in full don't count. */
+/**
+ * Refuses a duplicate that has anything on its account, including entries that wait for approval (`entered`). Dues and
+ * payments that were withdrawn in full don't count, and neither do the items that withdrew them.
+ */
 const hasEmptyAccount: Policy<Pair, Entry, Lookups> = (_command, _duplicate, { account: { state } }) => {
   if (state.status === 'ABSENT') return undefined;
-  const hasItems = allValues(state.items).some(({ undoes, left }) => undoes === undefined && left > 0);
+  const hasItems = allValues(state.items).some(
+    ({ undoes: undoneItemId, left: remainingMinor }) => undoneItemId === undefined && remainingMinor > 0,
+  );
   return hasItems || !state.entered.isEmpty() ? refusal('DUPLICATE_HAS_ITEMS') : undefined;
 };
 
 /**
- * The actor can't be one of the two entries, or a delegate of the duplicate. Otherwise an officer could get a member's
- * mandate by calling its delegate a duplicate.
+ * Refuses an actor who is one of the two entries, or who ever was a delegate of the duplicate. Otherwise an officer
+ * could get a member's mandate by declaring that the member's delegate is a duplicate of the officer.
  */
 function ownMatterRefusal(actor: PersonId, { duplicateId, originalId }: Pair, duplicate: Entry): Refusal | undefined {
   const isDelegate = 'mandates' in duplicate && everMandated(duplicate, actor);
@@ -98,8 +108,10 @@ function ownMatterRefusal(actor: PersonId, { duplicateId, originalId }: Pair, du
 }
 
 /**
- * Mandates pass only to somebody who could be given one: not to a cluster agent, and not to a login that only one person
- * has seen. Two people have checked the login of somebody who has a role.
+ * Refuses the join if it would pass a mandate to somebody who may not hold one:
+ * - A cluster development agent (CDA) must be impartial.
+ * - A person's login must have been checked by two people. That is so if the login was confirmed, or if the person has
+ *   a role.
  */
 function holderRefusal(
   terms: Omit<Join, 'joinId'>,
@@ -146,7 +158,7 @@ function findWaitingJoin(duplicate: Entry, joinId: string) {
   return join?.terms.joinId === joinId && !join.isConfirmed ? join : undefined;
 }
 
-/** A duplicate enterprise is no member any more, and nobody acts for it. */
+/** Builds the events that end the mandates and the membership of a duplicate enterprise. A person needs none. */
 function eventsThatEndDuplicate(duplicate: Entry): EnterpriseEvent[] {
   if (!('mandates' in duplicate)) return [];
   const { enterpriseId, mandates } = duplicate;
@@ -195,7 +207,7 @@ export const RejectJoin = joinCommand({
   decide: recordAs('JoinRejected'),
 });
 
-/** One person is enough, since it gives nobody a right. */
+/** Undoes a confirmed join. One person is enough, since the separation gives nobody a right. */
 export const SeparateEntries = joinCommand({
   type: 'SeparateEntries',
   description:

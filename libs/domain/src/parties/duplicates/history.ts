@@ -1,4 +1,5 @@
-// Which events give an entry a history, so that it can't be joined to another one.
+// An enterprise or a person that was entered twice can be joined to its first entry, but only if the second entry has
+// no history, such as an order or a payment. This file says which events count as history.
 import { correctionEvents } from '../../party-states/entry/corrections';
 import { entryEvents } from '../../party-states/entry/events';
 import { legalIdentityEvents } from '../../party-states/legal-identity/state';
@@ -13,6 +14,7 @@ import * as signInEvents from '../sign-in/events';
 import { collectEvents } from '../../framework/collect';
 import * as joinEvents from '../../party-states/duplicates/events';
 
+/** These events only keep the register of people and enterprises up to date. A recorded plot does count as history. */
 const registerEvents = collectEvents(
   enterpriseEvents,
   personEvents,
@@ -32,9 +34,10 @@ const typesWithoutHistory = new Set<string>([
   'EnterpriseInvited',
   'LogInspected',
   'BillingDetailsSet',
+  // These two events withdraw dues.
   'BatchReversalProposed',
   'BatchReversed',
 ]);
 
-/** Being entered, corrected, invited, written to or signed in is no history. Nor is the withdrawal of dues. */
+/** Whether an event of this type gives a history to the enterprise or the person that it names. */
 export const isHistory = (eventType: string): boolean => !typesWithoutHistory.has(eventType);

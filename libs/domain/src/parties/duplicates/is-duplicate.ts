@@ -2,7 +2,10 @@ import type { Policy, Refusal, StreamState } from '@jointly/kernel';
 import { refusal } from './refusals';
 import type { MayBeDuplicate } from '../../party-states/duplicates/state';
 
-/** A duplicate is in no list, so it must not become a member, a delegate or an officer, or get codes. */
+/**
+ * Refuses a duplicate: a second entry of an enterprise or a person, which was joined to the first one. A duplicate is
+ * in no list, so it must not become a member, a delegate or an officer, or get sign-in codes.
+ */
 export const duplicateRefusal = ({ join }: MayBeDuplicate & { readonly status: string }): Refusal | undefined =>
   join?.isConfirmed ? refusal('ENTRY_IS_DUPLICATE') : undefined;
 

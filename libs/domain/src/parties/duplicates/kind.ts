@@ -1,4 +1,5 @@
-// What the catalogue needs to know about joining entries. Its events are in the streams of enterprises and people.
+// Registers the joining of duplicate entries in the catalogue. It has no aggregate of its own, since its events are in
+// the streams of enterprises and people.
 import type { Kind } from '../../framework/kind';
 import type { ProposalsOf } from '../../framework/proposals';
 import * as joinEvents from '../../party-states/duplicates/events';
@@ -8,6 +9,7 @@ import { joinRefusals } from './refusals';
 
 export const joinProposalId = ({ duplicateId }: { readonly duplicateId: string }): string => `${duplicateId}-join`;
 
+/** Says which events open, approve and reject a proposal. `changes` adjusts the fields that the approver is shown. */
 const proposals: ProposalsOf<JoinEvent> = {
   opened: {
     JoinProposed: ({ joinId, duplicateId, originalId }) => ({

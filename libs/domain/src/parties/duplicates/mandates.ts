@@ -1,4 +1,6 @@
-// Moves the mandates of a duplicate to the original, and ends them if the two are separated again.
+// A mandate is a person's right to act for an enterprise. If an enterprise or a person was entered twice, the second
+// entry (the duplicate) is joined to the first (the original). This file then moves the duplicate's mandates to the
+// original, and ends the moved mandates if the two entries are separated again.
 import { accept, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
@@ -19,8 +21,8 @@ const canMove = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant
   !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
 
 /**
- * No mandate moves to a person who has or once had one of this enterprise, since a join must not give back what was
- * taken away.
+ * Gives a person a mandate of an enterprise, on the terms of the duplicate's mandate. A person who has or once had a
+ * mandate of this enterprise gets none, since a join must not give back what was taken away.
  */
 export const MoveMandate = enterpriseSystemCommand({
   type: 'MoveMandate',
@@ -41,28 +43,32 @@ export const MoveMandate = enterpriseSystemCommand({
   ) => {
     const join = 'join' in duplicate ? duplicate.join : undefined;
     if (enterprise.status !== 'REGISTERED' || join?.terms.joinId !== joinId) return accept();
-    // A duplicate enterprise has the mandates itself. Those of a duplicate person are in this enterprise.
+    // Mandates are stored with the enterprise that gave them. That is either the duplicate, or the command's
+    // enterprise.
     const isDuplicateEnterprise = 'mandates' in duplicate;
-    const source = isDuplicateEnterprise ? duplicate : enterprise;
-    const holder = isDuplicateEnterprise ? personId : duplicateId;
-    const heldMandates = [...source.mandates.values()].filter(
-      (mandate) => mandate.personId === holder && !mandate.isElected,
+    const mandatingEnterprise = isDuplicateEnterprise ? duplicate : enterprise;
+    const formerHolderId = isDuplicateEnterprise ? personId : duplicateId;
+    const heldMandates = [...mandatingEnterprise.mandates.values()].filter(
+      (mandate) => mandate.personId === formerHolderId && !mandate.isElected,
     );
     // A duplicate person's mandates end here. Those of a duplicate enterprise were ended by `ConfirmJoin`.
-    const endEvents = (source === enterprise ? heldMandates : [])
+    const endEvents = (mandatingEnterprise === enterprise ? heldMandates : [])
       .filter(({ endedAt }) => !endedAt)
       .map(({ mandateId }) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } }));
-    const movable = heldMandates.find((mandate) => canMove(mandate, joinedAt));
-    if (!movable || everMandated(enterprise, personId)) return accept(...endEvents);
-    const { scopes, most, start, end } = movable;
+    const movableMandate = heldMandates.find((mandate) => canMove(mandate, joinedAt));
+    if (!movableMandate || everMandated(enterprise, personId)) return accept(...endEvents);
+    const { scopes, most, start, end } = movableMandate;
     const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
     const mandateId = movedMandateId(joinId, enterpriseId, personId);
-    const moved = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };
-    return accept<EnterpriseEvent>({ type: 'MandateMoved', data: moved }, ...endEvents);
+    const movedMandate = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };
+    return accept<EnterpriseEvent>({ type: 'MandateMoved', data: movedMandate }, ...endEvents);
   },
 });
 
-/** The enterprise and the person of each mandate that a join can give. */
+/**
+ * Lists the enterprise and the person of each mandate that a join can give. A join of enterprises has `personIds`, the
+ * duplicate's delegates. A join of people has `enterpriseIds`, for which the duplicate acts.
+ */
 const mandateHolders = ({ originalId, personIds, enterpriseIds }: Join) => [
   ...personIds.map((personId) => ({ enterpriseId: originalId, personId })),
   ...enterpriseIds.map((enterpriseId) => ({ enterpriseId, personId: originalId as PersonId })),
@@ -70,8 +76,11 @@ const mandateHolders = ({ originalId, personIds, enterpriseIds }: Join) => [
 
 export const joinProcess = defineProcessManager<JoinEvent>('joined-entries', {
   EntriesJoined: ({ data, occurredAt: joinedAt }) =>
-    mandateHolders(data).map((holder): Reaction => {
-      return { type: 'MoveMandate', data: { joinId: data.joinId, duplicateId: data.duplicateId, joinedAt, ...holder } };
+    mandateHolders(data).map((enterpriseAndPerson): Reaction => {
+      return {
+        type: 'MoveMandate',
+        data: { joinId: data.joinId, duplicateId: data.duplicateId, joinedAt, ...enterpriseAndPerson },
+      };
     }),
   EntriesSeparated: ({ data }) =>
     mandateHolders(data).map(({ enterpriseId, personId }): Reaction => {

@@ -51,10 +51,13 @@ type RegisterEnterpriseRule = Policy<
   RegisterEnterpriseLookups
 >;
 
-/** A role that is limited to the enterprise's cluster is not enough. */
+/**
+ * Requires a coordinator of the whole association. A role that is limited to the enterprise's cluster is not enough.
+ */
 const mustCoordinateAllClusters: RegisterEnterpriseRule = (command, _state, { association }) =>
   roleRefusal(association.state, command, ['COORDINATOR']);
 
+/** Requires that the registration number (`legalIdentity` is its hash) was reserved for this very record. */
 const mustOwnLegalIdentity: RegisterEnterpriseRule = ({ data }, _state, { legalIdentity }) => {
   const owner = legalIdentity.state.enterpriseId;
   if (owner === undefined) return refusal('LEGAL_IDENTITY_NOT_RESERVED');
@@ -75,7 +78,7 @@ export const RegisterEnterprise = enterpriseCommand({
   }),
   fields: registerEnterpriseFields,
   rules: [mustCoordinateAllClusters, clusterExists, mustOwnLegalIdentity, mustNotBeRegistered],
-  // The event needs no hash, since the stream of the legal identity is named after it.
+  // The event needs no hash, since the hash is already the name of the stream that reserves the number.
   decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),
 });
 type MembershipRule = Policy<unknown, EnterpriseState, AssociationLookups>;
@@ -96,6 +99,7 @@ export const AdmitMember = needsSecondPerson(
     rules: [requiresRole('COORDINATOR'), isRegistered, mustNotBeMember],
     decide: recordAs('MemberAdmitted'),
   }),
+  // Only the admission of a former member needs a second person.
   (enterprise) => requireExisting(enterprise).membership === 'FORMER',
 );
 

@@ -4,7 +4,9 @@ import { enterpriseIdSchema, idSchema } from '../../framework/schemas';
 import { mandateFields } from '../../party-states/enterprise/events';
 import { enterpriseSystemCommand } from './define';
 
-/** Repeating this changes nothing, and a mandate that was withdrawn stays withdrawn. */
+/**
+ * Gives the mandate only if its id is new. So a repeated command changes nothing, and can't revive an ended mandate.
+ */
 export const GiveMandate = enterpriseSystemCommand({
   type: 'GiveMandate',
   description: 'The system gives an elected leader the mandate of an enterprise.',

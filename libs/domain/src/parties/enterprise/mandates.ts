@@ -1,5 +1,7 @@
-// Who may act for an enterprise. The enterprise decides this itself, through a delegate or on a paper that a second
-// person confirmed.
+// A mandate lets a person, the delegate, act for an enterprise. These commands give, confirm and end mandates.
+// The enterprise itself chooses its delegates. Either one delegate appoints another, or the enterprise signs a paper,
+// which a coordinator records and a second person confirms. Until then, the mandate's `awaits` names the coordinator.
+// Like all rules, the ones here return a refusal, or undefined if the command may go ahead.
 import {
   accept,
   described,
@@ -38,7 +40,7 @@ import { isMandateInForce, type EnterpriseState, everMandated } from '../../part
 import { mandateScopesSchema, type EnterpriseEvent } from '../../party-states/enterprise/events';
 import { enterpriseCommand } from './define';
 
-/** The enterprise must exist and not be erased. */
+/** The enterprise must exist, and be neither erased nor a duplicate of another entry. */
 export const isRegistered: Policy<unknown, EnterpriseState, unknown> = (_command, enterprise) =>
   enterpriseRefusal(enterprise) ?? duplicateRefusal(enterprise);
 
@@ -64,8 +66,8 @@ const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) 
   isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
 
 /**
- * The mandate under which a delegate appoints another one. The new mandate can't cover more or last longer. The elected
- * leader of a network can't appoint delegates.
+ * Finds a mandate of the actor that allows them to appoint the new delegate. It must cover all scopes of the new
+ * mandate, and last at least as long. The elected leader of a network can't appoint delegates.
  */
 const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<AppointDelegateInput>) =>
   requireExisting(enterprise).mandates.find(
@@ -82,10 +84,15 @@ const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }
  * could bind any enterprise without its consent.
  */
 const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
-  const lacksRole = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
-  const isRecordedFromPaper = !lacksRole && command.data.evidence !== undefined;
+  const noCoordinatorRefusal = roleRefusal(
+    known.association.state,
+    command,
+    ['COORDINATOR'],
+    'the enterprise’s own delegate',
+  );
+  const isRecordedFromPaper = !noCoordinatorRefusal && command.data.evidence !== undefined;
   if (isRecordedFromPaper) return undefined;
-  if (!findAppointingMandate(enterprise, command)) return lacksRole ?? refusal('EVIDENCE_NEEDED');
+  if (!findAppointingMandate(enterprise, command)) return noCoordinatorRefusal ?? refusal('EVIDENCE_NEEDED');
   // Nobody confirms what a delegate gives, so the login of the new holder is checked now.
   return hasThisLogin(command, enterprise, known);
 };
@@ -135,16 +142,16 @@ type ConfirmMandateRule = Policy<FieldValues<typeof confirmMandateFields>, Enter
 
 const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
-  // Until the mandate is confirmed, `awaits` is the person who recorded it.
   const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
   if (!isWaiting) return noSuch('proposal');
-  // Officers confirm their own mandate only if there is no third officer, and the other one has no interest in it.
-  const by = mandate.awaits;
+  // An officer may confirm a mandate for themselves only if there is no third officer who could do it, and the officer
+  // who recorded it never acted for the enterprise.
+  const recorder = mandate.awaits;
   const isThirdOfficer = (officer: PersonId) =>
-    officer !== by && officer !== actor && holdsOffice(known.association.state, { actor: officer, now });
+    officer !== recorder && officer !== actor && holdsOffice(known.association.state, { actor: officer, now });
   const isOwnMatter =
-    data.personId === actor && (everMandated(enterprise, by) || listOfficers(known, now).some(isThirdOfficer));
-  return secondPersonRefusal(actor, { by }) ?? (isOwnMatter ? refusal('OWN_MATTER') : undefined);
+    data.personId === actor && (everMandated(enterprise, recorder) || listOfficers(known, now).some(isThirdOfficer));
+  return secondPersonRefusal(actor, { by: recorder }) ?? (isOwnMatter ? refusal('OWN_MATTER') : undefined);
 };
 
 export const ConfirmMandate = enterpriseCommand({
@@ -158,11 +165,12 @@ export const ConfirmMandate = enterpriseCommand({
     (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
     isProposedByAnother,
     personIsKnown,
-    // The login must be right. It is not checked for somebody with a role, since two people have done so before.
+    // The actor must name the holder's login, unless the holder has a role, for which two people already checked it.
     (command, _enterprise, known) => loginRefusal(known.association.state, command, known),
   ],
   decide: ({ actor, data: { enterpriseId, mandateId, personId } }) => ({
     ...accept({ type: 'MandateConfirmed', data: { enterpriseId, mandateId } }),
+    // The event is marked if an officer confirmed their own mandate.
     ...(personId === actor && byInterestedOfficer),
   }),
 });

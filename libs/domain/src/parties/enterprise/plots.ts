@@ -20,13 +20,15 @@ type Rule = Policy<FieldValues<typeof locatingFields>, EnterpriseState, Associat
 
 /** Normalises degrees: "−13,74°" becomes "-13.74". Returns undefined if the text is no number up to `maxDegrees`. */
 function readDegrees(text: string, maxDegrees: number): string | undefined {
-  const plain = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
-  return /^-?\d{1,3}(\.\d{1,10})?$/.test(plain) && Math.abs(Number(plain)) <= maxDegrees ? plain : undefined;
+  const normalizedText = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
+  return /^-?\d{1,3}(\.\d{1,10})?$/.test(normalizedText) && Math.abs(Number(normalizedText)) <= maxDegrees
+    ? normalizedText
+    : undefined;
 }
 
 const isOnEarth: Rule = ({ data: { latitude, longitude } }) => {
   if (latitude === undefined && longitude === undefined) return undefined;
-  // If only one of them is given, the other is refused.
+  // If only one coordinate is given, the missing one is refused.
   if (readDegrees(latitude ?? '', 90) === undefined) return refusal('NO_PLACE', { field: 'latitude' });
   return readDegrees(longitude ?? '', 180) === undefined ? refusal('NO_PLACE', { field: 'longitude' }) : undefined;
 };

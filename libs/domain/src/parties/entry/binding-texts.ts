@@ -1,17 +1,19 @@
-// The texts that members are bound by. Once they can no longer withdraw, an edit takes a second person.
+// Some texts of a joint action bind its members, such as the required quality in a sale. Once the members can no longer
+// withdraw, an edit of such a text needs a second person's approval.
 import type { Command, JsonObject, StreamState } from '@jointly/kernel';
 import { fundingStream } from '../../framework/streams';
 import { textEvents, type EntryCommand } from './texts';
 
 type Edit = Parameters<typeof textEvents>[0];
 
-/** What this rule knows of a sale, of a campaign, and of a campaign's funding. */
+/** The fields that are read here: `contract` of a sale, `sales` of a campaign, and `fundings` of its funding stream. */
 interface Binding {
   readonly contract?: object;
   readonly sales?: { isEmpty(): boolean };
   readonly fundings?: { some(test: (funding: { readonly isRaised: boolean }) => boolean): boolean };
 }
 
+/** Looks up the funding stream if the edited entry is a campaign. */
 export const withFundingOfCampaign = ({ association, data: { id } }: EntryCommand) =>
   id.startsWith('campaign_') ? { funding: fundingStream(association, id) } : {};
 
@@ -21,6 +23,7 @@ export const withFundingOfCampaign = ({ association, data: { id } }: EntryComman
  * - the rule for sales of a campaign that has reported sales, or for which members have raised money.
  */
 export function editsBindingText(state: object, { data }: Command<Edit>, known: object): boolean {
+  // The list names the texts that the command would change, such as 'SPECIFICATION'.
   const editedTexts = textEvents(data).map((event) => 'edited' in event.data && event.data.edited);
   const { contract, sales } = state as Binding;
   if (data.id.startsWith('sale_')) return editedTexts.includes('SPECIFICATION') && contract !== undefined;

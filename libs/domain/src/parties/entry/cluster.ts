@@ -32,7 +32,10 @@ export const actionStream = (command: EntryCommand): StreamId | undefined =>
 
 const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined : noSuch('joint action', 'actionId'));
 
-/** Clusters are the association's. So its officers can also move a consortium, which may have none of its own yet. */
+/**
+ * Requires one of the roles in the association, or the matching office in the consortium that owns the joint action.
+ * The association's officers are allowed for a consortium too, since the consortium may have no officers yet.
+ */
 const requiresRoleOrOffice =
   (...roles: readonly Role[]): Policy<Input, object, AssociationLookups> =>
   (command, action, known) => {
@@ -62,6 +65,7 @@ export const CorrectCluster = needsSecondPerson(
         ? accept()
         : accept({ type: 'ClusterCorrected', data: { ...data, formerClusterId } }),
   }),
+  // A second person is needed if the cluster really changes. The last argument says who that person can be.
   ({ clusterId }, { data }) => clusterId !== data.clusterId,
   requiresRoleOrOffice('TREASURER', 'COORDINATOR'),
 );

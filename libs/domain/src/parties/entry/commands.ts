@@ -72,7 +72,7 @@ interface NamesEntry {
   readonly id: string;
 }
 
-/** The ids of enterprises and suppliers begin with the category of their stream. All others are people's. */
+/** Returns the stream of the enterprise or supplier with this id. Any other id is taken to be a person's. */
 export function partyStream({ association, data: { id } }: EntryCommand): StreamId {
   const category = /^(enterprise|supplier)_/.exec(id)?.[1] ?? 'person';
   return streamId(category, association, id);
@@ -139,7 +139,7 @@ type CorrectionEvents = (EntryEvent | ContactEvent | CorrectionEvent)[];
 const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'removes'>): CorrectionEvents =>
   Object.keys(fields).length > 0 ? [{ type: 'EntryCorrected', data: { subjectId, ...fields } }] : [];
 
-/** The corrections of an enterprise or a supplier. Values that equal the `former` ones are left out. */
+/** Builds the events that correct an enterprise or a supplier. A value that equals its `former` one is left out. */
 function firmCorrections(command: Command<Correction>): CorrectionEvents {
   const { id, former = {}, ...values } = omit(command.data, ['registrationNumber', 'legalIdentity']);
   const isUnchanged = (value: unknown, field: string) => String(value) === (former as Record<string, unknown>)[field];
@@ -158,7 +158,7 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
   ];
 }
 
-/** Whoever approves a change from a corrected row of a list sees what the file says. */
+/** Adds `listedAs` to a proposal, so that the approver sees what the imported list said before its row was edited. */
 const withListedRow = <Event extends CorrectionEvents[number]>(event: Event, { listedAs }: Correction): Event =>
   listedAs && (event.type === 'ContactProposed' || event.type === 'CorrectionProposed')
     ? { ...event, data: { ...event.data, listedAs } }
@@ -195,16 +195,18 @@ const correctEntry = defineCommand<
     loginIsFree,
     numberIsFree,
   ],
-  decide: (sent, state, known) => {
-    const command = { ...sent, data: omit(sent.data, ['listedAs']) };
+  decide: (sentCommand, state, known) => {
+    const command = { ...sentCommand, data: omit(sentCommand.data, ['listedAs']) };
+    // A joint action, a quality mark, a cluster, a network and the association have only texts to correct.
     if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
     const events = command.data.id.startsWith('person_')
       ? personCorrections(command)
       : [...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known)];
-    return accept(...events.map((event) => withListedRow(event, sent.data)));
+    return accept(...events.map((event) => withListedRow(event, sentCommand.data)));
   },
 });
 
+/** An edit of a text that already binds members is only proposed. `mayApproveEdit` says who can approve it. */
 export const CorrectEntry = needsSecondPerson(
   correctEntry,
   (state, command, known) =>
@@ -243,7 +245,10 @@ const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
 
 const booksToCheck = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
 
-/** A party that still has to pay or be paid, in any book, must stay known by name until then. */
+/**
+ * Refuses to erase a party that still has to pay or be paid, or that holds shares. The association keeps one book of
+ * accounts, and each consortium in `books` keeps another. `EraseEntry` looks up the party's account in each of them.
+ */
 const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
   // A repeated erasure records nothing, so it needs no check.
   if (status === 'ERASED') return undefined;

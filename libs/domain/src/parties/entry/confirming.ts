@@ -1,4 +1,4 @@
-// A second person decides on another name of a person or a firm, or on another contact of a supplier.
+// A second person confirms or rejects a corrected name, registration number, or contact of a supplier.
 import { recordAs } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';

@@ -1,4 +1,6 @@
-// Edits the question of a resolution on a meeting's agenda. Other words could change what the members decide.
+// The rules for editing the question of a resolution on the agenda of a consortium's meeting. A new wording could
+// change what the members decide. So a late edit needs a second person, and no edit is possible once voting has begun.
+// In an edit, `partId` names the meeting, and `itemId` the item on its agenda.
 import type { Command, Instant, JsonObject, Policy } from '@jointly/kernel';
 import { isBookkeeper, officeIn, determinePlace, roleRefusal, type AssociationLookups } from '../../authority';
 import { ruleOn } from '../../book-owner/statutes';
@@ -23,7 +25,7 @@ interface Meeting {
   readonly items: { get(id: string): AgendaItem | undefined };
 }
 
-/** What these rules know of a consortium. `words` are the signed papers that wait for confirmation. */
+/** What these rules know of a consortium. `words` are signed papers, such as votes, that await confirmation. */
 interface WithMeetings {
   readonly meetings?: { get(id: string): Meeting | undefined };
   readonly words?: { some(test: (paper: { readonly said: JsonObject }) => boolean): boolean };
@@ -37,7 +39,7 @@ function findQuestion(state: object, { partId = '', itemId = '' }: Edit) {
 
 /**
  * A question can be edited only until voting on it begins. Jointly does not see the votes that tellers count, so it
- * assumes that these are cast as soon as the meeting begins.
+ * assumes that those votes are cast as soon as the meeting begins.
  */
 export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) => {
   if (data.question === undefined)
@@ -45,12 +47,16 @@ export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) =
   const { meeting, item, question } = findQuestion(state, data);
   if (!meeting || !item) return noSuch('item on an agenda', 'itemId');
   if (question === undefined) return refusal('NO_SUCH_TEXT', { field: 'question' });
-  const paperWaits = (state as WithMeetings).words?.some(({ said }) => said['itemId'] === data.itemId);
-  const hasVotes = !item.ballots.isEmpty() || item.result || paperWaits || (meeting.byTellers && meeting.opened);
+  const hasVoteOnPaper = (state as WithMeetings).words?.some(({ said }) => said['itemId'] === data.itemId);
+  const tellersAreCounting = meeting.byTellers && meeting.opened;
+  const hasVotes = !item.ballots.isEmpty() || item.result || hasVoteOnPaper || tellersAreCounting;
   return hasVotes ? refusal('VOTING_BEGAN') : undefined;
 };
 
-/** Takes the `former` question from the state, since another edit may have changed it after the API read it. */
+/**
+ * Returns the edit with the present question as its `former` text. The API has filled in `former` already, but another
+ * edit may have changed the question since.
+ */
 export function withPresentQuestion(state: object, edit: Edit): Edit {
   const { question } = findQuestion(state, edit);
   return question === undefined ? edit : { ...edit, former: { ...edit.former, question } };
@@ -63,13 +69,17 @@ export function withPresentQuestion(state: object, edit: Edit): Edit {
 export function editsCalledQuestion(state: object, { data, now }: Command<Edit>, known: AssociationLookups): boolean {
   const { meeting, question } = findQuestion(state, data);
   if (!meeting || question === undefined || data.question === question) return false;
-  const days = Number(ruleOn(state as Statutes, 'NOTICE_DAYS')?.value);
+  const noticeDays = Number(ruleOn(state as Statutes, 'NOTICE_DAYS')?.value);
   const { timeZone } = requireExisting(known.association.state);
-  const isLate = meeting.opened !== undefined || meeting.startsAt < calendarLater(now, { days }, timeZone);
+  const isLate = meeting.opened !== undefined || meeting.startsAt < calendarLater(now, { days: noticeDays }, timeZone);
   return isLate || meeting.secondCallOf !== undefined;
 }
 
-/** A consortium may have no officers yet. So the association's coordinators and treasurers can approve a question too. */
+/**
+ * Says who may approve an edit as the second person. Other texts need a coordinator or a treasurer. A question can be
+ * approved by any officer of the consortium. The consortium may have no officers yet, so the association's coordinators
+ * and treasurers can approve a question too.
+ */
 export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command, state, known) => {
   if (command.data.question === undefined) return isBookkeeper(command, state, known);
   if (officeIn(known.owner, command.actor)) return undefined;
@@ -83,7 +93,7 @@ export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command
   );
 };
 
-/** Shows the approver the title of the meeting, and hides the ids. */
+/** Returns fields that override what the approver is shown: the meeting's title takes the place of the two ids. */
 export function nameMeeting(state: object, edit: Edit) {
   const { meeting } = findQuestion(state, edit);
   return meeting && { partId: undefined, itemId: undefined, meeting: meeting.title };

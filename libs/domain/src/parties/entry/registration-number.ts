@@ -1,4 +1,6 @@
 // Corrects the registration number of an enterprise. It takes two people, since the number ties a firm to its history.
+// `legalIdentity` is the keyed hash of a number. Each hash has a stream, the `reservation`, which names the enterprise
+// that the number is reserved for.
 import { defineIdKind, optional, type Command, type Policy, type StreamState } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
 import { keyedHashSchema, textSchema, type FieldValues } from '../../framework/schemas';
@@ -30,7 +32,7 @@ export const numberIsFree: Policy<NumberEdit, unknown, NumberLookups> = ({ assoc
     : undefined;
 };
 
-/** Nothing is proposed if the enterprise has this number already. */
+/** Builds the event that proposes the new number. There is no event if the enterprise has this number already. */
 export function proposedNumber(
   { id, data: { id: subjectId, registrationNumber, legalIdentity } }: Command<NumberEdit>,
   enterprise: EnterpriseState,

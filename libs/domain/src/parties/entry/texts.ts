@@ -18,7 +18,7 @@ import type { EditedText, TitleEvent } from '../../party-states/entry/events';
 
 export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
 
-/** Streams whose entries have a title and no personal name, by the beginning of their ids. */
+/** Maps the prefix of an id to the category of its stream, for everything that has a title and no personal name. */
 const titledCategories = new Map([
   ['cluster', 'cluster'],
   ['network', 'network'],
@@ -66,7 +66,7 @@ export const fieldOfText = {
 
 const editedTexts = Object.keys(fieldOfText) as EditedText[];
 
-/** The texts beside the name or title, by the beginning of the id. */
+/** Maps the prefix of an id to the texts that such an entry has besides its name or title. */
 const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
   ['purchase', ['GOODS', 'SPECIFICATION', 'COLLECTION']],
   ['sale', ['GOODS', 'SPECIFICATION']],
@@ -75,6 +75,7 @@ const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
   ['enterprise', ['SECTOR']],
 ]);
 
+/** The fields whose value before the edit is given in `former`. Only the keys of this object are used. */
 const comparedFields = {
   ...otherTexts,
   name: nameSchema,
@@ -101,8 +102,8 @@ export const textFields = {
 export type Edit = FieldValues<typeof textFields> & { readonly id: string; readonly name?: string };
 
 /**
- * Coordinators edit all texts, and treasurers those of the suppliers that they too can enter. A consortium's officers
- * edit those of its meetings, and its chair or manager the rest.
+ * Says who may edit. Coordinators edit all texts, and treasurers edit those of suppliers. In a consortium, any officer
+ * edits the texts of meetings, and the chair or the manager edits the other texts.
  */
 export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
   const place = determinePlace(state, command.data);
@@ -114,7 +115,7 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
   return roleRefusal(known.association.state, command, roles, undefined, place);
 };
 
-/** The texts that the edited entry has. An agenda item has only a question, and a part has only a title. */
+/** Lists the texts that the edited entry has. An agenda item has only a question, and a meeting or run only a title. */
 function listEditableTexts(association: string, { id, partId, itemId }: Edit): readonly EditedText[] {
   if (itemId !== undefined) return ['QUESTION'];
   if (id === association || partId !== undefined) return ['TITLE'];
@@ -129,17 +130,23 @@ export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, dat
   return unknownText && refusal('NO_SUCH_TEXT', { field: fieldOfText[unknownText] });
 };
 
-/** Members of a purchase are bound to goods of the quality that they read when they committed. */
+/** Whether the edit changes the required quality of a purchase to which members have already committed. */
 export function changesBindingQuality(state: object, { data: { specification } }: Command<Edit>): boolean {
   const { item, commitments } = state as { item?: Item; commitments?: { readonly size: number } };
   return Boolean(commitments?.size) && specification !== undefined && specification !== item?.specification;
 }
 
-/** Prepares an edit for its approver: `before` has the old texts, and `leftOut` hides those that stay the same. */
+/**
+ * Prepares an edit for its approver. `before` has the old wording of the changed texts. `leftOut` sets each unchanged
+ * text to undefined, so that spreading it over the input hides that text.
+ */
 export function describeEdit({ former = {}, ...texts }: Edit) {
   const fields = Object.values(fieldOfText).filter((field) => texts[field] !== undefined);
-  const [unchanged, changed] = partition(fields, (field) => texts[field] === former[field]);
-  return { before: pick(former, changed), leftOut: Object.fromEntries(unchanged.map((field) => [field, undefined])) };
+  const [unchangedFields, changedFields] = partition(fields, (field) => texts[field] === former[field]);
+  return {
+    before: pick(former, changedFields),
+    leftOut: Object.fromEntries(unchangedFields.map((field) => [field, undefined])),
+  };
 }
 
 type Parts = { has(id: string): boolean } | undefined;
@@ -150,7 +157,7 @@ export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, 
   return [meetings, runs, maintenance].some((parts) => parts?.has(partId)) ? undefined : noSuch('entry', 'partId');
 };
 
-/** One event for each text that is given and differs from the former one. */
+/** Builds one event for each text that is given and differs from the former one. */
 export const textEvents = ({ id: subjectId, partId, itemId, former, ...texts }: Edit): TitleEvent[] =>
   editedTexts.flatMap((edited): TitleEvent[] => {
     const text = texts[fieldOfText[edited]];

@@ -1,4 +1,5 @@
-// Connects logins with people.
+// Connects logins with people. `identity` is the keyed hash of a login. Each login has a stream of its own, which says
+// whose login it is. A one-time code counts as a login too, and is issued on a "sheet" of codes.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -29,8 +30,9 @@ const input = objectSchema({
 });
 
 /**
- * The system sends this command when a person's login changes, so no permission is checked. A login can belong to
- * another person only after it was released.
+ * Brings the login's stream in line with the person's record: it links the login if the record names it, and releases
+ * the login if the record names it no longer. A login can belong to another person only after it was released.
+ * Only the system sends this command, so no permission is checked.
  */
 export const LinkIdentity = defineCommand<Static<typeof input>, IdentityState, PersonLookups, IdentityEvent>({
   type: 'LinkIdentity',
@@ -42,8 +44,8 @@ export const LinkIdentity = defineCommand<Static<typeof input>, IdentityState, P
   policies: [],
   decide: ({ data: { identity, personId } }, login, { person }) => {
     const isPersonsLogin = person.state.login?.identity === identity;
-    if (login.personId === personId)
-      return isPersonsLogin ? accept() : accept({ type: 'IdentityReleased', data: { personId } });
+    const isLinkedToPerson = login.personId === personId;
+    if (isLinkedToPerson) return isPersonsLogin ? accept() : accept({ type: 'IdentityReleased', data: { personId } });
     if (!isPersonsLogin) return accept();
     return login.personId === undefined
       ? accept({ type: 'IdentityLinked', data: { personId } })
@@ -52,8 +54,9 @@ export const LinkIdentity = defineCommand<Static<typeof input>, IdentityState, P
 });
 
 /**
- * Releases the old login, which may belong to another person, and links the new one. Without an old login, the same
- * command is sent twice, which changes nothing.
+ * Sends `LinkIdentity` twice when a corrected login is confirmed. The first command releases the old login
+ * (`formerly`), and the second links the new one. Without an old login both commands are the same, and the second
+ * changes nothing.
  */
 export const loginProcess = defineProcessManager<EventOf<typeof LoginConfirmed>>('logins', {
   LoginConfirmed: ({ data: { personId, identity, formerly = identity } }) =>
@@ -64,6 +67,9 @@ const signInInput = objectSchema({ ...input.properties, sheetId: described(idSch
 type SigningIn = Static<typeof signInInput>;
 type SheetsLookups = PersonLookups & { readonly signIn: StreamState<SignInState> };
 
+/**
+ * Finds the sheet with the person's code. The code after a lost phone is stored with the person, not with the sheets.
+ */
 const findSheet = ({ data, now }: Command<SigningIn>, { signIn, person }: SheetsLookups): SignInSheet | undefined =>
   [...signIn.state.sheets, ...sheetAfterLoss(data.personId, person.state, now)].find(
     ({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId),

@@ -5,7 +5,7 @@ import type { IdentityEvent } from './events';
 
 export interface IdentityState {
   readonly personId?: PersonId;
-  /** Only for a login by a one-time code, as in `SignedIn`. */
+  /** For a one-time code: the person who approved its sheet, or who recorded the owner's login or contact. */
   readonly codeFrom?: PersonId;
 }
 

@@ -30,8 +30,8 @@ export const ReserveLegalIdentity = defineCommand<
   lookups: withAssociation,
   input,
   policies: [requiresRole('COORDINATOR')],
-  decide: ({ association, data }, reserved, known) =>
-    reserved.enterpriseId === data.enterpriseId || isKeptByAnother({ association, ...data }, reserved, known)
+  decide: ({ association, data }, reservation, known) =>
+    reservation.enterpriseId === data.enterpriseId || isKeptByAnother({ association, ...data }, reservation, known)
       ? accept()
       : accept({ type: 'LegalIdentityReserved', data: { enterpriseId: data.enterpriseId } }),
 });

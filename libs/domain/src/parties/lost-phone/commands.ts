@@ -1,5 +1,6 @@
-// Two people sign out somebody who has lost their phone. In an association with two officers, the second person is a
-// member's delegate.
+// An officer reports that a person has lost their phone, which signs that person out. A second person confirms the
+// report, so that the owner can get a new sign-in code. The second person can also be a member's delegate, since a
+// small association may have no other officer.
 import { accept, described, defineIdKind, optional, type Command, type Policy } from '@jointly/kernel';
 import { officerOrDelegateRefusal, requiresRole, type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
@@ -22,7 +23,9 @@ const reportFields = {
 };
 type ReportInput = FieldValues<typeof reportFields>;
 
-/** Whoever has the lost phone could be acting in the name of its owner. */
+/**
+ * Refuses the owner of the phone as the sender, since whoever has the lost phone could be acting in the owner's name.
+ */
 const isNotThePhoneOwner: Policy<ReportInput, PersonState, unknown> = ({ actor, data }) =>
   actor === data.personId ? refusal('NOT_PERMITTED', { who: 'somebody other than the owner of the phone' }) : undefined;
 
@@ -57,13 +60,13 @@ const lookups = (command: Command<Decision>) => ({
 
 const noReport = noSuch('report', 'reportId');
 
-/** The delegate's member must be one for which the officer who made the report never acted. */
+/** Requires an officer, or the delegate of a member for which the reporting officer never acted. */
 const isSecondPerson: Rule = (command, { lostPhone }, { association, enterprise }) =>
   officerOrDelegateRefusal(association.state, enterprise.state, command, lostPhone?.reportedBy);
 
 const isProposedByAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
-  const waits = lostPhone?.reportId === data.reportId && lostPhoneStatus(lostPhone, now) === 'REPORTED';
-  return secondPersonRefusal(actor, waits ? { by: lostPhone.reportedBy } : noReport);
+  const awaitsConfirmation = lostPhone?.reportId === data.reportId && lostPhoneStatus(lostPhone, now) === 'REPORTED';
+  return secondPersonRefusal(actor, awaitsConfirmation ? { by: lostPhone.reportedBy } : noReport);
 };
 
 export const ConfirmLostPhone = personCommand({
@@ -82,15 +85,16 @@ export const ConfirmLostPhone = personCommand({
 });
 
 /**
- * Officers can always cancel a report, and delegates until it is over. The owner of the phone can only after the
- * confirmation: until then, whoever has the phone could still get a code and act as the owner.
+ * Says who may cancel a report. Officers always may. Delegates may until the report or its code has expired ('OVER').
+ * The owner of the phone may only after the confirmation. Until then, whoever has the phone could still get a code and
+ * act as the owner.
  */
 const mayCancel: Rule = (command, person, known) => {
   const { lostPhone } = person;
   if (command.actor === command.data.personId)
     return lostPhone?.confirmed ? undefined : isNotThePhoneOwner(command, person, known);
   const isOver = lostPhone && lostPhoneStatus(lostPhone, command.now) === 'OVER';
-  // Without a member, nobody counts as a delegate.
+  // Nobody is a delegate of `noEnterprise`, so only officers can cancel an expired report.
   const member = isOver ? noEnterprise : known.enterprise.state;
   return officerOrDelegateRefusal(known.association.state, member, command);
 };

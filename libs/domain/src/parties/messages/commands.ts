@@ -1,4 +1,5 @@
-// The commands about messages: a server sends them, and each person chooses how to get them.
+// People get messages about their tasks, and choose how to get them. Several servers may run at once. So a server first
+// claims a message in the log, then sends it, and then records the result.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
@@ -20,7 +21,7 @@ import { commandsIn } from '../../framework/commands-in';
 
 const newMessageId = defineIdKind('message');
 
-/** A command of the servers that send. It is decided on the stream of the person, or on that of the installation. */
+/** Defines a command that only a server sends. It goes to the person's stream, or to "main" if it names no person. */
 const { command: serverCommand } = commandsIn<MessagesState, MessageEvent, Record<never, never>>({
   stream: ({ association, data }) =>
     messagesStream(association, (data as { readonly personId?: string }).personId ?? 'main'),
@@ -36,13 +37,16 @@ export const BeginMessages = serverCommand({
 
 const { messageId: _, ...claimFields } = MessageClaimed.schema.properties;
 
-/** A text that changes whenever a server claims or sends a message to the person. */
-export const sendingMark = ({ last }: MessagesState): string =>
-  last ? `${last.messageId} ${last.triedAt} ${last.isDone}` : 'none';
+/**
+ * Returns a version mark of the state: a text that changes whenever a server claims or sends a message to the person.
+ */
+export const sendingMark = ({ last: lastMessage }: MessagesState): string =>
+  lastMessage ? `${lastMessage.messageId} ${lastMessage.triedAt} ${lastMessage.isDone}` : 'none';
 
 /**
- * If several servers claim the same message, only one of them gets an event and sends it. `seen` is the mark of the
- * state for which the message was written. Another server may have claimed and sent it since.
+ * Claims a message for one server. If several servers claim it, only one of them gets an event and sends the message.
+ * `seen` is the `sendingMark` that the server saw when it wrote the message. If the mark has changed since, another
+ * server has claimed or sent a message. A message that is still unsent keeps its id when it is claimed again.
  */
 export const ClaimMessage = serverCommand({
   type: 'ClaimMessage',
@@ -51,8 +55,8 @@ export const ClaimMessage = serverCommand({
   decide: ({ id, data: { seen, ...data }, now }, state) => {
     // Another server was faster. Accepting without an event tells this one not to send.
     if (seen !== undefined && seen !== sendingMark(state)) return accept();
-    const { last } = state;
-    const openMessage = last && isOpen(last, now) ? last : undefined;
+    const { last: lastMessage } = state;
+    const openMessage = lastMessage && isOpen(lastMessage, now) ? lastMessage : undefined;
     if (openMessage && now < nextTry(openMessage)) return accept();
     return accept({ type: 'MessageClaimed', data: { ...data, messageId: openMessage?.messageId ?? newMessageId(id) } });
   },
@@ -83,9 +87,9 @@ export const ChooseMessages = defineCommand<Static<typeof choice>, MessagesState
   input: choice,
   policies: [personIsKnown],
   decide: ({ actor: personId, data }, state) => {
-    const chosen = { ...state.choice, ...data };
-    const isSame = canonicalJson(chosen) === canonicalJson(state.choice);
-    return isSame ? accept() : accept({ type: 'MessagesChosen', data: { personId, ...chosen } });
+    const newChoice = { ...state.choice, ...data };
+    const isSame = canonicalJson(newChoice) === canonicalJson(state.choice);
+    return isSame ? accept() : accept({ type: 'MessagesChosen', data: { personId, ...newChoice } });
   },
 });
 

@@ -17,7 +17,7 @@ export const mostInMessage = 100;
 export const MessagesBegun = defineEvent(
   'MessagesBegun',
   'From now on, people get messages about their tasks. No message is sent about tasks that waited before.',
-  /** The log, and how often it was restored: after a restore, messages begin again. */
+  /** `log` identifies the log and the number of its restores from a backup. After a restore, messages begin again. */
   { log: idSchema },
 );
 
@@ -27,7 +27,7 @@ export const MessageClaimed = defineEvent(
   {
     /** The receiver, which can also be a supplier. */
     personId: personIdSchema,
-    /** Also the id under which the message is sent. A message that is sent again keeps it. */
+    /** The message is also sent under this id. A message that is sent again keeps its id. */
     messageId: idSchema,
     /** The tasks that wait for the person, each with its subject, its mutation, for whom it is, and its deadline. */
     about: listSchema(Type.String({ maxLength: 400 }), mostInMessage),
@@ -49,7 +49,9 @@ export const MessageRefused = defineEvent(
   'The mail server or the message hook said that the person’s address does not exist.',
   {
     ...MessageSent.schema.properties,
-    /** Absent in earlier versions, which also recorded a fault of the mail server in this way. */
+    /**
+     * Set if the address really does not exist. Earlier versions lack it, and used this event for server faults too.
+     */
     isFinal: optionalFlag(),
   },
 );

@@ -4,7 +4,7 @@ import { isOpen, lastTold, nextTry, type MessagesState } from './state';
 
 /** A task of a person. */
 export interface Task {
-  /** What it is about, by whom and for whom it is done, and its deadline: the same text for the same task. */
+  /** Identifies the task. It is built from the subject, the mutation, for whom the task is done, and the deadline. */
   readonly key: string;
   readonly dueAt: string | null;
 }
@@ -30,7 +30,8 @@ export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: nu
 /**
  * Whether a person gets a message about these tasks now.
  *
- * - Tasks that are due within a day, or have no deadline because others wait for them, are announced once, immediately.
+ * - Urgent tasks are announced once, immediately. A task is urgent if it is due within a day. A task without a deadline
+ *   is urgent too, because other people wait for it.
  * - All other tasks are announced at the hour that the person chose, and again on the day before their deadline.
  */
 export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: Instant, hour: number): boolean {

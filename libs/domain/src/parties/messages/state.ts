@@ -10,8 +10,9 @@ export interface Message {
   readonly messageId: string;
   /** The keys of the tasks that it names. */
   readonly about: readonly string[];
-  /** When a server first tried to send it, and when one tried last. */
+  /** When a server first tried to send it. */
   readonly since: Instant;
+  /** When a server last tried to send it. */
   readonly triedAt: Instant;
   /** Whether nothing has to be sent any more. */
   readonly isDone: boolean;
@@ -22,10 +23,10 @@ export interface Message {
 }
 
 export interface MessagesState {
-  /** The log for which messages have begun, only in the state of the installation. */
+  /** The id of the log for which sending has begun. Only the stream "main", which belongs to no person, has it. */
   readonly begun?: string;
   readonly last?: Message;
-  /** While `last` is not done: the newest message that is. */
+  /** The newest message that is done. It is kept while `last` is still to be sent. */
   readonly lastDone?: Message;
   /** When it became known that a contact does not exist. */
   readonly refusedAt?: { readonly [Which in Contact]?: Instant };
@@ -50,7 +51,7 @@ export const nextTry = ({ since, triedAt }: Message): Instant =>
 /** The newest message that reached the person, or that did not have to be sent. */
 export const lastTold = ({ last, lastDone }: MessagesState): Message | undefined => (last?.isDone ? last : lastDone);
 
-/** Older short links open the home page. */
+/** The number of short links that are kept for a person. An older link opens the home page. */
 const linksKept = 30;
 
 export const evolveMessages = evolveByType<MessagesState, MessageEvent>({

@@ -9,17 +9,19 @@ import type { Branch, Network, NetworkState } from './state';
 import type { Leadership, NetworkEvent } from './events';
 import type { Static } from '@sinclair/typebox';
 
-/** The election of a leader that no other person has confirmed yet. */
+/**
+ * Returns the latest election if it still waits for a second person. `awaits` has the ids of all that is unconfirmed.
+ */
 export const waitingElection = ({ leadership, awaits }: Network): Leadership | undefined =>
   leadership && awaits.has(leadership.electionId) ? leadership : undefined;
 
-/** The leader whose election another person has confirmed. One person alone can't give anybody a mandate. */
+/** Returns the leader in office. While a new election waits for confirmation, that is still the previous leader. */
 export const confirmedLeader = (network: Network): Leadership | undefined =>
   waitingElection(network) ? network.previous : network.leadership;
 
 /**
- * What the leader of the larger network may do for a branch: only what the branch's leader may do too. Undefined
- * if that is nothing.
+ * Returns the rights of the parent's leader in a branch: the scopes that both leaders have, the lower of their limits,
+ * and the earlier of their ends. Returns undefined if a leader is missing, or the two have no scope in common.
  */
 function sharedLeadership(
   parentLeader: Leadership | undefined,
@@ -41,8 +43,8 @@ function sharedLeadership(
 }
 
 /**
- * What changes for a branch (a network in a larger one) when it or the leader of the larger network changes. `own` is
- * the branch's leader.
+ * Builds the event by which the parent records a change of a branch, or of its own leader. In the event, `own` is the
+ * branch's leader, `leadership` has the rights of the parent's leader, and `ended` lists the mandates that end.
  */
 function branchFollowedEvent(
   { networkId, parentId, branches }: Network,
@@ -50,20 +52,20 @@ function branchFollowedEvent(
   { own: branchLeader, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,
   parentLeader: Leadership | undefined,
 ): NetworkEvent {
-  const before = branches.get(branchId);
+  const recordedBranch = branches.get(branchId);
   const leadership = sharedLeadership(parentLeader, branchLeader);
-  const hasSameLeaders = leadership?.electionId === before?.leadership?.electionId;
+  const hasSameLeaders = leadership?.electionId === recordedBranch?.leadership?.electionId;
   // Under the same two leaders, only the mandates of enterprises that left the branch end. Otherwise all of them end.
-  const ended = before?.leadership && {
-    electionId: before.leadership.electionId,
-    enterpriseIds: before.enterpriseIds.filter((id) => !hasSameLeaders || !enterpriseIds.includes(id)),
+  const endedMandates = recordedBranch?.leadership && {
+    electionId: recordedBranch.leadership.electionId,
+    enterpriseIds: recordedBranch.enterpriseIds.filter((id) => !hasSameLeaders || !enterpriseIds.includes(id)),
   };
-  const leaders = ifSet({ own: branchLeader, leadership, ended });
+  const leaders = ifSet({ own: branchLeader, leadership, ended: endedMandates });
   const ids = { networkId, branchId, ...ifSet({ parentId }) };
   return { type: 'BranchFollowed', data: { ...ids, enterpriseIds: [...enterpriseIds], ...leaders } };
 }
 
-/** Builds that event for all branches, when the leader of the larger network changes. */
+/** Builds a `BranchFollowed` event for each branch, for when the parent's leader changes. */
 export const branchFollowedEvents = (network: Network, parentLeader: Leadership | undefined): NetworkEvent[] =>
   [...network.branches].map(([id, branch]) => branchFollowedEvent(network, id, branch, parentLeader));
 
@@ -85,10 +87,11 @@ export const FollowBranch = defineCommand<
     if (network.status === 'ABSENT' || branch.status === 'ABSENT') return accept();
     const branchLeader = confirmedLeader(branch);
     const enterpriseIds = [...branch.enterprises.filter((id) => !branch.awaits.has(id))].sort();
-    const before = network.branches.get(branchId);
+    const recordedBranch = network.branches.get(branchId);
     const isSame =
-      before?.own?.electionId === branchLeader?.electionId && before?.enterpriseIds.join() === enterpriseIds.join();
-    const current = { enterpriseIds, ...ifSet({ own: branchLeader }) };
-    return isSame ? accept() : accept(branchFollowedEvent(network, branchId, current, confirmedLeader(network)));
+      recordedBranch?.own?.electionId === branchLeader?.electionId &&
+      recordedBranch?.enterpriseIds.join() === enterpriseIds.join();
+    const currentBranch = { enterpriseIds, ...ifSet({ own: branchLeader }) };
+    return isSame ? accept() : accept(branchFollowedEvent(network, branchId, currentBranch, confirmedLeader(network)));
   },
 });

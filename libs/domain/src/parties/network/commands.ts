@@ -1,4 +1,5 @@
-// Networks of enterprises that act through an elected leader.
+// Networks of enterprises that act through an elected leader. A second person must confirm an election, and members
+// who joined on a signed list. Until then, `awaits` maps the id of the election or member to whoever recorded it.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -150,8 +151,8 @@ const recorderIsNotElected: ActionRule<Network, ElectionTerms> = (_network, { da
 const dismissalEvents = (network: Network, leadership: Leadership | undefined): NetworkEvent[] => {
   const { networkId, enterprises } = network;
   if (!leadership) return [];
-  const ended = { networkId, electionId: leadership.electionId, enterpriseIds: [...enterprises] };
-  return [{ type: 'LeaderDismissed', data: { ...ended, ...parentIdField(network) } }];
+  const dismissal = { networkId, electionId: leadership.electionId, enterpriseIds: [...enterprises] };
+  return [{ type: 'LeaderDismissed', data: { ...dismissal, ...parentIdField(network) } }];
 };
 
 export const ElectLeader = networkCommand({
@@ -179,18 +180,18 @@ const confirmationFields = {
 type Confirming = FieldValues<typeof confirmationFields>;
 
 /**
- * The actor can't confirm an election that they recorded. Without an election, at least one of the waiting lists must
- * have been recorded by somebody else.
+ * Refuses an actor who recorded the election. Without an election to confirm, somebody other than the actor must have
+ * recorded at least one of the waiting enterprises.
  */
 const isProposedByAnother: ActionRule<Network, Confirming> = (network, { actor, data }) => {
-  const waiting = coveredByConfirmation(network, data);
-  const electionRecorder = waiting.get(network.leadership?.electionId ?? '');
-  const by = electionRecorder ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
+  const recordersById = coveredByConfirmation(network, data);
+  const electionRecorder = recordersById.get(network.leadership?.electionId ?? '');
+  const by = electionRecorder ?? recordersById.find((recorder) => recorder !== actor) ?? recordersById.first();
   return secondPersonRefusal(actor, by ? { by } : nothingWaits);
 };
 const nothingWaits = noSuch('proposal');
 
-/** One signed list may cover a whole network, so one confirmation is enough. */
+/** Confirms at once all waiting enterprises that others recorded, and the election if `personId` names its winner. */
 export const ConfirmNetwork = networkCommand({
   type: 'ConfirmNetwork',
   description: 'Another person confirms signed lists: the enterprises of a network, and whom it elected.',
@@ -203,21 +204,23 @@ export const ConfirmNetwork = networkCommand({
   allowed: [requiresOffice],
   rules: [isProposedByAnother, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
   decide: ({ data, actor }, network) => {
-    const { networkId, leadership: elected, enterprises, awaits } = network;
-    const confirmed = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
-    const isElection = elected !== undefined && confirmed.has(elected.electionId);
-    const leadership = isElection ? elected : confirmedLeader(network);
-    const unconfirmed = enterprises.filter((id) => awaits.has(id) && !confirmed.has(id));
-    // A new leader gets mandates of all enterprises, and the present one only of those that are confirmed now.
-    const mandating = isElection ? enterprises.subtract(unconfirmed) : enterprises.filter((id) => confirmed.has(id));
-    const enterpriseIds = [...mandating];
-    const othersWait = unconfirmed.size > 0 && { othersWait: true as const };
+    const { networkId, leadership: latestElection, enterprises, awaits } = network;
+    const confirmedEntries = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
+    const confirmsElection = latestElection !== undefined && confirmedEntries.has(latestElection.electionId);
+    const leadership = confirmsElection ? latestElection : confirmedLeader(network);
+    const unconfirmedEnterprises = enterprises.filter((id) => awaits.has(id) && !confirmedEntries.has(id));
+    // A new leader gets a mandate of every confirmed enterprise. A sitting leader lacks only the newly confirmed ones.
+    const mandatingEnterprises = confirmsElection
+      ? enterprises.subtract(unconfirmedEnterprises)
+      : enterprises.filter((id) => confirmedEntries.has(id));
+    const enterpriseIds = [...mandatingEnterprises];
+    const othersWait = unconfirmedEnterprises.size > 0 && { othersWait: true as const };
     const leader = ifSet({ leadership });
     const confirmation = { networkId, enterpriseIds, ...parentIdField(network), ...leader, ...othersWait };
     return accept<NetworkEvent>(
-      ...(isElection ? dismissalEvents(network, network.previous) : []),
+      ...(confirmsElection ? dismissalEvents(network, network.previous) : []),
       { type: 'NetworkConfirmed', data: confirmation },
-      ...(isElection ? branchFollowedEvents(network, elected) : []),
+      ...(confirmsElection ? branchFollowedEvents(network, latestElection) : []),
     );
   },
 });
@@ -246,6 +249,7 @@ function dismissesAnotherPerson(network: NetworkState, { actor, data }: Command<
   return !data.electionId && leaderId !== undefined && leaderId !== actor;
 }
 
+/** The last two arguments say when a second person is needed, and who that can be: any officer but the leader. */
 export const DismissLeader = needsSecondPerson(
   networkCommand({
     type: 'DismissLeader',
@@ -264,11 +268,11 @@ export const DismissLeader = needsSecondPerson(
         electionId === undefined || waitingElection(network)?.electionId === electionId ? undefined : nothingWaits,
     ],
     decide: ({ data: { electionId } }, network) => {
-      const rejected = dismissalEvents(network, waitingElection(network));
-      if (electionId !== undefined) return accept(...rejected);
+      const electionRejections = dismissalEvents(network, waitingElection(network));
+      if (electionId !== undefined) return accept(...electionRejections);
       // Without a leader, the mandates of enterprises in its smaller networks end too.
-      const dismissed = dismissalEvents(network, confirmedLeader(network));
-      return accept(...rejected, ...dismissed, ...branchFollowedEvents(network, undefined));
+      const leaderDismissals = dismissalEvents(network, confirmedLeader(network));
+      return accept(...electionRejections, ...leaderDismissals, ...branchFollowedEvents(network, undefined));
     },
   }),
   dismissesAnotherPerson,

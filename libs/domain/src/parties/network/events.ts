@@ -33,7 +33,7 @@ export const leadershipFields = {
 const leadershipSchema = objectSchema({ electionId: idSchema, start: instantSchema, ...leadershipFields });
 export type Leadership = Static<typeof leadershipSchema>;
 
-/** The larger network that it belongs to, which learns of the change. */
+/** The larger network that this network belongs to. A process reads this id, and passes the change on to it. */
 const parentId = optional(idSchema);
 
 export const NetworkFormed = defineEvent(

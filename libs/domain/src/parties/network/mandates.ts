@@ -1,4 +1,5 @@
-// Gives and ends the mandates of network leaders.
+// Turns the events of a network into commands that give and end its leader's mandates. A network can be a "branch" of a
+// larger network, its "parent". The parent is told of every change, since its leader acts for the branch too.
 import { partId, type EnterpriseId } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { Leadership, NetworkEvent } from './events';
@@ -22,7 +23,7 @@ export const networkMandatesProcess = defineProcessManager<NetworkEvent>('networ
   BranchFollowed: ({ data }) => [
     ...(data.ended ? mandatesEnded(data.ended) : []),
     ...mandatesGiven(data),
-    // If this network is itself in a larger one, that one follows the same branch too.
+    // If the parent has a parent of its own, that network records the same branch too.
     ...parentUpdate({ ...data, networkId: data.branchId }),
   ],
 });
@@ -38,7 +39,9 @@ const mandatesGiven = ({ leadership, enterpriseIds }: LedEnterprises): Reaction[
 const mandatesEnded = ({ electionId, enterpriseIds }: { readonly electionId: string } & LedEnterprises): Reaction[] =>
   enterpriseIds.map((id) => endMandate(id, electionId));
 
-/** A branch is a network in a larger one, the parent. The parent reads the present state of its branch. */
+/**
+ * Builds the command that makes the parent, if there is one, record the present enterprises and leader of the branch.
+ */
 const parentUpdate = ({ parentId, networkId: branchId }: { readonly parentId?: string; readonly networkId: string }) =>
   parentId === undefined ? [] : [{ type: 'FollowBranch', data: { networkId: parentId, branchId } }];
 

@@ -1,10 +1,12 @@
-// The enterprises of a network that were recorded from signed lists, and wait for confirmation.
+// Enterprises can join a network by signing a list, which one person records and a second person confirms. An election
+// needs such a confirmation too. Until then, the network's `awaits` maps the id of each such enterprise, and of the
+// election, to the person who recorded it.
 import { ifSet, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { waitingElection } from './branches';
 import type { NetworkEvent } from './events';
 import type { Network } from './state';
 
-/** Names the larger network, if there is one, in events that it has to learn of. */
+/** Returns `{ parentId }` for an event if the network belongs to a larger one, and otherwise an empty object. */
 export const parentIdField = ({ parentId }: Network) => ifSet({ parentId });
 
 export const waitingEnterprises = ({ enterprises, awaits }: Network) => enterprises.filter((id) => awaits.has(id));
@@ -14,23 +16,24 @@ export const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: E
   awaits.has(enterpriseId) && awaits.keySeq().every((id) => id === enterpriseId || id === leadership?.electionId);
 
 /**
- * The entries of `awaits` that a confirmation covers: what was recorded from signed lists, and the election only if its
- * leader is named. An election does not cover lists that were recorded after it, since whoever confirms it may not have
- * seen them.
+ * Returns the entries of `awaits` that a confirmation covers.
+ * - If the confirmation names the elected person, it covers the election and the enterprises that were recorded before
+ *   the election. The person who confirms may not have seen the later ones.
+ * - Otherwise it covers all waiting enterprises, but not the election.
  */
 export function coveredByConfirmation(network: Network, { personId }: { readonly personId?: PersonId }) {
   const election = waitingElection(network);
   if (!election) return network.awaits;
-  const notCovered = election.personId === personId ? (network.afterElection ?? []) : [election.electionId];
-  return network.awaits.deleteAll(notCovered);
+  const uncoveredIds = election.personId === personId ? (network.afterElection ?? []) : [election.electionId];
+  return network.awaits.deleteAll(uncoveredIds);
 }
 
-/** Somebody who recorded some of the waiting enterprises withdraws those. Anybody else rejects all of them. */
+/** Builds the event that rejects the waiting enterprises that the actor recorded, or all if the actor recorded none. */
 export function listsRejectedEvent(network: Network, actor: PersonId): NetworkEvent {
-  const waiting = waitingEnterprises(network);
-  const recordedByActor = waiting.filter((id) => network.awaits.get(id) === actor);
-  const enterpriseIds = [...(recordedByActor.isEmpty() ? waiting : recordedByActor)].sort();
-  const othersWait = enterpriseIds.length < waiting.size && { othersWait: true as const };
+  const waitingIds = waitingEnterprises(network);
+  const recordedByActor = waitingIds.filter((id) => network.awaits.get(id) === actor);
+  const enterpriseIds = [...(recordedByActor.isEmpty() ? waitingIds : recordedByActor)].sort();
+  const othersWait = enterpriseIds.length < waitingIds.size && { othersWait: true as const };
   const rejection = { networkId: network.networkId, enterpriseIds, ...othersWait, ...parentIdField(network) };
   return { type: 'NetworkListsRejected', data: rejection };
 }

@@ -4,7 +4,13 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { BranchFollowed, type Leadership, type NetworkEvent } from './events';
 import type { Absent } from '../../framework/existing';
 
-/** A network in a larger one, as the larger one knows it. */
+// The state of a network: a group of enterprises that act through an elected leader. A second person must confirm each
+// election, and each enterprise that joined on a signed list.
+
+/**
+ * A smaller network within this one. `own` is the branch's own leader. `leadership` says what this network's leader may
+ * do for the branch's enterprises.
+ */
 export type Branch = Pick<EventOf<typeof BranchFollowed>['data'], 'enterpriseIds' | 'own' | 'leadership'>;
 
 export interface Network {
@@ -13,9 +19,9 @@ export interface Network {
   readonly parentId?: string;
   readonly branches: Map<string, Branch>;
   readonly enterprises: Set<EnterpriseId>;
-  /** Whom it elected last. Present even if the leader's term has ended. */
+  /** The latest election, even if it is unconfirmed or the leader's term has ended. */
   readonly leadership?: Leadership;
-  /** Who still leads it, while the election of the next leader waits for confirmation. */
+  /** The leader before the latest election, who stays in office while that election waits for confirmation. */
   readonly previous?: Leadership;
   /** The ids of the enterprises and of the election that wait for confirmation, each with the person who recorded it. */
   readonly awaits: Map<string, PersonId>;
@@ -27,21 +33,24 @@ export type NetworkState = Absent | Network;
 
 export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
   NetworkFormed: {
-    creates: ({ data: { name: _, ...formed } }) => ({
+    creates: ({ data: { name: _, ...networkIds } }) => ({
       status: 'FORMED',
-      ...formed,
+      ...networkIds,
       branches: Map(),
       enterprises: Set(),
       awaits: Map(),
     }),
   },
   NetworkJoined: ({ enterprises, awaits, ...network }, { data: { enterpriseId, consent }, metadata }) => {
-    const joined = { ...network, enterprises: enterprises.add(enterpriseId), awaits };
-    if (consent.how !== 'RECORDED_ON_BEHALF') return joined;
-    const waiting = { ...joined, awaits: awaits.set(enterpriseId, metadata.actor) };
+    const withEnterprise = { ...network, enterprises: enterprises.add(enterpriseId), awaits };
+    if (consent.how !== 'RECORDED_ON_BEHALF') return withEnterprise;
+    const withWaitingEnterprise = { ...withEnterprise, awaits: awaits.set(enterpriseId, metadata.actor) };
     const electionWaits = network.leadership !== undefined && awaits.has(network.leadership.electionId);
-    if (!electionWaits) return waiting;
-    return { ...waiting, afterElection: (network.afterElection ?? Set<EnterpriseId>()).add(enterpriseId) };
+    if (!electionWaits) return withWaitingEnterprise;
+    return {
+      ...withWaitingEnterprise,
+      afterElection: (network.afterElection ?? Set<EnterpriseId>()).add(enterpriseId),
+    };
   },
   TitleCorrected: unchanged,
   TextEdited: unchanged,
@@ -66,8 +75,8 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
     awaits: network.awaits.deleteAll([...enterpriseIds, ...(leadership ? [leadership.electionId] : [])]),
   }),
   LeaderDismissed: ({ leadership, previous, ...network }, { data: { electionId } }) => {
-    const remaining = [leadership, previous].find((leader) => leader && leader.electionId !== electionId);
-    return { ...network, ...ifSet({ leadership: remaining }), awaits: network.awaits.delete(electionId) };
+    const remainingLeadership = [leadership, previous].find((leader) => leader && leader.electionId !== electionId);
+    return { ...network, ...ifSet({ leadership: remainingLeadership }), awaits: network.awaits.delete(electionId) };
   },
   BranchFollowed: ({ branches, ...network }, { data: { branchId, enterpriseIds, own, leadership } }) => ({
     ...network,

@@ -86,7 +86,7 @@ const { command: registeringCommand } = commandsIn<PersonState, PersonEvent, Ass
   lookups: withAssociation,
 });
 
-/** The id is derived from the command, so an existing person with this id was registered by this very command. */
+/** Registers the person. The id is derived from the command, so if the person exists, the command is only a repeat. */
 const register = ({ id, data }: Command<RegisterPersonInput>, { status }: PersonState): Decision<PersonEvent> =>
   status === 'ABSENT' ? accept({ type: 'PersonRegistered', data: { personId: newPersonId(id), ...data } }) : accept();
 
@@ -118,7 +118,7 @@ export const RegisterGuest = registeringCommand({
   decide: register,
 });
 
-/** If this is refused, the message names 'the person' among those who may do it. */
+/** Allows the person themselves, or a coordinator. The text 'the person' is only used in the refusal's message. */
 const isSelfOrAdministrator: Policy<{ readonly personId: PersonId }, PersonState, Lookups> = (command, state, known) =>
   command.actor === command.data.personId ? undefined : administersPeople('the person')(command, state, known);
 
@@ -133,8 +133,8 @@ const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
   secondPersonRefusal(actor, corrected ?? noSuch('proposal'));
 
 /**
- * The person who confirms the login must have learned it from its owner. Otherwise the person who entered it could sign
- * in as the owner.
+ * Requires the confirmer to type the same login as the one that waits. The confirmer learns it from its owner. Without
+ * this check, an officer could enter a login of their own, and sign in as the owner.
  */
 const matchesCorrectedLogin: ConfirmsLogin = ({ data }, { corrected }) =>
   orThrow(corrected, 'the corrected login').identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');

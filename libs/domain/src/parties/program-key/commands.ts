@@ -1,4 +1,6 @@
-// Two people give a program a key. One person is enough to take it back.
+// A key lets another program, such as accounting software, read the association's events. Two people are needed to give
+// a key, and one is enough to revoke it. A restore from a backup suspends all keys, since it may have undone a
+// revocation. Each restore starts a new `epoch`, and a key works only in the epoch in which it was approved.
 import {
   accept,
   days,
@@ -30,9 +32,9 @@ export const keyRefusals = {
 
 const refusal = refusalsWith(keyRefusals);
 
-const mostKeys = 20;
-/** Two years, also with a leap day and until the end of their last day. */
-const longestLife = days(732);
+const maxKeyCount = 20;
+/** A key lasts two years at most: 730 days, a leap day, and the rest of the last day. */
+const maxKeyLifetime = days(732);
 
 export const newProgramKeyId = defineIdKind('programKey');
 
@@ -46,9 +48,9 @@ const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
 });
 
 const isBelowKeyLimit: Rule = ({ now }, { keys }, known) =>
-  keys.filter((key) => !hasKeyEnded(determineKeyStatus(key, known, now))).length < mostKeys
+  keys.filter((key) => !hasKeyEnded(determineKeyStatus(key, known, now))).length < maxKeyCount
     ? undefined
-    : refusal('TOO_MANY_KEYS', { most: mostKeys });
+    : refusal('TOO_MANY_KEYS', { most: maxKeyCount });
 
 export const CreateProgramKey = keyCommand({
   type: 'CreateProgramKey',
@@ -58,7 +60,7 @@ export const CreateProgramKey = keyCommand({
   rules: [
     isBelowKeyLimit,
     ({ now, data: { endsAt } }) =>
-      now < endsAt && endsAt <= later(now, longestLife) ? undefined : refusal('KEY_END_OUT_OF_RANGE'),
+      now < endsAt && endsAt <= later(now, maxKeyLifetime) ? undefined : refusal('KEY_END_OUT_OF_RANGE'),
   ],
   decide: ({ id, data }, _state, { association }) =>
     accept({
@@ -109,6 +111,7 @@ export const ResumeProgramKey = keyCommand({
   },
 });
 
+/** Requires a proposal to resume the key. A key that is proposed and also has an earlier approval is to be resumed. */
 const resumptionWaits: Rule<NamesKey> = ({ data }, state) => {
   const key = findKey(state, data);
   return key?.proposedBy && key.approval ? undefined : noSuch('proposal');

@@ -1,4 +1,5 @@
-// Records who reads the event feed. A look is itself an event of the feed, so only the first of each day is recorded.
+// Records which auditors and programs read the event feed. That record is itself an event in the feed, so only a
+// reader's first access of each day is recorded.
 import { Temporal } from 'temporal-polyfill';
 import {
   accept,
@@ -45,7 +46,7 @@ export const hasLookedToday = ({ lastLookAt }: FeedReaderState, now: Instant, ti
 
 type Input = FeedReadEvent['data'];
 
-/** A key is no person, so the system records its looks. */
+/** Allows an auditor to record their own access. A program sends no commands, so the system records its access. */
 const isReader: Policy<Input, FeedReaderState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
   const hasPermit = findAuditPermit(grantsIn(association.state), actor, now);
   return actor === systemActor || (hasPermit && data.readerId === actor)

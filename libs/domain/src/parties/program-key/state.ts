@@ -19,9 +19,9 @@ export const programKeysStream = (association: AssociationId) => streamId('progr
 export type ProgramKey = EventOf<typeof ProgramKeyProposed>['data'] & {
   readonly madeBy: PersonId;
   readonly madeAt: Instant;
-  /** The person who proposed it or its resumption, until a second person has approved. */
+  /** The person who proposed the key, or proposed to resume it. It is removed once the proposal is decided. */
   readonly proposedBy?: PersonId;
-  /** `epoch` is that of the latest restore from a backup when it was approved. A later restore suspends the key. */
+  /** Each restore from a backup starts a new `epoch`. The key works only in the epoch in which it was approved. */
   readonly approval?: { readonly by: PersonId; readonly epoch: number };
   readonly isRevoked?: true;
 };
@@ -38,7 +38,9 @@ export function evolveKeys({ keys }: KeysState, event: RecordedEvent<KeyEvent>):
   const applyEvent = ({ proposedBy: _, ...key }: ProgramKey): ProgramKey => {
     if (event.type === 'ProgramKeyApproved') return { ...key, approval: { by: actor, epoch: event.data.epoch } };
     if (event.type === 'ProgramKeyResumptionRejected') return key;
-    return event.type === 'ProgramKeyRevoked' ? { ...key, isRevoked: true } : { ...key, proposedBy: actor };
+    if (event.type === 'ProgramKeyRevoked') return { ...key, isRevoked: true };
+    // The event is `ProgramKeyResumptionProposed`.
+    return { ...key, proposedBy: actor };
   };
   return { keys: keys.map((key) => (key.programKeyId === event.data.programKeyId ? applyEvent(key) : key)) };
 }
@@ -53,7 +55,7 @@ export const keyStatusSchema = enumSchema('KeyStatus', 'Whether a program’s ke
 });
 export type KeyStatus = Static<typeof keyStatusSchema>;
 
-/** What else decides whether a key works. */
+/** The states that a key's status depends on: the roles in the association, and the restores from backups. */
 export interface KeyLookups {
   readonly association: { readonly state: AssociationState };
   readonly restores: { readonly state: Restores };
@@ -67,5 +69,5 @@ export function determineKeyStatus(key: ProgramKey, { association, restores }: K
   return key.approval?.epoch === restores.state.epoch ? 'ACTIVE' : 'SUSPENDED';
 }
 
-/** Such a key never works again. */
+/** Whether a key with this status will never work again. */
 export const hasKeyEnded = (status: KeyStatus): boolean => ['REVOKED', 'EXPIRED', 'MAKER_LEFT'].includes(status);

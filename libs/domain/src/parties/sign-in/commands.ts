@@ -1,4 +1,6 @@
 // People without a login of their own sign in with one-time codes. Two people each hand out one half of a code.
+// Codes are issued in batches, called sheets. A person can also get a whole code, by a token, a message or a link. Such
+// a code is stored as a sheet with one person.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
@@ -31,7 +33,7 @@ import { evolveSignIns, hasValidCodes, isStillTheirs, type SignInState } from '.
 import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 
 /** How long codes are valid. */
-const validFor = days(3);
+const codeLifetime = days(3);
 
 export const newSheetId = defineIdKind('sheet');
 
@@ -46,7 +48,7 @@ const preparationFields = {
   ),
 };
 
-/** A meeting within 31 days ends within this many days from now. */
+/** The meeting must be within 31 days. One more day allows for its end. */
 const mostDaysToMeetingEnd = 32;
 
 const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, unknown> = ({ now, data }) => {
@@ -95,7 +97,7 @@ export const [ApproveSignInSheet, RejectSignInSheet] = approval({
     description:
       'Another person approves a sheet. Each code can be used once, within three days or until the end of the meeting that the sheet is for.',
     decide: ({ now, data }, { sheets }) => {
-      const usualEnd = later(now, validFor);
+      const usualEnd = later(now, codeLifetime);
       const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
       const meetingEnd = orThrow(sheet, 'the sheet').expiresAt ?? usualEnd;
       return accept({
@@ -119,16 +121,17 @@ export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInStat
   lookups: lookUpActor,
   input: objectSchema({}),
   policies: [personIsKnown],
-  // The person who recorded how the actor signs in could have requested the code as the actor. So the event names them.
+  // `signInBy` is the officer who recorded the actor's login. That officer could have signed in as the actor and asked
+  // for the code, so the event names the officer in `codeFrom`.
   decide: ({ id, actor: personId, signInBy: codeFrom = personId, now }) =>
     accept({
       type: 'OwnSignInCodeGiven',
-      data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt: later(now, validFor) },
+      data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt: later(now, codeLifetime) },
     }),
 });
 
 /** Each message costs money. A person who has this many valid codes is sent no other, and gets no error. */
-const mostValidCodes = 5;
+const maxValidCodesPerPerson = 5;
 
 const sendCodeInput = objectSchema({ personId: personIdSchema, contact: contactSchema });
 type Sending = Static<typeof sendCodeInput>;
@@ -152,7 +155,7 @@ export const SendSignInCode = defineCommand<Sending, SignInState, PersonLookups,
     const validCodes = sheets
       .filter((sheet) => sheet.isOwn && hasValidCodes(sheet, now) && sheet.preparedBy === personId)
       .filter((sheet) => !sheet.hasFailed && isStillTheirs(sheet, person.state));
-    if (validCodes.length >= mostValidCodes) return accept();
+    if (validCodes.length >= maxValidCodesPerPerson) return accept();
     const { by: codeFrom } = orThrow(person.state.contacts?.known[sentTo], 'the confirmed contact');
     const expiresAt = daysAfter(now, 1);
     return accept({
@@ -175,7 +178,9 @@ const printLinkInput = objectSchema({
   isFirst: optional(Type.Boolean(), 'Whether the association was created just now.'),
 });
 
-/** The API does not offer it. The server sends it only for somebody who has proved that they have its keys. */
+/**
+ * This command has no mutation. The server sends it only for somebody who has proved that they have the server's keys.
+ */
 export const PrintSignInLink = defineCommand<Static<typeof printLinkInput>, SignInState, PersonLookups, SignInEvent>({
   type: 'PrintSignInLink',
   description:
@@ -185,7 +190,10 @@ export const PrintSignInLink = defineCommand<Static<typeof printLinkInput>, Sign
   input: printLinkInput,
   policies: [systemOnly, personIsKnown, personIsNoDuplicate],
   decide: ({ id, data, now }) =>
-    accept({ type: 'SignInLinkPrinted', data: { sheetId: newSheetId(id), ...data, expiresAt: later(now, validFor) } }),
+    accept({
+      type: 'SignInLinkPrinted',
+      data: { sheetId: newSheetId(id), ...data, expiresAt: later(now, codeLifetime) },
+    }),
 });
 
 export const signIn: Aggregate<SignInState, SignInEvent> = {

@@ -2,7 +2,10 @@ import { presentContacts } from '../../framework/changes';
 import type { ProposalsOf } from '../../framework/proposals';
 import type { SignInEvent } from './events';
 
-/** What a second person decides on: a sheet of sign-in codes. */
+/**
+ * A sheet of sign-in codes needs a second person's approval. This table says which events open, approve and reject that
+ * proposal. `changes` adjusts the fields that the approver is shown.
+ */
 export const signInProposals: ProposalsOf<SignInEvent> = {
   opened: {
     SignInSheetPrepared: ({ sheetId: id, personIds }) => ({
@@ -15,7 +18,7 @@ export const signInProposals: ProposalsOf<SignInEvent> = {
     }),
   },
   changes: {
-    // The halves of a code are sent to these contacts.
+    // The approver sees each person with their contacts, since the halves of the codes are sent there.
     SignInSheetPrepared: {
       leftOut: ['personIds'],
       adds: ({ personIds }) => ({ people: personIds.map((id) => ({ personId: id, ...presentContacts(id) })) }),

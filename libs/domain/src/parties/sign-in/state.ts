@@ -1,4 +1,6 @@
-// The one-time codes with which people sign in. The log has the sheets that they are on, and never a code itself.
+// The one-time codes with which people sign in. A "sheet" is a batch of codes, one for each of its people. One officer
+// prepares a sheet, another approves it, and each hands out one half of every code. A person can also get a whole code
+// of their own, which is stored as a sheet with one person. The log has the sheets, but never a code itself.
 import { ifSet, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import type { Contact } from '../../party-states/contact/state';
@@ -14,13 +16,13 @@ export interface SignInSheet {
   readonly expiresAt?: Instant;
   /** The person who approved the sheet, and the start and end of its codes; absent before the approval. */
   readonly handedOut?: { readonly by: PersonId; readonly at: Instant; readonly expiresAt: Instant };
-  /** Set if the only person on the sheet requested the code with a token of their own, and gets the whole code. */
+  /** Set if the sheet has one person, who gets the whole code: by a token of their own, in a message, or as a link. */
   readonly isOwn?: true;
   /** Where the code was sent; absent for a code that was not sent. */
   readonly sentTo?: Contact;
-  /** Set if the server gave up sending it. */
+  /** Set if the server gave up sending the code. */
   readonly hasFailed?: true;
-  /** The whole codes that were sent to its people while it was valid. Each has a sheet of its own. */
+  /** The whole codes that were sent to people on this sheet while the sheet was valid. Each has a sheet of its own. */
   readonly sentCodes?: readonly { readonly sheetId: string; readonly personId: PersonId }[];
 }
 
@@ -37,7 +39,7 @@ type FailedCode = EventOf<typeof SignInCodeFailed>['data'];
 export interface SignInState {
   /** The codes that could not be sent, unless their owner was sent a newer one. */
   readonly failedCodes?: readonly FailedCode[];
-  /** The newest such link of each person, without those of the founding. Officers are told of them. */
+  /** The newest printed link of each person, except links from the founding. Officers are told of these links. */
   readonly printedLinks?: readonly PrintedLink[];
   /** Sheets that wait for another person or have valid codes, and expired ones with people who got no code since. */
   readonly sheets: readonly SignInSheet[];
@@ -46,7 +48,9 @@ export interface SignInState {
 export const hasValidCodes = ({ handedOut }: SignInSheet, now: Instant): boolean =>
   handedOut !== undefined && now < handedOut.expiresAt;
 
-/** The sheet with the one code that a person gets after the loss of their phone, from when it is valid. */
+/**
+ * Builds the sheet for the code that a person gets after losing their phone. The list is empty until that code starts.
+ */
 export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, now: Instant): SignInSheet[] {
   if (!lostPhone?.confirmed) return [];
   const { reportId: sheetId, reportedBy: preparedBy, confirmed } = lostPhone;
@@ -67,13 +71,18 @@ export function isStillTheirs({ handedOut, sentTo }: SignInSheet, { signedOutAt,
 }
 
 /**
- * Takes the people who get a code now off the sheets whose codes have expired. Those who are left need another code if
- * they have not signed in. An expired code that somebody requested for themselves is left out.
+ * Returns the sheets without what is no longer needed. An expired sheet is kept to show who may still need a new code.
+ * So the people who get a new code are taken off it, and it is dropped once it is empty. An expired sheet with a
+ * person's own code is always dropped.
  */
-const withoutRenewed = ({ sheets }: SignInState, now: Instant, renewed: readonly PersonId[]): readonly SignInSheet[] =>
+const pruneExpiredSheets = (
+  { sheets }: SignInState,
+  now: Instant,
+  peopleWithNewCode: readonly PersonId[],
+): readonly SignInSheet[] =>
   sheets.flatMap((sheet) => {
     if (!sheet.handedOut || hasValidCodes(sheet, now)) return [sheet];
-    const personIds = sheet.isOwn ? [] : sheet.personIds.filter((id) => !renewed.includes(id));
+    const personIds = sheet.isOwn ? [] : sheet.personIds.filter((id) => !peopleWithNewCode.includes(id));
     return personIds.length > 0 ? [{ ...sheet, personIds }] : [];
   });
 
@@ -88,21 +97,21 @@ function withOwnCode(state: SignInState, code: OwnCode, at: Instant): SignInStat
     isOwn: true as const,
     ...ifSet({ sentTo }),
   };
-  return { ...state, sheets: [...withoutRenewed(state, at, [personId]), ownSheet] };
+  return { ...state, sheets: [...pruneExpiredSheets(state, at, [personId]), ownSheet] };
 }
 
 /** Marks the sheet of a code that could not be sent. The code is listed as failed only if it is the person's newest. */
 function withFailedCode(state: SignInState, code: FailedCode): SignInState {
   const { sheetId, personId } = code;
-  const newest = state.sheets.findLast(({ sentTo, preparedBy }) => sentTo && preparedBy === personId);
+  const newestSentSheet = state.sheets.findLast(({ sentTo, preparedBy }) => sentTo && preparedBy === personId);
   return {
     ...state,
     sheets: state.sheets.map((sheet) => (sheet.sheetId === sheetId ? { ...sheet, hasFailed: true } : sheet)),
-    ...(newest?.sheetId === sheetId && { failedCodes: [...(state.failedCodes ?? []), code] }),
+    ...(newestSentSheet?.sheetId === sheetId && { failedCodes: [...(state.failedCodes ?? []), code] }),
   };
 }
 
-/** A code that is sent stands in for the person's code on the officers' sheets, and for one that has failed. */
+/** Notes a sent code on the officers' valid sheets that list the person, and forgets the person's failed codes. */
 function afterSending(state: SignInState, { sheetId, personId }: OwnCode, now: Instant): SignInState {
   const withSentCode = (sheet: SignInSheet): SignInSheet =>
     !sheet.isOwn && hasValidCodes(sheet, now) && sheet.personIds.includes(personId)
@@ -115,7 +124,7 @@ function afterSending(state: SignInState, { sheetId, personId }: OwnCode, now: I
 export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
   SignInSheetPrepared: (state, { data, metadata, occurredAt }) => ({
     ...state,
-    sheets: [...withoutRenewed(state, occurredAt, []), { ...data, preparedBy: metadata.actor }],
+    sheets: [...pruneExpiredSheets(state, occurredAt, []), { ...data, preparedBy: metadata.actor }],
   }),
   OwnSignInCodeGiven: (state, { data, occurredAt }) =>
     withOwnCode(data.sentTo ? afterSending(state, data, occurredAt) : state, data, occurredAt),
@@ -130,7 +139,7 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
     const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};
     return {
       ...state,
-      sheets: withoutRenewed(state, occurredAt, personIds).map((sheet) =>
+      sheets: pruneExpiredSheets(state, occurredAt, personIds).map((sheet) =>
         sheet.sheetId === sheetId ? { ...sheet, handedOut: { by, at: occurredAt, expiresAt } } : sheet,
       ),
     };

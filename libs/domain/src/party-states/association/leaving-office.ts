@@ -1,4 +1,6 @@
-// Notes when somebody stops being a coordinator or treasurer. What ended with that role stays ended if they get it back.
+// Notes when somebody stops being a coordinator or treasurer. Some things end with that role, such as a key that the
+// person made for a program. They must stay ended even if the person gets the role back.
+// A grant gives a role to a person. A revision is the number of an event in the association's stream.
 import type { Instant, PersonId, RecordedEvent } from '@jointly/kernel';
 import { holdsRole, isLimited, type Role, type RoleGrant } from './roles';
 
@@ -23,6 +25,7 @@ export function withGrants<State extends WithGrants>(
   const staysInOffice = (person: PersonId) =>
     holdsRole(state.grants, person, bookkeepingRoles, recordedAt) &&
     holdsRole(grants, person, bookkeepingRoles, recordedAt);
+  // Only grants that were confirmed (no `awaits`) and apply to the whole association count as an office.
   const leavers = state.grants
     .filter((grant) => bookkeepingRoles.includes(grant.role) && !grant.awaits && !isLimited(grant))
     .filter(({ personId }) => !staysInOffice(personId))

@@ -47,15 +47,15 @@ export const auditScopeSchema = named(
 /** The scope as the event stores it. The purpose is free text and is sealed with the auditor's key. */
 export const grantedScopeSchema = objectSchema({ ...auditLimits, purpose: personal(reasonSchema, 'personId') });
 
-const someIds = Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueItems: true });
+const idListSchema = Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueItems: true });
 
 /** What the role of a coordinator or a development agent can be limited to. */
 export const limitFields = {
   clusterIds: optional(
-    someIds,
+    idListSchema,
     'The clusters that the role of a coordinator or a development agent is limited to, with their joint actions. Absent for all.',
   ),
-  actionIds: optional(someIds, 'The joint actions that the role is limited to, besides those of these clusters.'),
+  actionIds: optional(idListSchema, 'The joint actions that the role is limited to, besides those of these clusters.'),
 };
 type Limits = FieldValues<typeof limitFields>;
 
@@ -70,7 +70,7 @@ export type Place = readonly string[] | 'ANYWHERE';
 
 export const isLimited = ({ clusterIds, actionIds }: Limits): boolean => Boolean(clusterIds ?? actionIds);
 
-/** A limited role gives rights only where it reaches. */
+/** Whether a role with these limits applies to the place. A role without limits applies everywhere. */
 export const covers = (limits: Limits, place: Place): boolean =>
   place === 'ANYWHERE' ||
   !isLimited(limits) ||
@@ -84,7 +84,7 @@ export interface RoleGrant extends Limits {
   readonly end?: Instant;
   /** The person who granted the role, while nobody else has confirmed it. Until then it gives no rights. */
   readonly awaits?: PersonId;
-  /** The person who hands the role over. Theirs ends when this one is confirmed. */
+  /** The person who hands the role over. That person loses the role when this grant is confirmed. */
   readonly predecessorId?: PersonId;
 }
 
@@ -97,7 +97,7 @@ export const rolesWithInterests: readonly Role[] = ['COORDINATOR', 'TREASURER', 
 export const isInForce = ({ end, awaits }: Pick<RoleGrant, 'end' | 'awaits'>, now: Instant): boolean =>
   awaits === undefined && (end === undefined || now < end);
 
-/** What an auditor may see at this time. */
+/** Finds the person's permit as an auditor that is in force at this time. */
 export const findAuditPermit = (grants: readonly RoleGrant[], person: PersonId, now: Instant): Permit | undefined =>
   grants.find(
     (grant): grant is Permit =>
@@ -127,8 +127,8 @@ export const isVacant = (grants: readonly RoleGrant[], role: Role, now: Instant)
   !grants.some((grant) => grant.role === role && isInForce(grant, now));
 
 /**
- * Whether the person may do the work of one of the roles. While nobody holds a role that checks, coordinators and
- * treasurers do its work for each other. So two people can run everything, and still nobody checks their own work.
+ * Whether the person may do the work of one of the roles. While one of the `checkingRoles` is vacant, coordinators and
+ * treasurers stand in for it. So two people can run everything, and still nobody checks their own work.
  */
 export function doesWorkOf(
   grants: readonly RoleGrant[],
@@ -149,12 +149,13 @@ const isSameRole =
   (grant: HeldRole): boolean =>
     grant.personId === personId && grant.role === role;
 
-/** With `onlyProposed`, removes only the version that nobody has confirmed yet. The existing role stays. */
+/** Removes the person's grants of this role. With `onlyProposed`, only an unconfirmed grant is removed. */
 export const withoutRole = (grants: Grants, heldRole: HeldRole & { readonly onlyProposed?: true }): Grants =>
   grants.filter((grant) => !isSameRole(heldRole)(grant) || (heldRole.onlyProposed && grant.awaits === undefined));
 
 /**
- * An unconfirmed role is kept beside the existing one, which applies until another person has confirmed the new one.
+ * Adds a grant, which replaces the person's earlier grant of the same role. If the new grant awaits confirmation, the
+ * confirmed earlier grant stays beside it, and applies until then.
  */
 export function withRole(
   grants: Grants,
@@ -171,6 +172,8 @@ export const waitingGrant = (grants: Grants, heldRole: HeldRole): RoleGrant | un
 /** The confirmed role replaces the person's earlier grant of that role, and the predecessor's, if there is one. */
 export function withConfirmedRole(grants: Grants, heldRole: HeldRole): Grants {
   const { awaits: _, predecessorId, ...grant } = orThrow(waitingGrant(grants, heldRole), 'the waiting grant');
-  const others = predecessorId ? withoutRole(grants, { personId: predecessorId, role: heldRole.role }) : grants;
-  return [...withoutRole(others, heldRole), grant];
+  const withoutPredecessor = predecessorId
+    ? withoutRole(grants, { personId: predecessorId, role: heldRole.role })
+    : grants;
+  return [...withoutRole(withoutPredecessor, heldRole), grant];
 }

@@ -20,15 +20,15 @@ const disclosureSchema = enumSchema('Disclosure', 'What members see of each othe
 export type Disclosure = Static<typeof disclosureSchema>;
 
 /**
- * The rule at the time when members were asked to take part. Members who agreed under one rule are not shown under
- * another.
+ * A joint action keeps a copy of the rule on disclosure from the time when members were asked to take part. So a later
+ * change of the rule can't reveal more about a member than the member agreed to.
  */
 export const frozenDisclosure = described(
   disclosureSchema,
   'What members see of each other in this joint action. Later changes of the association’s rules don’t affect it.',
 );
 
-/** The fee at the time when members were asked to take part. */
+/** A purchase keeps a copy of the fee from the time when members were asked to take part. */
 export const frozenFee = optional(
   shareSchema,
   'The association’s fee on this purchase, which goes into its reserve: "0.01" is 1 %. Members’ prices include it.',
@@ -150,7 +150,7 @@ const toRuleSettings = ({
   participation: { minimumMembershipShare },
 });
 
-/** Converts them back to a flat list. */
+/** Converts the grouped rules of the log back to a flat list. */
 export const flattenRuleSettings = ({ reliability, participation, ...ungroupedRules }: RuleSettings): StatedRules => ({
   ...ungroupedRules,
   reliabilityHalfLifeDays: reliability.halfLifeDays,
@@ -188,13 +188,13 @@ export const foundingRules = (currency: Currency, changes: SomeRules = {}): Rule
 
 /** The refusal if a rule names an amount in another currency than the association's. */
 export function foreignAmount(rules: SomeRules, currency: Currency, fieldPrefix = ''): Refusal | undefined {
-  const amounts = [
+  const amountFields = [
     'directAwardLimit',
     'sealedBidsAbove',
     'costLimit',
     'paymentReference',
     'smallDifferenceLimit',
   ] as const;
-  const field = amounts.find((name) => (rules[name]?.currency ?? currency) !== currency);
+  const field = amountFields.find((name) => (rules[name]?.currency ?? currency) !== currency);
   return field && refusal('CURRENCY_MISMATCH', { currency, field: `${fieldPrefix}${field}` });
 }

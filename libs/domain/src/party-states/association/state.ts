@@ -17,6 +17,7 @@ export interface ActiveAssociation {
   readonly formerRules: readonly { readonly until: Instant; readonly rules: AssociationRules }[];
   /** Includes roles that have ended, and roles that nobody has confirmed yet. */
   readonly grants: readonly RoleGrant[];
+  /** For each former coordinator or treasurer: the revision of this stream at which the loss of the role was noted. */
   readonly leftOffice?: NonNullable<WithGrants['leftOffice']>;
   /** Proposed rules, until another person has decided on them. Unchanged rules are left out. */
   readonly proposedRules?:

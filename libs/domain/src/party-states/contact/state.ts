@@ -17,7 +17,10 @@ interface KnownContact {
 interface ProposedContact {
   readonly contactId: string;
   readonly by: PersonId;
-  /** If people enter their own: who recorded how they sign in, and so could have entered it in their name. */
+  /**
+   * Set if the owner entered the contact. It names the officer who recorded the owner's login or code, since that
+   * officer could have signed in as the owner and entered the contact.
+   */
   readonly signInBy?: PersonId;
 }
 
@@ -30,7 +33,10 @@ export interface Contacts {
 
 export const noContacts: Contacts = { known: {}, proposed: {} };
 
-/** The events that reject what was entered in a person's own name. Whoever had their phone may have entered it. */
+/**
+ * Builds the events that reject the waiting contacts that the person proposed themselves. This is done when the person
+ * is signed out everywhere, since a stranger with their phone may have entered those contacts.
+ */
 export const ownProposalsRejected = (personId: PersonId, { proposed }: Contacts = noContacts): ContactEvent[] =>
   (['PHONE', 'EMAIL'] as const).flatMap((contact): ContactEvent[] => {
     const proposal = proposed[contact];

@@ -1,4 +1,5 @@
-// What the state of an enterprise or a person knows of a second entry of it.
+// An enterprise or a person can be entered twice by mistake. Two officers then join the second entry, the duplicate, to
+// the first. This file has the part of the duplicate's state that records the join.
 import type { PersonId, RecordedEvent } from '@jointly/kernel';
 import type { Join, JoinEvent } from './events';
 
@@ -15,7 +16,7 @@ function withJoin<Entry extends MayBeDuplicate>(entry: Entry, event: RecordedEve
   return { ...entry, join: { terms: event.data, by, isConfirmed } };
 }
 
-/** One value for each of these events, for the tables of enterprises and of people. */
+/** Maps all four event types of a join to the same value, to be spread into a table that is keyed by event type. */
 export const forJoinEvents = <Value>(value: Value): Record<JoinEvent['type'], Value> => ({
   JoinProposed: value,
   EntriesJoined: value,

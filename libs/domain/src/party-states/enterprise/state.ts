@@ -35,7 +35,10 @@ export interface RegisteredEnterprise extends MayBeDuplicate, HasCorrections {
   readonly enterpriseId: EnterpriseId;
   readonly kind: EnterpriseKind;
   readonly clusterId: string;
-  /** The keyed hashes of the registration numbers that corrections proposed, the latest last, and of the one in force. */
+  /**
+   * Corrections of the registration number, as keyed hashes. `proposed` has every number that was ever proposed, the
+   * oldest first. `confirmed` is the number that was confirmed last.
+   */
   readonly numbers?: { readonly proposed: readonly string[]; readonly confirmed?: string | undefined };
   /** A FORMER member can be admitted again. */
   readonly membership: 'NONE' | 'MEMBER' | 'FORMER';
@@ -72,9 +75,9 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {
     const { consent, ...mandate } = omit(data, ['enterpriseId', 'listedAs']);
-    const unconfirmed = consent.how === 'RECORDED_ON_BEHALF' && { awaits: metadata.actor };
-    const elected = consent.how === 'ELECTED' && { isElected: true as const };
-    return withMandate(enterprise, { ...mandate, ...unconfirmed, ...elected });
+    const awaitsField = consent.how === 'RECORDED_ON_BEHALF' && { awaits: metadata.actor };
+    const isElectedField = consent.how === 'ELECTED' && { isElected: true as const };
+    return withMandate(enterprise, { ...mandate, ...awaitsField, ...isElectedField });
   },
   MandateConfirmed: (enterprise, { data }) => {
     const { awaits: _, ...mandate } = getOrThrow(enterprise.mandates, data.mandateId);
@@ -83,6 +86,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MandateMoved: (enterprise, { data }) => withMandate(enterprise, omit(data, ['enterpriseId', 'joinId', 'recordedBy'])),
   ...joinFolds,
   ...correctionFolds,
+  // These two entries override the general folds of corrections, to keep track of the registration number too.
   CorrectionProposed: (enterprise, event) =>
     withProposedNumber(correctionFolds.CorrectionProposed(enterprise, event), event.data.legalIdentity),
   CorrectionConfirmed: (enterprise, event) => {
@@ -117,8 +121,8 @@ export const isMandateInForce = ({ start, end, awaits, endedAt }: Mandate, now: 
   awaits === undefined && endedAt === undefined && start <= now && (end === undefined || now < end);
 
 /**
- * The person's mandate with this scope that is in force at this time. A leader of a network can also be a delegate. Of
- * several mandates, this is the one that allows the largest amount.
+ * Finds the person's mandate with this scope that is in force at this time. A person can have several, such as one as a
+ * delegate and one as the leader of a network. The mandate that allows the largest amount is then returned.
  */
 export const mandateFor = (
   enterprise: RegisteredEnterprise,

@@ -73,7 +73,7 @@ export const CorrectionRejected = defineEvent(
 export const correctionEvents = [CorrectionProposed, CorrectionConfirmed, CorrectionRejected];
 export type CorrectionEvent = EventOf<typeof correctionEvents>;
 
-/** One proposal for each of these values that is given. */
+/** Builds one `CorrectionProposed` event for each detail that has a value in `values`. */
 export const proposedCorrections = (
   { id, data }: Command<{ readonly id: string }>,
   values: { readonly [Field in (typeof fieldOfDetail)[CorrectedDetail]]?: string | undefined },
@@ -93,11 +93,14 @@ export interface HasCorrections {
   };
 }
 
+/** Folds all three events. Each removes the waiting correction of its detail, and a proposal then adds its own. */
 function withCorrection<Entry extends HasCorrections>(entry: Entry, event: RecordedEvent<CorrectionEvent>): Entry {
   const { detail, correctionId } = event.data;
   const { [detail]: _, ...otherCorrections } = entry.corrections ?? {};
-  const waiting = event.type === 'CorrectionProposed' && { [detail]: { correctionId, by: event.metadata.actor } };
-  return { ...entry, corrections: { ...otherCorrections, ...waiting } };
+  const proposedCorrection = event.type === 'CorrectionProposed' && {
+    [detail]: { correctionId, by: event.metadata.actor },
+  };
+  return { ...entry, corrections: { ...otherCorrections, ...proposedCorrection } };
 }
 
 export const correctionFolds = {

@@ -13,7 +13,7 @@ export function hasReservedNumber(enterprise: EnterpriseState, legalIdentity: st
   return confirmed === undefined ? !proposed.includes(legalIdentity) : confirmed === legalIdentity;
 }
 
-/** A number is also kept for an enterprise while it waits for approval. */
+/** Whether the number is the enterprise's, or is proposed for it by a correction that still waits for approval. */
 export function keepsReservedNumber(enterprise: EnterpriseState, legalIdentity: string): boolean {
   if (hasReservedNumber(enterprise, legalIdentity)) return true;
   if (enterprise.status !== 'REGISTERED') return false;
@@ -27,13 +27,18 @@ interface Claim {
   readonly legalIdentity: string;
 }
 
-/** Whether another enterprise keeps the number. A joined duplicate leaves its number to its original. */
+/**
+ * Whether the claimed number is taken by another enterprise. It is not taken if that other enterprise is only a
+ * duplicate entry that was joined to the claiming one.
+ */
 export function isKeptByAnother(
   claim: Claim,
   { enterpriseId: ownerId }: LegalIdentityState,
   known: Readonly<Record<string, StreamState>>,
 ): boolean {
   if (ownerId === undefined || ownerId === claim.enterpriseId) return false;
+  // The owner's id is known only here. `lookUpFurther` throws if its stream is not loaded, and the command is then
+  // decided again with that stream.
   const { owner } = lookUpFurther<EnterpriseState>(known, { owner: enterpriseStream(claim.association, ownerId) });
   if (!owner || owner.state.status === 'ABSENT') return true;
   const { join } = owner.state;

@@ -14,8 +14,8 @@ const sex = enumSchema('Sex', 'The sex of a person.', { FEMALE: 'She is a woman.
 const yearOfBirth = Type.String({ pattern: '^(19|20)\\d\\d$', must: 'be a year, such as 1984' });
 
 /**
- * Details of a person that lists of members often have, beside name and contact, as commands contain them. All are
- * text, because `openText` refuses other sealed values.
+ * The input fields for a person's details besides name and contact, which lists of members often have. Even the year
+ * is text, because events store these fields encrypted, and `openText`, which decrypts them, accepts only text.
  */
 export const personDetails = {
   otherPhones: optional(otherPhones, 'Further telephone numbers, with a blank between them.'),

@@ -31,7 +31,7 @@ export const PersonRegistered = defineEvent(
   },
 );
 
-/** `formerly` is the old login. A process releases it, so that its owner can use it. */
+/** `formerly` is the old login. A process releases it, since it may really be another person's login. */
 export const LoginConfirmed = defineEvent(
   'LoginConfirmed',
   'Another person confirmed the correction of a login. The person can only sign in with the new one.',

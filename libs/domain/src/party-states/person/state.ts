@@ -12,7 +12,7 @@ import type { PersonEvent } from './events';
 interface Login {
   readonly identity: string;
   readonly by: PersonId;
-  /** Set if another person confirmed it as a correction. A check with a role or a mandate does not set it. */
+  /** Set only by `LoginConfirmed`, after a correction. Confirming the person's role or mandate does not set it. */
   readonly isConfirmed?: true;
 }
 
@@ -85,6 +85,7 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   LoginRejected: ({ corrected: _, ...person }) => person,
   EntryErased: () => ({ status: 'ERASED' }),
   SignedOutEverywhere: ({ endedSessions: _, ...person }, { data, metadata, occurredAt: signedOutAt }) => {
+    // Tokens carry the real time. In a demo or a test the log's clock is set by hand, so `realTime` is used there.
     const tokensEndedAt = metadata.clock === 'wall' ? signedOutAt : data.realTime;
     return { ...person, signedOutAt, ...ifSet({ tokensEndedAt }) };
   },
@@ -98,8 +99,8 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
     lostPhone: { ...orThrow(person.lostPhone, 'the report of the lost phone'), confirmed: { by, at } },
     contactsLostAt: at,
   }),
-  // `contactsLostAt` is removed only with a confirmed report. If this one is unconfirmed, the time is from an earlier
-  // report, and stays.
+  // Cancelling a confirmed report also removes `contactsLostAt`. If the cancelled report was unconfirmed,
+  // `contactsLostAt` comes from an earlier report, and stays.
   LostPhoneCancelled: ({ lostPhone, contactsLostAt, ...person }) =>
     contactsLostAt && !lostPhone?.confirmed ? { ...person, contactsLostAt } : person,
   ...correctionFolds,
