@@ -2,7 +2,9 @@ import { Type } from '@sinclair/typebox';
 import { described, named, optional, personal } from '@jointly/kernel';
 import { listSchema, objectSchema, textSchema } from '../framework/schemas';
 
-/** Whoever approves an imported list sees where it differs from the file. */
+// A person who imports a list from a file can correct its rows or leave some out. These edits are recorded, so that the
+// person who approves the import sees where it differs from the file.
+
 export const editedRowsSchema = described(
   listSchema(
     named(
@@ -36,6 +38,8 @@ export const listedAsAbout = (subject: string) =>
 
 type EditedRow = { readonly row: string; readonly inFile: unknown; readonly corrected?: unknown };
 
-/** The rows among the changes of a proposal, with their parts in the order in which people read them. */
+/**
+ * Prepares the edited rows for the approver. The fields of each row are listed in the order in which they are shown.
+ */
 export const editedRowsShown = (rows: readonly EditedRow[] = []) =>
   rows.map(({ row, inFile, corrected }) => ({ row, inFile, corrected, isLeftOut: corrected === undefined }));

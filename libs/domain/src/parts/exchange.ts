@@ -29,6 +29,6 @@ export const foreignCurrencySchema = named(
 
 export type ForeignCurrency = Static<typeof foreignCurrencySchema>;
 
-/** An amount in major units of the books' currency. Without a rate, it is in that currency already. */
+/** Converts an amount in major units to the books' currency. Without a rate, the amount is in that currency already. */
 export const toBookCurrency = (amount: Decimal, exchange: Pick<Exchange, 'rate'> | undefined): Decimal =>
   amount.times(exchange?.rate ?? 1);

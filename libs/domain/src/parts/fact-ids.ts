@@ -1,6 +1,7 @@
-// The ids of facts follow from the events that state them, so that a later fact can supersede an earlier one.
+// A fact is what an event means for participation, savings or reliability. Its id is built from the event and from the
+// subject that it is about. So a later event can work out the id of an earlier fact, and supersede that fact.
 
-/** The id of what `event` states about `subject`, and of what the `earlier` event stated about it, if there is one. */
+/** Builds the `id` of a new fact. If an `earlier` event is given, `supersedes` is the id of that event's fact. */
 export const factIds = (subject: string, event: string, earlier?: string) => ({
   id: `${event}/${subject}`,
   ...(earlier !== undefined && { supersedes: `${earlier}/${subject}` }),

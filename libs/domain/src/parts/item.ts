@@ -44,13 +44,17 @@ export function quantityRefusal(
 }
 
 /**
- * The largest quantity of one member, in the item's unit. A purchase has at most 2,000 members. Twice the sum of their
- * quantities is still a valid quantity, as is needed for demands beside commitments or for deliveries with a tolerance.
+ * The largest quantity of one member, in the item's unit. A purchase has at most 2,000 members. Even twice the sum of
+ * their quantities is then a valid quantity. That room is needed where demands are added to commitments, and where a
+ * delivery may exceed the order.
  * The limit applies to each member and not to the sum, so that a refusal reveals nothing about what others take.
  */
-const largestShare = 10 ** 11 / 2_000;
+const maxQuantityPerMember = 10 ** 11 / 2_000;
 
 export const largeQuantityRefusal = (quantity: Quantity | undefined, field: string): Refusal | undefined =>
-  !quantity || Number(quantity.value) <= largestShare
+  !quantity || Number(quantity.value) <= maxQuantityPerMember
     ? undefined
-    : refusal('QUANTITY_TOO_LARGE', { most: quantityFromDecimal(new Decimal(largestShare), quantity.unit), field });
+    : refusal('QUANTITY_TOO_LARGE', {
+        most: quantityFromDecimal(new Decimal(maxQuantityPerMember), quantity.unit),
+        field,
+      });

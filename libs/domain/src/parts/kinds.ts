@@ -13,9 +13,9 @@ import { associationBook, bookOf } from '../framework/streams';
 /**
  * The kinds of joint action that can be funded and can share a surplus, with the statuses in which they can be funded.
  */
-const fundedWhile = { sharedAsset: ['SHARED'], consortium: ['FOUNDED'], campaign: ['UNDERWAY'] } as const;
-type Kind = keyof typeof fundedWhile;
-const kinds = Object.keys(fundedWhile) as Kind[];
+const fundableStatusesByKind = { sharedAsset: ['SHARED'], consortium: ['FOUNDED'], campaign: ['UNDERWAY'] } as const;
+type Kind = keyof typeof fundableStatusesByKind;
+const kinds = Object.keys(fundableStatusesByKind) as Kind[];
 
 /** The fields that these kinds have in common. */
 interface ActionState {
@@ -26,7 +26,7 @@ interface ActionState {
 
 export type ActionsLookups = Readonly<Record<Kind, StreamState<ActionState>>>;
 
-/** The streams of all kinds under this id. At most one of them exists. */
+/** Names one stream for each kind, since the caller knows only the joint action's id. At most one of them exists. */
 export const withActions = (association: AssociationId, id: string): Record<Kind, StreamId> =>
   Object.fromEntries(kinds.map((kind) => [kind, streamId(kind, association, id)])) as Record<Kind, StreamId>;
 
@@ -38,12 +38,12 @@ export function findFundableAction(known: ActionsLookups): (ActionState & { read
 
 export function canBeFunded(known: ActionsLookups): boolean {
   const action = findFundableAction(known);
-  return action !== undefined && (fundedWhile[action.kind] as readonly string[]).includes(action.status);
+  return action !== undefined && (fundableStatusesByKind[action.kind] as readonly string[]).includes(action.status);
 }
 
 /**
- * A consortium calls for capital by a motion, also for its assets. Pledges for its campaigns are voluntary and buy no
- * shares, so its officers ask for them.
+ * Whether raising money for the joint action needs a motion, on which a consortium's members vote. That is so for a
+ * consortium and its assets. Its campaigns need no motion, since pledges for them are voluntary and buy no shares.
  */
 export const isFundedByMotion = (actionId: string): boolean =>
   bookOf(actionId) !== associationBook && !actionId.startsWith('campaign_');

@@ -32,7 +32,9 @@ export interface Progress {
    * paper, the enterprise itself takes the place of the delegate.
    */
   readonly changedBy: Map<EnterpriseId, string>;
-  /** For how many enterprises each of these delegates did it. */
+  /**
+   * The number of enterprises in `changedBy` for each delegate. The map's size is the number of independent changes.
+   */
   readonly persons: Map<string, number>;
   /** When the next step is published. */
   readonly dueAt?: Instant;
@@ -52,7 +54,7 @@ export const PoolProgressTold = defineEvent(
 
 export const noProgress: Progress = { told: 0, changedBy: Map(), persons: Map() };
 
-const fewestFirms = 3;
+const minIndependentChanges = 3;
 
 interface PartChange {
   readonly enterpriseId: EnterpriseId;
@@ -60,14 +62,18 @@ interface PartChange {
   readonly consent?: Consent;
 }
 
-/** Notes that a member changed its part. Several firms with one delegate count as one. */
+/**
+ * Notes that a member changed its part. Once three independent firms have done so, the next step is due a day later.
+ * Several firms with one delegate count as one.
+ */
 export function withChangedPart(progress: Progress, { data, metadata, occurredAt }: RecordedEvent): Progress {
   const { enterpriseId, consent } = data as unknown as PartChange;
   const person = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
-  const earlier = progress.changedBy.get(enterpriseId);
-  const withoutEarlier = earlier === undefined ? progress.persons : decrementCount(progress.persons, earlier);
-  const persons = withoutEarlier.update(person, 0, (count) => count + 1);
-  const isDue = progress.dueAt === undefined && persons.size >= fewestFirms;
+  const earlierPerson = progress.changedBy.get(enterpriseId);
+  const countsWithoutEarlierChange =
+    earlierPerson === undefined ? progress.persons : decrementCount(progress.persons, earlierPerson);
+  const persons = countsWithoutEarlierChange.update(person, 0, (count) => count + 1);
+  const isDue = progress.dueAt === undefined && persons.size >= minIndependentChanges;
   const changedBy = progress.changedBy.set(enterpriseId, person);
   return { ...progress, changedBy, persons, ...(isDue && { dueAt: daysAfter(occurredAt, 1) }) };
 }
@@ -81,9 +87,9 @@ function decrementCount(persons: Progress['persons'], person: string): Progress[
 const steps = [800, 400, 200, 100, 75, 50, 25];
 
 /**
- * The step that a pool has reached. Each limit is up to 5 % higher than its name says, by an amount that follows from
- * an event id which no member knows. So several members who act together can't find out exactly how much the others
- * take.
+ * Returns the highest step that the pool has reached. Each threshold is secretly raised by up to 5 %: the step 50 may
+ * begin anywhere from 50 to 52.5 % of the target. The raise is derived from `secret`, an event id that no member knows.
+ * So several members who act together can't find out exactly how much the others take.
  */
 export function calculateProgressStep(pool: Decimal, target: Decimal, secret: EventId): number {
   // Eight hexadecimal digits are a number below 2 ** 32, so the shift is between 1 and 1.05.
@@ -92,10 +98,10 @@ export function calculateProgressStep(pool: Decimal, target: Decimal, secret: Ev
   return steps.find((step) => pool.gte(target.times(step / 100).times(shift))) ?? 0;
 }
 
-/** The step for a corrected target. It follows from the published step alone, so it reveals nothing more. */
+/** Converts the published step to a corrected target. The real quantities are not used, so nothing more is revealed. */
 export function withRescaledStep(progress: Progress, former: Quantity, target: Quantity): Progress {
-  const reached = quantityToDecimal(former).times(progress.told).div(target.value);
-  return { ...progress, told: steps.find((step) => reached.gte(step)) ?? 0 };
+  const percentOfNewTarget = quantityToDecimal(former).times(progress.told).div(target.value);
+  return { ...progress, told: steps.find((step) => percentOfNewTarget.gte(step)) ?? 0 };
 }
 
 export const progressDeadline = 'progress';

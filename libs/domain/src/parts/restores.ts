@@ -1,6 +1,6 @@
 import { LogRestored, type Aggregate, type EventOf } from '@jointly/kernel';
 
-/** `epoch` is that of the latest restore from a backup, or 0 if there was none. */
+/** Each restore of the log from a backup starts a new, higher `epoch`. It is 0 if the log was never restored. */
 export interface Restores {
   readonly epoch: number;
 }

@@ -9,8 +9,8 @@ export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
   money(roundedPart(minor, rate).toNumber(), currency);
 
 /**
- * The rate of tax that is added to members' charges. Undefined if the association buys in the members' names, or is not
- * registered for tax.
+ * The rate of tax that is added to members' charges. There is one only if the association buys in its own name and
+ * resells ('ASSOCIATION_AS_PRINCIPAL'), and is registered for tax, which means that its `salesTax` is above zero.
  */
 export const outputTax = (
   { terms }: { readonly terms: { readonly buyerOfRecord?: string } },

@@ -39,8 +39,11 @@ export const CreateCluster = defineCommand<
 });
 
 /**
- * `clusterCommand` defines a command of a person who has a role, and `memberClusterCommand` one of a member, which its
- * delegate sends or a coordinator records from a signed paper.
+ * The functions that define commands on an existing cluster:
+ * - `clusterCommand` defines a command of a person who has a role.
+ * - `clusterApproval` defines the two commands that approve and reject a proposal.
+ * - `memberClusterCommand` defines a member's command. A delegate sends it, or a coordinator records it from a paper.
+ * - `leaverClusterCommand` defines a command that the system sends when an enterprise's membership has ended.
  */
 export const {
   command: clusterCommand,
@@ -56,7 +59,10 @@ export const {
   isUnderway: () => undefined,
 });
 
-/** The record that a command names, such as a training, must exist. Its id begins with its kind. */
+/**
+ * Builds the rule that the record which a command names must exist. For example, `isRecorded('training')` checks the
+ * input field `trainingId`. `records` has the ids of all kinds of record, so the id must also begin with the kind.
+ */
 export const isRecorded =
   <Kind extends string>(kind: Kind) =>
   ({ records }: Cluster, { data }: { readonly data: { readonly [Field in `${Kind}Id`]: string } }) => {

@@ -13,8 +13,8 @@ export type PeopleLookups = AssociationLookups & Readonly<Record<string, StreamS
  * @param listPeople returns the people that the command's input names
  */
 export function definePeopleCheck<Data>(listPeople: (data: Data) => readonly (PersonId | undefined)[]) {
-  // When a form is checked before it is filled in, reading a field of `data` throws. A copy of it has no such fields,
-  // so it names nobody.
+  // To find out whether a person may use a command, the API tries the command before its form is filled in. `data` is
+  // then a stand-in that throws when a missing field is read. A plain copy of it does not throw, and names nobody.
   const namedPeople = (data: Data) => listPeople({ ...data }).filter((id) => id !== undefined);
   return {
     lookups: ({ association, data }: { readonly association: AssociationId; readonly data: Data }) => ({

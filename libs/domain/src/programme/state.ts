@@ -42,7 +42,7 @@ export interface Cluster {
   readonly records: Set<string>;
   /** The activities of its latest plan, by name. */
   readonly activities: readonly string[];
-  /** The targets of its latest plan that name who reports them. Absent if there never was one. */
+  /** The targets of its latest plan that have a reporter. Absent if no plan ever named a reporter. */
   readonly reporters?: readonly { readonly name: string; readonly reporterId: PersonId }[];
   /** Which members would take part in which activities. Each entry is an enterprise's id and an activity's name. */
   readonly ready: Set<string>;

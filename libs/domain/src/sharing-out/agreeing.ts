@@ -18,7 +18,7 @@ type Agreement = Static<typeof agreement>;
 
 type AgreementRule = Policy<Agreement, SharingOutState, AssociationLookups & ActionsLookups>;
 
-/** The members of a consortium decide by a motion to pay out what the consortium earns. */
+/** Refuses a joint action that a consortium owns (`owner`). Its members vote on paying out what it earns. */
 export const isNotOfConsortium: PolicyOn<AssociationLookups> = (_command, _state, { owner }) =>
   owner ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 

@@ -1,4 +1,6 @@
-// The system counts what each party has paid for a joint action, and releases advances when it is over.
+// The system counts what each party has paid for a joint action, and releases advances when the joint action is over.
+// A "taking" is the total that one party has paid so far for one kind of thing (`of`), such as use or an advance. It is
+// negative if the party received money. The "pool" is the state that holds all takings of one joint action.
 import { uniqBy, sumBy } from 'es-toolkit';
 import { described, moneySchema, money, accept, type StreamState } from '@jointly/kernel';
 import { wholeActionSchema, partySchema, takingSchema, type WholeAction } from '../accounts/events/schemas';
@@ -25,12 +27,11 @@ const { command: systemCommand } = commandsIn<
 });
 
 /** Advances and waivers are released when their joint action is over. */
-const endsWithAction = (total: string): boolean => total === 'advance' || total === 'waiver';
+const endsWithAction = (takingKind: string): boolean => takingKind === 'advance' || takingKind === 'waiver';
 
 export const CountTakings = systemCommand({
   type: 'CountTakings',
   description: 'The system records what a party has paid for a joint action so far, or is owed for it.',
-  // A taking is what a party has paid for a joint action so far, of one kind. Negative if it received money.
   fields: {
     party: partySchema,
     of: takingSchema.properties.of,
@@ -46,6 +47,7 @@ export const CountTakings = systemCommand({
   },
   decide: ({ data }, state, accounts) => {
     const { action, party, of: kind } = data;
+    // The amount in the command may be out of date, so the total is read from the accounts.
     const minor = sumBy(Object.values(accounts), (account) => calculateNetReceived(account.state, action, kind));
     const amount = money(minor, data.amount.currency);
     const pool = state.status === 'OPEN' ? state : undefined;
@@ -64,9 +66,11 @@ export const ReleaseAdvances = systemCommand({
   description: 'The system releases what is left of advances and deposits when a joint action is over.',
   decide: ({ data: { action } }, state) => {
     const pool = state.status === 'OPEN' ? state : undefined;
-    const held = [...(pool?.takings.values() ?? [])].filter(({ of, minor }) => endsWithAction(of) && minor !== 0);
+    const unreleasedTakings = [...(pool?.takings.values() ?? [])].filter(
+      ({ of, minor }) => endsWithAction(of) && minor !== 0,
+    );
     const parties = uniqBy(
-      held.map(({ party }) => party),
+      unreleasedTakings.map(({ party }) => party),
       ({ id }) => id,
     );
     // The first of these events also marks the joint action as over. So it is recorded even if no advance is left.

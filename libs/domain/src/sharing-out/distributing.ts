@@ -1,4 +1,6 @@
-// One person proposes a distribution of the surplus, and another one approves it.
+// A distribution shares out the surplus that a joint action has earned: some is put aside in reserves, and each member
+// gets a part. One person proposes a distribution, and another one approves it. The latest distribution can be taken
+// back by a new one that names it in `undoes`, and has the same amounts with the opposite sign.
 import {
   accept,
   described,
@@ -60,8 +62,8 @@ const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes 
     : noSuch('distribution', 'undoes');
 
 /**
- * The surplus and its parts, as they are now. The losses that funders bore are `covered`, and do not reduce the
- * surplus.
+ * Calculates the surplus and its parts as they are now. `covered` is the part of the losses that funders have already
+ * borne, which therefore does not reduce the surplus.
  */
 const calculatePresentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
   const { shares } = findFundableAction(known) ?? {};
@@ -77,13 +79,14 @@ const hasSurplusToShare: ProposingRule = (pool, { data, now }, known) => {
   if (data.undoes !== undefined) return undefined;
   const { received, spent, carried, surplus, method, parts, putAside } = calculatePresentFigures(pool, known, now);
   if (surplus.minor <= 0) return refusal('NO_SURPLUS', { received, spent, carried });
+  // A surplus that is kept in the joint action needs no recipients.
   if (method === 'KEPT') return undefined;
   if (parts.length > mostParts) return refusal('TOO_MANY_PARTS', { parts: parts.length, most: mostParts });
   // The parts add up to less than the surplus if it is to be shared by a measure that nobody has yet, such as use.
-  const shared = sumAmounts([...parts, ...putAside]);
+  const allocatedMinor = sumAmounts([...parts, ...putAside]);
   // The refusal's text does not use `by`. It is there for programs that read the refusal's values.
   const values = { by: method, first: firstStep[method] };
-  return shared === surplus.minor ? undefined : refusal('NOBODY_TO_SHARE', values);
+  return allocatedMinor === surplus.minor ? undefined : refusal('NOBODY_TO_SHARE', values);
 };
 
 /** What has to happen before anybody has a part of the surplus, by the method of sharing. */
@@ -106,9 +109,9 @@ export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undo
   allowed: [...mayKeepBooks, isNotOfConsortium],
   rules: [nothingIsProposed, undoesOnlyTheLatest, hasSurplusToShare],
   decide: ({ id, now, actor, data }, pool, known) => {
-    const earlier = data.undoes === undefined ? undefined : pool.distributions.at(-1);
-    const proposal = earlier
-      ? reverseDistribution(earlier.distribution, now)
+    const entryToUndo = data.undoes === undefined ? undefined : pool.distributions.at(-1);
+    const proposal = entryToUndo
+      ? reverseDistribution(entryToUndo.distribution, now)
       : calculatePresentFigures(pool, known, now);
     const { action } = pool;
     const distributionId = newDistributionId(id);
@@ -131,12 +134,15 @@ export const [ApproveDistribution, RejectDistribution] = poolApproval({
       const { parts, surplus, putAside, undoes } = orThrow(proposed, 'the proposed distribution').distribution;
       const ids = { action, distributionId };
       const creditId = (distribution: string, id: string): string => partId('credit', distribution, id);
-      const shared = parts.map(({ enterpriseId, amount }): SharingOutEvent => {
-        const earlier = undoes !== undefined && { undoes: creditId(undoes, enterpriseId) };
+      const creditEvents = parts.map(({ enterpriseId, amount }): SharingOutEvent => {
+        const undoesField = undoes !== undefined && { undoes: creditId(undoes, enterpriseId) };
         const itemId = creditId(distributionId, enterpriseId);
-        return { type: 'SurplusShared', data: { ...ids, enterpriseId, itemId, ...earlier, amount } };
+        return { type: 'SurplusShared', data: { ...ids, enterpriseId, itemId, ...undoesField, amount } };
       });
-      return accept<SharingOutEvent>({ type: 'DistributionApproved', data: { ...ids, surplus, putAside } }, ...shared);
+      return accept<SharingOutEvent>(
+        { type: 'DistributionApproved', data: { ...ids, surplus, putAside } },
+        ...creditEvents,
+      );
     },
   },
   reject: {

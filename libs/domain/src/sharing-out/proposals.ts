@@ -1,7 +1,7 @@
 import type { SharingOutEvent } from './events';
 import { absoluteAmount, type ProposalsOf } from '../framework/proposals';
 
-/** What a second person decides on in the sharing out of money. */
+/** A distribution of a surplus needs a second person. This table says which events open, approve and reject it. */
 export const sharingOutProposals: ProposalsOf<SharingOutEvent> = {
   opened: {
     DistributionProposed: ({ action: { kind, id: actionId }, distributionId: id, surplus: amount }) => ({

@@ -2,6 +2,9 @@
 //
 // Example: of a surplus of 1,000, a reserve with a share of 20 % gets 200. Interest on members' capital takes another
 // 50. The remaining 750 are shared by the agreed method, such as in proportion to what each member paid for use.
+//
+// The "pool" holds all income and costs of the joint action. A "taking" is what one party paid for one kind of thing,
+// such as use. Costs are negative takings. Amounts that are plain numbers are in minor units.
 import { sum, uniq } from 'es-toolkit';
 import {
   allocate,
@@ -33,21 +36,21 @@ export interface Circumstances {
 }
 
 /**
- * How the money is shared, in the agreed order: earlier losses, reserves, interest on capital, and the rest. The parts
- * add up to the surplus exactly.
+ * Calculates how the money is shared, in the agreed order: earlier losses, reserves, interest on capital, and the rest.
+ * Rounding loses nothing.
  */
 export function computeDistribution(pool: Pool, { shares, covered, now }: Circumstances): Figures {
   const { currency = '', terms } = pool;
   const toMoney = (minor: number): Money => money(minor, currency);
-  const recent = takingsSinceDistribution(pool);
-  const received = sumTakings(recent, ['use', 'income']);
-  const costs = -sumTakings(recent, ['cost']);
+  const recentTakings = takingsSinceDistribution(pool);
+  const received = sumTakings(recentTakings, ['use', 'income']);
+  const costs = -sumTakings(recentTakings, ['cost']);
   const wholeSurplus = unsharedSurplus(pool, covered);
   const putAside = fillReserves(pool, wholeSurplus);
   const afterReserves = wholeSurplus - sumAmounts(putAside);
   const interestParts = computeInterest(pool, now, Math.max(0, afterReserves));
   const rest = afterReserves - sumParts(interestParts);
-  const weights = agreedWeights(terms.rest, recent, shares);
+  const weights = agreedWeights(terms.rest, recentTakings, shares);
   const restParts = allocateByWeight(toMoney(Math.max(0, rest)), weights, pool);
   const keptAmount = terms.rest === 'KEPT' ? rest : 0;
 
@@ -90,8 +93,8 @@ function allocateByWeight(total: Money, weights: Parts, { action, distributions 
 const fillReserves = ({ terms, putAside, currency = '' }: Pool, surplus: number): Figures['putAside'] =>
   terms.reserves.flatMap(({ reserve, share, upTo }) => {
     // The free reserve has an empty name.
-    const room = upTo ? upTo.minor - putAside.get(reserve ?? '', 0) : Infinity;
-    const minor = Math.min(room, new Decimal(Math.max(0, surplus)).times(share).floor().toNumber());
+    const roomInReserve = upTo ? upTo.minor - putAside.get(reserve ?? '', 0) : Infinity;
+    const minor = Math.min(roomInReserve, new Decimal(Math.max(0, surplus)).times(share).floor().toNumber());
     return minor > 0 ? [{ ...ifSet({ reserve }), amount: money(minor, currency) }] : [];
   });
 
@@ -101,14 +104,14 @@ const yearMs = days(365);
  * The yearly interest on paid capital, for the time since the last distribution. If the surplus is too small, all
  * members get proportionally less.
  */
-function computeInterest(pool: Pool, now: Instant, available: number): Parts {
+function computeInterest(pool: Pool, now: Instant, availableMinor: number): Parts {
   const { terms, capital, closed, currency = '' } = pool;
   const weights = new Map<EnterpriseId, number>();
   for (const [enterpriseId, balances] of capital) {
     // The member's capital in minor units, multiplied by the years for which it was paid.
     let capitalYears = new Decimal(0);
     for (const [index, { at, minor }] of balances.entries()) {
-      // Each balance counts until the next one, but not before the last distribution.
+      // Each balance counts until the next one, but not before the last distribution (`closed.countedAt`).
       const from = latest(at, closed.countedAt ?? at);
       const until = balances[index + 1]?.at ?? now;
       if (until <= from) continue;
@@ -120,17 +123,17 @@ function computeInterest(pool: Pool, now: Instant, available: number): Parts {
     .times(terms.interest ?? 0)
     .floor()
     .toNumber();
-  return allocateByWeight(money(Math.min(available, agreedInterest), currency), weights, pool);
+  return allocateByWeight(money(Math.min(availableMinor, agreedInterest), currency), weights, pool);
 }
 
 /** The weights by which the rest is shared, as agreed. Members without weight are left out. */
 function agreedWeights(method: SharingMethod, takings: readonly PoolTaking[], shares: Circumstances['shares']): Parts {
-  const users = takings.filter(({ of, party, minor }) => of === 'use' && party.kind === 'MEMBER' && minor > 0);
+  const paymentsForUse = takings.filter(({ of, party, minor }) => of === 'use' && party.kind === 'MEMBER' && minor > 0);
   switch (method) {
     case 'USE':
-      return new Map(users.map(({ party, minor }) => [party.id as EnterpriseId, minor]));
+      return new Map(paymentsForUse.map(({ party, minor }) => [party.id as EnterpriseId, minor]));
     case 'EQUAL':
-      return new Map(users.map(({ party }) => [party.id as EnterpriseId, 1]));
+      return new Map(paymentsForUse.map(({ party }) => [party.id as EnterpriseId, 1]));
     case 'SHARES':
       return new Map(shares);
     case 'KEPT':

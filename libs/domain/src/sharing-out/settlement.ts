@@ -8,7 +8,7 @@ import type { SharingOutEvent } from './events';
  * The events that end a joint action. They are handled by the same process that counts money, so that no earlier
  * advance is missed.
  */
-const endings = [
+const endingEventTypes = [
   'PurchaseFailed',
   'BulkPurchaseCancelled',
   'BulkPurchaseClosed',
@@ -21,21 +21,25 @@ const endings = [
   'AssetRetired',
 ];
 
-/** `ReleaseAdvances` lists the parties that have advances left. `FreeAdvances` then changes each party's account. */
+/**
+ * Reacts to the end of a joint action. `ReleaseAdvances` finds the parties that have advances left, and records
+ * `AdvancesReleased`. That event leads to `FreeAdvances` on each party's account.
+ */
 const releaseAdvances = ({ stream }: RecordedEvent): Reaction[] => {
   const { category: kind, id } = parseStreamId(stream);
   return [{ type: 'ReleaseAdvances', data: { action: { kind, id } } }];
 };
 
 /**
- * Connects accounts with the sharing of surplus, as a table of reactions without state: income and costs of joint
- * actions are counted, parts of a surplus are credited, reserves are transferred, and advances for a joint action that
- * has ended become free.
+ * Connects the accounts with the sharing of surplus, by turning events into commands:
+ * - When a joint action ends, the advances that were paid for it become free for other uses.
+ * - When a distribution is approved, the reserves' parts are transferred, and each member's part is credited.
+ * - When an account posts income or costs of a joint action (`takings`), they are counted towards its surplus.
  */
 export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent>(
   'sharing-out',
   {
-    ...Object.fromEntries(endings.map((type) => [type, releaseAdvances])),
+    ...Object.fromEntries(endingEventTypes.map((type) => [type, releaseAdvances])),
     AdvancesReleased: ({ data: { action, parties } }) =>
       parties.map((party) => ({ type: 'FreeAdvances', data: { party, action } })),
     DistributionApproved: ({ data: { action, distributionId, putAside } }) =>

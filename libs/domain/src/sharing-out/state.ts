@@ -29,9 +29,11 @@ export interface Pool extends PoolTotals {
   readonly next?: SharingTerms;
   /** The history of each member's paid capital, the latest last. */
   readonly capital: Map<EnterpriseId, readonly { readonly at: Instant; readonly minor: number }[]>;
+  /** What the last distribution counted. */
   readonly closed: Closing;
   /** The amount in each reserve, in minor units. The free reserve has an empty name. */
   readonly putAside: Map<string, number>;
+  /** The distribution that waits for approval. Its `closing` becomes `closed` once it is approved. */
   readonly proposed?: { readonly distribution: Distribution; readonly closing: Closing };
   /** The distributions in effect, the latest last, each with the amounts before it. */
   readonly distributions: readonly { readonly distribution: Distribution; readonly before: Closing }[];
@@ -42,7 +44,7 @@ export type SharingOutState = Absent | Pool;
 /** If nothing else was agreed, all of the surplus is shared in proportion to what each member has paid for use. */
 export const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };
 
-const openPool = (state: SharingOutState, action: Pool['action']): Pool =>
+const findOrOpenPool = (state: SharingOutState, action: Pool['action']): Pool =>
   state.status === 'OPEN'
     ? state
     : {
@@ -65,16 +67,16 @@ export const takingsSinceDistribution = ({ takings, closed }: Pool): PoolTaking[
 const hasEarned = (pool: Pool): boolean =>
   takingsSinceDistribution(pool).some(({ of, minor }) => (of === 'use' || of === 'income') && minor !== 0);
 
-/** How each event changes the pool. Events with `creates` may come first, and open it then. */
+/** How each event changes the pool. An event with `creates` can be the first of the stream, and then opens the pool. */
 export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
   SharingAgreed: {
     creates: ({ data: { action, ...terms } }, state) => {
-      const pool = openPool(state, action);
+      const pool = findOrOpenPool(state, action);
       return hasEarned(pool) ? { ...pool, next: terms } : { ...pool, terms };
     },
   },
-  TakingsCounted: { creates: (event, state) => withTaking(openPool(state, event.data.action), event) },
-  AdvancesReleased: { creates: ({ data: { action } }, state) => ({ ...openPool(state, action), isOver: true }) },
+  TakingsCounted: { creates: (event, state) => withTaking(findOrOpenPool(state, event.data.action), event) },
+  AdvancesReleased: { creates: ({ data: { action } }, state) => ({ ...findOrOpenPool(state, action), isOver: true }) },
   DistributionProposed: (pool, { data: distribution }) => {
     const closing = { countedAt: distribution.countedAt, counted: pool.takings.map(({ minor }) => minor) };
     return { ...pool, proposed: { distribution, closing } };
@@ -103,14 +105,14 @@ function withApprovedDistribution({ proposed, next, ...pool }: Pool): Pool {
   let { putAside } = pool;
   for (const { reserve = '', amount } of distribution.putAside)
     putAside = putAside.update(reserve, 0, (balance) => balance + amount.minor);
-  const updated = { ...pool, terms: next ?? pool.terms, distributed: pool.distributed + surplus.minor, putAside };
+  const updatedPool = { ...pool, terms: next ?? pool.terms, distributed: pool.distributed + surplus.minor, putAside };
   if (undoes === undefined)
     return {
-      ...updated,
+      ...updatedPool,
       closed: closing,
       distributions: [...pool.distributions, { distribution, before: pool.closed }],
     };
   // When the last distribution is taken back, its money counts as not distributed again.
-  const last = orThrow(pool.distributions.at(-1), 'the distribution that is taken back');
-  return { ...updated, closed: last.before, distributions: pool.distributions.slice(0, -1) };
+  const undoneEntry = orThrow(pool.distributions.at(-1), 'the distribution that is taken back');
+  return { ...updatedPool, closed: undoneEntry.before, distributions: pool.distributions.slice(0, -1) };
 }

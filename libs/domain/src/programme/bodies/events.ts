@@ -20,8 +20,8 @@ const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluste
 const whichBody = described(clusterBodySchema, 'Which of the cluster’s governing groups it concerns.');
 
 /**
- * Names of people are plain text in commands and sealed in events. So this takes the schema of a name, and
- * `minutesWith` that of a text.
+ * Builds the fields for the seats of a body. The schema of a name is a parameter, because names are plain text in
+ * commands and encrypted in events.
  */
 export const seatsWith = <Name extends TSchema>(name: Name) => ({
   body: whichBody,
@@ -42,6 +42,7 @@ export const seatsWith = <Name extends TSchema>(name: Name) => ({
 });
 export const seatFields = seatsWith(nameSchema);
 
+/** Builds the fields of minutes. `text` is the schema of the decisions: plain in commands, and encrypted in events. */
 export const minutesWith = <Text extends TSchema>(text: Text) => ({
   body: whichBody,
   heldAt: described(instantSchema, 'When it met.'),

@@ -46,8 +46,8 @@ const reportFields = {
 type ReportInput = FieldValues<typeof reportFields>;
 
 /**
- * The year must be over, and its totals not published yet. With a second total, subtracting the first would reveal the
- * figures of a firm that reported in between.
+ * Refuses a year that is not over, or whose totals are already published. Totals are published only once, since the
+ * difference between two totals would reveal the figures of a firm that reported in between.
  */
 function yearRefusal(
   { records }: Cluster,
@@ -69,7 +69,7 @@ const { command: reportCommand } = commandsIn<Years, FirmReportEvent, Lookups, R
   onBehalfOf: enterpriseOfCommand,
   lookups: (command) => ({ ...withEnterprise(command), ...withCluster(command) }),
   input: (fields) => objectSchema({ ...reportFields, ...fields }),
-  // The mandate to commit also covers statements that bind nobody.
+  // Reports have no scope of their own in a mandate. A delegate who may commit the firm may also report for it.
   allowed: [requiresMandate('COMMIT'), clusterExists, reportsAreOpen],
 });
 
@@ -86,8 +86,8 @@ function figuresRefusal(
     { field: 'young', part: young, whole: jobs },
     { field: 'exports', part: exports?.minor, whole: sales?.minor },
   ];
-  const tooLarge = parts.find(({ part = 0, whole = 0 }) => part > whole);
-  return tooLarge && refusal('PART_ABOVE_WHOLE', { field: tooLarge.field });
+  const partAboveWhole = parts.find(({ part = 0, whole = 0 }) => part > whole);
+  return partAboveWhole && refusal('PART_ABOVE_WHOLE', { field: partAboveWhole.field });
 }
 
 export const ReportFirmFigures = reportCommand({

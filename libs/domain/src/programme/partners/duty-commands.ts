@@ -11,21 +11,22 @@ import { plannersOnly, requiresPlanner } from '../plan/commands';
 /** The id of the duty that this command records. */
 export const newDutyId = defineIdKind('duty');
 
-const agreement = {
+const agreementFields = {
   ...dutyFields,
   evidence: described(evidenceSchema, 'The agreement.'),
   dutyId: optional(idSchema, 'The duty that is edited. Its outcome stays. Absent for a new one.'),
 };
 
-export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreement>({
+export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreementFields>({
   type: 'AgreeOnDuty',
   description:
     'A partner of a cluster, such as a municipality or a bank, takes on a duty with a date. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
-  fields: agreement,
+  fields: agreementFields,
   // The partner is entered in the register of suppliers.
   lookups: withSupplier,
   allowed: [requiresPlanner, supplierIsActive],
   rules: [(cluster, { data: { dutyId } }) => (dutyId ? isRecorded('duty')(cluster, { data: { dutyId } }) : undefined)],
+  // For an edit, the `dutyId` in `data` overrides the new id.
   decide: ({ id, data }) =>
     accept({
       type: 'ClusterDutyAgreed',

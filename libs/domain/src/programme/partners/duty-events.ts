@@ -11,7 +11,7 @@ export const dutyOutcomeSchema = enumSchema('DutyOutcome', 'What became of a par
   WITHDRAWN: 'The partner no longer has to do it.',
 });
 
-/** @param text the schema of the task. The task may name a person, so it is encrypted in events. */
+/** Builds the fields of a duty. `text` is the schema of the task, which events encrypt since it may name a person. */
 export const dutyWith = <Text extends TSchema>(text: Text) => ({
   supplierId: described(supplierIdSchema, 'The partner, such as a municipality, from the register of suppliers.'),
   task: described(text, 'What it has to do, such as to pave a road.'),

@@ -1,4 +1,5 @@
-// Records a cluster's partner clusters, and what came of the partnerships.
+// Records a cluster's partner clusters, called twins, and the results of these partnerships, such as a visit.
+// The cluster's `records` has the ids of both: "twin_…" for a partner cluster, and "twinResult_…" for a result.
 import { accept, described, defineIdKind, optional, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
@@ -27,6 +28,7 @@ export const TwinCluster = clusterCommand({
   },
   allowed: plannersOnly,
   rules: [namedTwinExists],
+  // For an edit, the `twinId` in `data` overrides the new id.
   decide: ({ id, data }) =>
     accept({
       type: 'ClusterTwinned',

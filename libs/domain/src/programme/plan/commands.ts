@@ -23,7 +23,7 @@ export const RecordClusterStudy = clusterCommand({
   decide: recordAs('ClusterStudied'),
 });
 
-const reporters = definePeopleCheck(
+const reportersCheck = definePeopleCheck(
   ({ targets = [] }: { readonly targets?: readonly { readonly reporterId?: PersonId }[] }) =>
     targets.map(({ reporterId }) => reporterId),
 );
@@ -37,8 +37,8 @@ export const AdoptClusterPlan = clusterCommand({
     startsAt: optional(instantSchema, 'Targets begin with their figures at this time. Absent for now.'),
   },
   allowed: plannersOnly,
-  lookups: reporters.lookups,
-  rules: [reporters.areKnown],
+  lookups: reportersCheck.lookups,
+  rules: [reportersCheck.areKnown],
   decide: ({ occurredAt, data }, { plans }, _known: PeopleLookups) =>
     accept({ type: 'ClusterPlanAdopted', data: { startsAt: occurredAt, ...data, version: plans + 1 } }),
 });
@@ -46,7 +46,10 @@ export const AdoptClusterPlan = clusterCommand({
 /** The id of the figure that this command reports. */
 export const newFigureId = defineIdKind('figure');
 
-/** The person whom the plan names for a target needs no role to report it. Only planners replace a figure. */
+/**
+ * Allows planners, and the person whom the plan names as the reporter of the target with this `name`. That person needs
+ * no role, but can't correct an earlier figure.
+ */
 const isReporterOrPlanner: Policy<
   { readonly name: string; readonly corrects?: string },
   unknown,

@@ -95,7 +95,10 @@ const activity = <Name extends TSchema>(responsible: Name) =>
     }),
   );
 
-/** A plan’s fields. `responsible` may name a person, so the log seals it. */
+/**
+ * Builds the fields of a plan. `responsible` is the schema for who carries out an activity. That text may name a
+ * person, so it is plain in commands and encrypted in events.
+ */
 export const planFieldsWith = <Name extends TSchema>(responsible: Name) => ({
   vision: described(textSchema(2000), 'What the cluster wants to be.'),
   endsAt: described(instantSchema, 'By when its targets are to be reached, exclusive.'),

@@ -10,7 +10,7 @@ export const StateReadiness = memberClusterCommand({
   type: 'StateReadiness',
   description:
     'A member says that it would take part in an activity of a cluster’s plan, such as a joint facility. It binds the member to nothing. One person is enough: it is the member’s own affair.',
-  // This mandate also covers statements that bind nobody, such as demands.
+  // A delegate who may commit the enterprise may also make statements that bind it to nothing, like this one.
   mandate: 'COMMIT',
   fields: readinessFields,
   allowed: [requiresMembership],

@@ -1,4 +1,5 @@
-// The steering committee chooses clusters, and adopts a strategy for them.
+// An association's programme supports some of its clusters. The steering committee sets weighted criteria, and marks
+// each candidate cluster by them. It then chooses among the ranked candidates, and adopts a strategy for the clusters.
 import {
   accept,
   described,
@@ -58,14 +59,14 @@ const { command: programmeCommand } = commandsIn<Programme, ProgrammeEvent, Look
     ...withAssociation({ association, data }),
   }),
   allowed: [
-    (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles),
+    (command, _programme, { association }) => roleRefusal(association.state, command, plannerRoles),
     namedClustersExist,
   ],
 });
 
 function repeatedNameRefusal(names: readonly string[], field: string): Refusal | undefined {
-  const repeated = names.find((name, index) => names.indexOf(name) < index);
-  return repeated === undefined ? undefined : refusal('NAME_REPEATED', { name: repeated, field });
+  const repeatedName = names.find((name, index) => names.indexOf(name) < index);
+  return repeatedName === undefined ? undefined : refusal('NAME_REPEATED', { name: repeatedName, field });
 }
 
 export const SetSelectionCriteria = programmeCommand({
@@ -92,8 +93,8 @@ export const MarkCandidate = programmeCommand({
     ({ data: { clusterId, marks } }, { criteria, candidates }) => {
       if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
         return noSuch('criterion', 'marks');
-      const others = candidates.filter((candidate) => candidate.clusterId !== clusterId);
-      if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
+      const otherCandidates = candidates.filter((candidate) => candidate.clusterId !== clusterId);
+      if (otherCandidates.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
       return repeatedNameRefusal(
         marks.map(({ criterion }) => criterion),
         'marks',
@@ -115,14 +116,17 @@ export const SelectClusters = programmeCommand({
   rules: [
     ({ data: { clusterIds, reason } }, programme) => {
       const ranking = rankCandidates(programme);
-      const chosen = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
-      if (chosen.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
-      if (chosen.length === 0) return undefined;
+      const chosenCandidates = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
+      if (chosenCandidates.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
+      if (chosenCandidates.length === 0) return undefined;
+      // `missing` lists the criteria for which a candidate has no mark.
       const [criterion] = ranking.flatMap(({ missing }) => missing);
       if (criterion !== undefined) return refusal('MARKS_MISSING', { criterion });
       // Rank 1 is the best.
-      const worstChosenRank = Math.max(...chosen.map(({ rank }) => rank));
-      const isPassedOver = ranking.some((candidate) => !chosen.includes(candidate) && candidate.rank < worstChosenRank);
+      const worstChosenRank = Math.max(...chosenCandidates.map(({ rank }) => rank));
+      const isPassedOver = ranking.some(
+        (candidate) => !chosenCandidates.includes(candidate) && candidate.rank < worstChosenRank,
+      );
       return isPassedOver && !reason ? refusal('DEPARTS_FROM_RANKING') : undefined;
     },
   ],
@@ -138,6 +142,7 @@ export const AdoptProgrammeStrategy = programmeCommand({
     'A strategy for several clusters is recorded, with targets that add up their figures. It replaces the previous one. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: strategyFields,
   rules: [
+    // 'KEPT' is the percentage of obligations that members met, and percentages of clusters can't be added up.
     ({ data }) =>
       data.targets.some(({ indicator }) => indicator === 'KEPT') ? refusal('CANNOT_BE_ADDED_UP') : undefined,
   ],

@@ -129,8 +129,11 @@ export function evolveProgramme(programme: Programme, event: RecordedEvent<Progr
     case 'SelectionCriteriaSet':
       return { ...programme, criteria: event.data.criteria };
     case 'CandidateMarked': {
-      const others = programme.candidates.filter(({ clusterId }) => clusterId !== event.data.clusterId);
-      return { ...programme, candidates: event.data.marks.length > 0 ? [...others, event.data] : others };
+      const otherCandidates = programme.candidates.filter(({ clusterId }) => clusterId !== event.data.clusterId);
+      return {
+        ...programme,
+        candidates: event.data.marks.length > 0 ? [...otherCandidates, event.data] : otherCandidates,
+      };
     }
     case 'ClustersSelected':
       return { ...programme, decision: event };
@@ -155,10 +158,10 @@ function scoreCandidate(candidate: Programme['candidates'][number], criteria: Pr
 
 /** The candidates with their scores, the best first. Candidates with equal points share a rank. */
 export function rankCandidates({ criteria, candidates }: Programme) {
-  const scored = candidates.map((candidate) => scoreCandidate(candidate, criteria));
-  const ranked = scored.map((candidate) => {
-    const betterCandidates = scored.filter(({ points }) => points > candidate.points);
+  const scoredCandidates = candidates.map((candidate) => scoreCandidate(candidate, criteria));
+  const rankedCandidates = scoredCandidates.map((candidate) => {
+    const betterCandidates = scoredCandidates.filter(({ points }) => points > candidate.points);
     return { ...candidate, rank: 1 + betterCandidates.length };
   });
-  return sortBy(ranked, ['rank']);
+  return sortBy(rankedCandidates, ['rank']);
 }

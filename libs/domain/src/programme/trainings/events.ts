@@ -11,7 +11,7 @@ import {
   reasonSchema,
 } from '../../framework/schemas';
 
-const mostMembers = 300;
+const maxMembers = 300;
 export const maxGuests = 100;
 
 export const trainingFields = {
@@ -20,8 +20,8 @@ export const trainingFields = {
   heldAt: described(instantSchema, 'The time at which the training or visit took place.'),
   activity: optional(nameSchema, 'The activity of the cluster’s plan that it belongs to, by its name.'),
   enterpriseIds: described(
-    Type.Array(enterpriseIdSchema, { maxItems: mostMembers, uniqueItems: true, default: [] }),
-    `The members that came, ${mostMembers} at most.`,
+    Type.Array(enterpriseIdSchema, { maxItems: maxMembers, uniqueItems: true, default: [] }),
+    `The members that came, ${maxMembers} at most.`,
   ),
   guestIds: optional(
     Type.Array(personIdSchema, { maxItems: maxGuests, uniqueItems: true }),
@@ -31,7 +31,7 @@ export const trainingFields = {
 };
 
 const recordFields = { clusterId: idSchema, trainingId: idSchema, ...trainingFields };
-/** The list's address is encrypted with the key of the cluster, which the field `clusterId` names. */
+/** The signed attendance list as evidence. The link to the document is encrypted with the cluster's key. */
 const signedList = evidenceAbout('clusterId');
 
 export const TrainingRecorded = defineEvent(
