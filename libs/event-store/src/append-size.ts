@@ -6,5 +6,5 @@ export const appendLimit = 900 * 1024;
 /** The most bytes of one append's text. The invoice of a round with 10,000 articles has less than half of it. */
 export const textLimit = 16 * 1024 * 1024;
 
-/** The most bytes of appends that may wait. Beyond them the log is overloaded, whatever the number of appends. */
+/** The most bytes of appends that may wait. With more, the log is overloaded, however few appends there are. */
 export const queueBytes = 64 * 1024 * 1024;

@@ -24,7 +24,7 @@ export interface LogCopy {
 
 /**
  * Copies every event of one log to another in the order of the whole log, and then compares the two logs event by
- * event. The order between associations stays the same, and so do every association's sequence numbers, leaves and
+ * event. The order between associations stays the same, and so do every association's sequence numbers and hash
  * tree. If the target holds the log's first events already, only the rest is copied, so that an interrupted copy
  * continues where it stopped. Nobody may write to either log during the copy.
  * @returns the number of events in both logs
@@ -80,6 +80,7 @@ async function compareLogs(from: EventFeed, target: EventFeed): Promise<SharedBe
   return { count, position, next: original.value };
 }
 
+/** `leafBody` is the exact text of an event that is stored and hashed. */
 const isCopy = (copy: SequencedEvent, original: SequencedEvent): boolean =>
   copy.sequence === original.sequence && leafBody(copy) === leafBody(original);
 

@@ -102,7 +102,7 @@ export class LogOnNetworkDisk extends NamedError {
   }
 }
 
-/** The log was written with the other kind of clock. */
+/** The log was written in real time and is opened with a clock that a demo or a test sets, or the other way round. */
 export class ClockMismatch extends NamedError {
   constructor(path: string, logClock: string, wantedClock: string) {
     super(

@@ -34,7 +34,7 @@ export interface Source {
   read(after: Position, limit: number): FeedBatch;
   /** The signal that is notified after every commit. */
   readonly bell: ChangeSignal;
-  /** The milliseconds after which it reads again without a signal, in case one gets lost. */
+  /** The milliseconds after which `follow` reads again without a signal, in case one gets lost. */
   readonly patience?: number;
 }
 

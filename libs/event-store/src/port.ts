@@ -2,8 +2,8 @@ import type { AssociationId, EventId, StoredEvent, StreamId } from '@jointly/ker
 import type { LogStatus } from './status';
 
 /**
- * A place in the whole log. Positions may have gaps and do not count per association. They leave the process only
- * inside a consistency token.
+ * A place in the whole log, across all associations. Positions may have gaps. A client sees a position only inside a
+ * consistency token, which it sends with a query to make sure that it reads its own writes.
  */
 export type Position = bigint;
 
@@ -30,7 +30,7 @@ export interface AppendResult {
 }
 
 export interface LogIdentity {
-  /** Created with the log. The log refuses tokens of other logs by it. */
+  /** The id is created with the log. A consistency token with another log's id is refused. */
   readonly logId: string;
   /** Grows with each restore from a backup. Positions of different epochs can't be compared. */
   readonly restoreEpoch: number;
@@ -53,8 +53,8 @@ export interface EventStore extends StreamReader {
    */
   append(append: Append): Promise<AppendResult>;
   /**
-   * Only for a log on a server: this process's copy of the log, which is faster to read, once it has everything up to a
-   * position. Undefined if the copy does not get there soon.
+   * Returns this process's local copy of the log, once the copy has reached the position. Returns undefined if the copy
+   * does not get there soon. Only a log on a server has such a copy, which is faster to read than the server.
    */
   copyAt?(position: Position): Promise<StreamReader | undefined>;
   /** The position of the last event on disk; 0 if the log is empty. */

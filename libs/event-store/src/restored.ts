@@ -13,6 +13,9 @@ import {
 import { upToHead } from './follow';
 import { noStream, type Append, type EventFeed, type EventStore, type LogIdentity, type Position } from './port';
 
+// After the log was restored from a backup, the events since that backup are lost. This file records the restore as the
+// event `LogRestored`. Each association has a stream for such events, its "log stream".
+
 /** An association of a restored log, with the revision of the last event in its log stream. */
 export interface LogRevision {
   readonly association: AssociationId;
@@ -21,7 +24,7 @@ export interface LogRevision {
 
 /**
  * Builds the append that records in an association that the log was restored. Every association gets one, because
- * nobody knows which of them lost events. Once the log's hash tree has its old size again, it no longer shows the loss.
+ * nobody knows which of them lost events. Without the event, new events would soon hide that the log had shrunk.
  * @param lastRecordedAt the time of the log's last event
  */
 export function restoredNotice(

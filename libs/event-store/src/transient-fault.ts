@@ -22,11 +22,11 @@ export const isTransient = (error: unknown): error is Error =>
   error instanceof TransientFault ||
   (error instanceof Error && 'code' in error && transientCodes.test(String(error.code)));
 
-const firstPause = 20;
-const longestPause = 5_000;
+const firstPauseMs = 20;
+const longestPauseMs = 5_000;
 
 /** The milliseconds to wait after this many failed attempts in a row. */
-export const pauseAfter = (tries: number): number => Math.min(firstPause * 2 ** (tries - 1), longestPause);
+export const pauseAfter = (tries: number): number => Math.min(firstPauseMs * 2 ** (tries - 1), longestPauseMs);
 
 /**
  * Repeats the work with growing pauses, as long as its fault may be over later.

@@ -4,10 +4,13 @@ import { leafBody, orThrow, type StoredEvent } from '@jointly/kernel';
 import { appendLimit } from '../append-size';
 import { LogStopped, NotReadableYet } from '../errors';
 
+// Several servers share one log, and during an update they run different versions. A newer server must not write events
+// that an older one can't read. So the servers first agree on each new event type, by writing records to a shared list.
+
 /**
- * One step in the agreement on event types, which are named with their versions: `DemandRegistered.v1`. The record after
- * a proposal decides it. A server that can't read one of the types rejects the proposal, in `rejectUnreadable`. If none
- * does so for some time, the proposal is agreed.
+ * One step in the agreement on event types, which are named with their versions: `DemandRegistered.v1`. A proposal
+ * is decided by the record that follows it. A server that can't read one of the types writes a rejection, in
+ * `rejectUnreadable`. If no server does so in time, a server that waits for the decision writes the agreement.
  */
 export interface TypesRecord {
   readonly type: 'TypesProposed' | 'TypesAgreed' | 'TypesRejected';
@@ -21,7 +24,7 @@ export interface TypesRecords {
   append(next: number, record: TypesRecord): Promise<boolean>;
 }
 
-/** Earlier versions can't read a compressed append, so servers agree on this name as on a type. */
+/** Earlier versions can't read a compressed append, so this name is agreed on like an event type. */
 export const compression = 'compression';
 
 /** The milliseconds between two looks at an open proposal. */
@@ -50,11 +53,11 @@ export class AgreedTypes {
     private readonly patience: number,
   ) {}
 
-  /** The types of the first server on a log need no agreement. */
-  async begin(readable: readonly string[]): Promise<void> {
+  /** Reads the shared records. The first server on a log finds none, and records its own types as agreed. */
+  async begin(readableTypes: readonly string[]): Promise<void> {
     await this.readNewRecords();
     while (this.records.length === 0) {
-      await this.sharedRecords.append(0, { type: 'TypesAgreed', names: readable });
+      await this.sharedRecords.append(0, { type: 'TypesAgreed', names: readableTypes });
       await this.readNewRecords();
     }
   }
@@ -74,10 +77,10 @@ export class AgreedTypes {
    * Proposes all these types, so that the first command that needs one does not wait. In a rolling update, older
    * servers end only after newer ones have started. So this repeats until the types are agreed or the log is closed.
    */
-  async prepare(readable: readonly string[]): Promise<void> {
+  async prepare(readableTypes: readonly string[]): Promise<void> {
     for (let pauseMs = this.patience; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
       try {
-        return await this.propose(readable);
+        return await this.propose(readableTypes);
       } catch (fault) {
         if (fault instanceof LogStopped) return;
         await sleep(pauseMs, undefined, { ref: false });
@@ -97,15 +100,15 @@ export class AgreedTypes {
     if (Date.now() < this.refusedUntil) throw new NotReadableYet(this.patience);
     for (;;) {
       await this.readNewRecords();
-      const missing = this.notYetAgreed(names);
-      if (missing.length === 0) return;
+      const missingNames = this.notYetAgreed(names);
+      if (missingNames.length === 0) return;
       const next = this.records.length;
       const isProposalOpen = orThrow(this.records.at(-1), 'the last record of event types').type === 'TypesProposed';
       if (isProposalOpen) {
         await this.waitForDecision(next - 1);
         continue;
       }
-      const wasProposed = await this.sharedRecords.append(next, { type: 'TypesProposed', names: missing });
+      const wasProposed = await this.sharedRecords.append(next, { type: 'TypesProposed', names: missingNames });
       if (!wasProposed) continue; // another server has written a record first
       const decision = await this.waitForDecision(next);
       if (decision !== 'TypesAgreed') {
@@ -117,13 +120,13 @@ export class AgreedTypes {
 
   /** Waits until the proposal with this record number is decided. If no server rejects it in time, it is agreed. */
   private async waitForDecision(proposal: number): Promise<TypesRecord['type']> {
-    const until = Date.now() + this.patience;
+    const deadline = Date.now() + this.patience;
     for (;;) {
       await this.readNewRecords();
       const decision = this.records[proposal + 1];
       if (decision) return decision.type;
       const { names } = orThrow(this.records[proposal], 'the proposal of event types');
-      if (Date.now() > until) await this.sharedRecords.append(proposal + 1, { type: 'TypesAgreed', names });
+      if (Date.now() > deadline) await this.sharedRecords.append(proposal + 1, { type: 'TypesAgreed', names });
       await sleep(pollEveryMs);
     }
   }

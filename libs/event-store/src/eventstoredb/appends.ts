@@ -28,16 +28,17 @@ export class Appends {
   /** See `EventStore.append`. */
   async append(append: Append): Promise<AppendResult> {
     if (this.closed) throw new LogStopped('it was closed');
-    // Nobody could read the result here, and the command may have been decided on a wrong copy.
+    // This server reads from a local copy of the log. If that copy has stopped, the server could not read the new
+    // events, and the command may have been decided on wrong data.
     if (this.client.status.state === 'stopped') throw new LogStopped('this server’s copy of it has stopped');
     if (this.inFlight.size >= this.limits.queueLimit || this.inFlightBytes >= queueBytes) throw new Overloaded();
-    const recorded = record(append);
-    const result = this.write(recorded, this.repeats.mark());
+    const recordedAppend = record(append);
+    const result = this.write(recordedAppend, this.repeats.mark());
     this.inFlight.add(result);
-    this.inFlightBytes += recorded.bytes;
+    this.inFlightBytes += recordedAppend.bytes;
     return result.finally(() => {
       this.inFlight.delete(result);
-      this.inFlightBytes -= recorded.bytes;
+      this.inFlightBytes -= recordedAppend.bytes;
     });
   }
 
@@ -47,13 +48,17 @@ export class Appends {
     await Promise.allSettled(this.inFlight);
   }
 
-  /** @param mark the newest position when the append was requested */
+  /**
+   * Sends the append until the database answers, or the time is over.
+   * @param mark the newest known position when the append was requested; an answer up to it belongs to a repeat
+   */
   private async write(append: RecordedAppend, mark: Position): Promise<AppendResult> {
     let mayBeWritten = false;
     try {
       return await retryCall(this.limits, () => this.attempt(append, mark, () => (mayBeWritten = true)));
     } catch (fault) {
-      // A database that lacks events can get them back, and these with them.
+      // `LogStopped` can mean that the database has lost events. They may be recovered, and an unanswered attempt of
+      // this append may be among them.
       const isUnknown = fault instanceof CallFailed || (mayBeWritten && fault instanceof LogStopped);
       throw isUnknown ? new OutcomeUnknown(append.stream, fault) : fault;
     }
@@ -90,12 +95,12 @@ export class Appends {
   private async findEarlierResult({ stream, expected, eventIds }: RecordedAppend): Promise<AppendResult | undefined> {
     const bodies = await this.client.ask('readStream', stream, expected + 1, eventIds.length);
     const existingEvents = bodies.map(readLeafBody);
-    const last = existingEvents.at(-1);
-    if (!last) return undefined;
+    const lastEvent = existingEvents.at(-1);
+    if (!lastEvent) return undefined;
     const areSameEvents = eventIds.every((id, index) => existingEvents[index]?.eventId === id);
-    if (!areSameEvents) throw new RevisionConflict(stream, expected, last.revision);
+    if (!areSameEvents) throw new RevisionConflict(stream, expected, lastEvent.revision);
     // Reading one stream gives no positions. `found` returns the head of the log, which can't be before the event.
-    const position = await this.client.ask('found', stream, last.revision);
-    return { revision: last.revision, position, duplicate: true };
+    const position = await this.client.ask('found', stream, lastEvent.revision);
+    return { revision: lastEvent.revision, position, duplicate: true };
   }
 }

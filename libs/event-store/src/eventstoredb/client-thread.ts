@@ -10,13 +10,13 @@ import type { KeyTaker } from './options';
 import type { LogStatus } from '../status';
 import type { StatusListeners } from './copy/status-record';
 
-/** The milliseconds that this thread waits beyond the time limits of the other one. */
-const extraTime = 1_000;
-/** The milliseconds before another attempt, which grow with each one. */
-const firstPause = 50;
-const longestPause = 5_000;
-/** Milliseconds, long enough to start a thread on a busy machine. */
-const startTimeout = 30_000;
+/** How much longer the main thread waits than the time limits of the client's thread. */
+const extraTimeMs = 1_000;
+/** The pause after a failure grows from `firstPauseMs` to `longestPauseMs`. */
+const firstPauseMs = 50;
+const longestPauseMs = 5_000;
+/** This is long enough to start a thread on a busy machine. */
+const startTimeoutMs = 30_000;
 
 const errorsByKind: Record<FaultKind, (call: CallName, why: string) => Error> = {
   unanswered: (call, why) => new CallFailed(call, why),
@@ -35,7 +35,9 @@ interface PendingCall {
 /**
  * Sends calls to the thread that runs the EventStoreDB client. Each call is answered or fails within its time limit. If
  * the thread dies, its pending calls fail and another thread is started. Unexpected answers of a server can crash the
- * client, and then this process goes on.
+ * client, and the thread keeps such a crash from ending the process.
+ *
+ * The thread also "follows" the log: it keeps a local copy of the log up to date, and reports the status of that copy.
  */
 export class ClientThread {
   private worker!: Worker;
@@ -46,12 +48,12 @@ export class ClientThread {
   private readonly closing = new AbortController();
   private readonly pending = new Map<number, PendingCall>();
   private lastId = 0;
-  /** Why no thread accepts calls: the cause of the last one's death or, if none has died, a slow start. */
+  /** Why no thread accepts calls: the cause of the last thread's death or, if none has died, a slow start. */
   private lastDeath = 'it takes too long';
   private lastStatus: LogStatus = { state: 'catching-up', progressAt: Date.now(), failedAttempts: 0 };
   /** The copy that every thread keeps up to date, and the log that it is a copy of. */
   private followed: readonly [directory: string, logId: string] | undefined;
-  /** Stores keys that other servers made. */
+  /** Stores the encryption keys for personal data that other servers made, when the thread reports them. */
   keys: KeyTaker | undefined;
 
   constructor(
@@ -66,7 +68,7 @@ export class ClientThread {
     call: Name,
     ...values: Parameters<Calls[Name]>
   ): Promise<Awaited<ReturnType<Calls[Name]>>> {
-    if (!this.isUp && !this.closed) await this.startEnded.waitForChange(this.closing.signal, startTimeout);
+    if (!this.isUp && !this.closed) await this.startEnded.waitForChange(this.closing.signal, startTimeoutMs);
     if (this.closed) throw new LogStopped('it was closed');
     if (!this.isUp) throw new CallFailed(call, `its client can't be started: ${this.lastDeath}`);
     return this.post(call, values) as Promise<Awaited<ReturnType<Calls[Name]>>>;
@@ -78,8 +80,8 @@ export class ClientThread {
   }
 
   /**
-   * Makes this thread and every later one keep the copy up to date. If a thread can't begin, it is asked again, and the
-   * status says so.
+   * Makes the client's thread, and every thread that replaces it, keep the local copy up to date. If a thread fails to
+   * begin, it is asked again, and the status is 'retrying' meanwhile.
    */
   follow(directory: string, logId: string): void {
     this.followed = [directory, logId];
@@ -89,7 +91,7 @@ export class ClientThread {
   async close(): Promise<void> {
     this.closing.abort();
     const clientClosed = this.isUp ? this.post('close', []) : Promise.resolve();
-    await Promise.race([clientClosed.catch(() => undefined), sleep(extraTime, undefined, { ref: false })]);
+    await Promise.race([clientClosed.catch(() => undefined), sleep(extraTimeMs, undefined, { ref: false })]);
     for (const id of [...this.pending.keys()]) this.takePending(id)?.reject(new LogStopped('it was closed'));
     await this.worker.terminate();
   }
@@ -103,8 +105,9 @@ export class ClientThread {
       const id = ++this.lastId;
       // The thread limits each request to the server by `callTimeout`, and a call may take two requests. This limit is
       // for a thread that no longer reacts.
-      const overdue = (): void => this.takePending(id)?.reject(new CallFailed(call, 'the client does not answer'));
-      const timer = setTimeout(overdue, this.start.callTimeout * 2 + extraTime);
+      const rejectAsOverdue = (): void =>
+        this.takePending(id)?.reject(new CallFailed(call, 'the client does not answer'));
+      const timer = setTimeout(rejectAsOverdue, this.start.callTimeout * 2 + extraTimeMs);
       this.pending.set(id, { call, timer, resolve, reject });
       this.worker.postMessage({ id, call, values } satisfies ToClient);
     });
@@ -151,7 +154,7 @@ export class ClientThread {
   private countFailure(error: string): number {
     const failedAttempts = this.lastStatus.failedAttempts + 1;
     this.updateStatus({ ...this.lastStatus, state: 'retrying', failedAttempts, error });
-    return Math.min(firstPause * (2 ** (failedAttempts - 1) - 1), longestPause);
+    return Math.min(firstPauseMs * (2 ** (failedAttempts - 1) - 1), longestPauseMs);
   }
 
   private receive(message: FromClient): void {

@@ -30,7 +30,12 @@ import { appendTypes, readTypes, rejectUnreadable } from './own-streams/types-st
 import { fromWire, isOurs } from './client/wire-event';
 
 // Runs the process's only EventStoreDB client in a thread of its own. If the client crashes, only this thread ends, and
-// it is started again.
+// it is started again. The thread answers the main thread's calls, and keeps a local copy of the log up to date:
+// - `mirror` is that copy, and `follower` fills it from the server.
+// - `continuity` remembers what the server has shown, to notice if the server loses events, as after a restore.
+// - `acknowledged` remembers the events that the server confirmed as written, which must then arrive in the copy.
+// - `heads` searches for the last event of our log on the server.
+// - `commits` tells the other threads that the copy has new events.
 
 const port = orThrow(parentPort, 'the port to the main thread');
 const { url, namespace, callTimeout, quiet: maxSilenceMs, eventTypes } = workerData as ClientStart;
@@ -89,9 +94,9 @@ const calls: Calls = {
 
   async readStream(stream, from, count) {
     const events = await connection.readStream(stream, from, count);
-    const last = events.at(-1);
-    if (last?.position)
-      following?.continuity.saw({ position: last.position.commit, stream, revision: Number(last.revision) });
+    const lastEvent = events.at(-1);
+    if (lastEvent?.position)
+      following?.continuity.saw({ position: lastEvent.position.commit, stream, revision: Number(lastEvent.revision) });
     return events.map((event) => leafBody(fromWire(event)));
   },
 
@@ -153,19 +158,22 @@ function expectInCopy(event: ExpectedEvent): void {
 }
 
 let onKeysStored: (fault?: string) => void = () => undefined;
-let lastSent: Promise<unknown> = Promise.resolve();
+let previousKeyDelivery: Promise<unknown> = Promise.resolve();
 
-/** Resolves when this process has stored the keys. One call follows the other, so that each gets its own answer. */
+/**
+ * Sends encryption keys to the main thread, and resolves when it has stored them. The main thread answers with the call
+ * `keysTaken`. That answer does not say which keys it is about, so only one delivery runs at a time.
+ */
 function sendKeys(keys: readonly KeyRecord[]): Promise<void> {
-  const stored = lastSent.then(
+  const keysStored = previousKeyDelivery.then(
     () =>
       new Promise<void>((resolve, reject) => {
         onKeysStored = (fault) => (fault === undefined ? resolve() : reject(new Error(fault)));
         send({ keys });
       }),
   );
-  lastSent = stored.catch(() => undefined);
-  return stored;
+  previousKeyDelivery = keysStored.catch(() => undefined);
+  return keysStored;
 }
 
 /** These calls don't go to the server. */

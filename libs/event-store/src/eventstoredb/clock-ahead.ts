@@ -1,27 +1,28 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from './client/connection';
 
-/** The most milliseconds by which the time that the server tells may be old. */
-const longestAge = 2_000;
+/** The time that the EventStoreDB server reports can be out of date by up to this much. */
+const maxServerTimeAgeMs = 2_000;
 
 /**
- * The milliseconds by which this machine's clock is at least ahead of the server's clock, or behind it if negative; 0
- * if they may agree. A difference is measured again, since a server that was busy tells an old time.
+ * Returns the milliseconds by which this machine's clock is at least ahead of the server's clock. The result is
+ * negative if this clock is behind, and 0 if the clocks may agree. A busy server reports an old time. So a difference
+ * is measured a second time, and the smaller result counts.
  */
 export async function clockAhead(connection: Pick<Connection, 'time'>): Promise<number> {
   const first = await measure(connection);
   if (first === 0) return 0;
-  await sleep(longestAge);
+  await sleep(maxServerTimeAgeMs);
   const second = await measure(connection);
   return Math.abs(second) < Math.abs(first) ? second : first;
 }
 
-/** One measurement. The server's time may be up to `longestAge` old, so only a larger lead of this clock counts. */
+/** Measures once. This clock counts as ahead only by what exceeds `maxServerTimeAgeMs`. */
 async function measure(connection: Pick<Connection, 'time'>): Promise<number> {
-  const began = Date.now();
+  const startedAt = Date.now();
   const serverTime = await connection.time();
   if (serverTime === undefined) return 0;
-  const aheadBy = Math.max(0, began - serverTime - longestAge);
+  const aheadBy = Math.max(0, startedAt - serverTime - maxServerTimeAgeMs);
   const behindBy = Math.max(0, serverTime - Date.now());
   // At least one of the two is 0.
   return aheadBy - behindBy;

@@ -24,7 +24,7 @@ export class CallDenied extends CallFailed {}
 
 /**
  * The server refused a call, and would refuse it again: the password is wrong, a stream was deleted, or an event is
- * not ours. It is also thrown if the server denies the user a right for longer than a start waits.
+ * not ours. It is also thrown if the server still denies the user access when the time for opening the log is over.
  */
 export class LogRefused extends NamedError {
   constructor(call: string, why: string) {

@@ -39,9 +39,9 @@ import type { LogStatus } from '../status';
 
 const pageSize = 256;
 /** The longest wait for a commit signal in milliseconds, in case one gets lost. */
-const bellPatience = 1_000;
-/** The milliseconds in which the copy usually gets an event. Beyond them, a read from the server is faster. */
-const copyPatience = 250;
+const commitSignalTimeoutMs = 1_000;
+/** The local copy of the log usually gets an event within this time. After it, reading from the server is faster. */
+const copyTimeoutMs = 250;
 
 /** The milliseconds between two comparisons of the clocks. */
 const compareClocksEveryMs = 10_000;
@@ -53,8 +53,8 @@ export interface EventStoreDbLog extends Required<EventStore>, EventFeed, Sequen
    */
   readonly clockAhead: number;
   /**
-   * The name of a file by which servers recognise the place where papers are kept. Undefined until one is proposed. The
-   * first proposal counts.
+   * Returns the name of a marker file, by which all servers check that they keep uploaded papers in the same place. The
+   * first name that any server proposes is stored. Until then, the result is undefined.
    */
   markOfPapers(proposed?: string): Promise<string | undefined>;
 }
@@ -70,11 +70,11 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   private readonly reader: LogReader;
   private readonly commits: BroadcastChannel;
   /** It is notified whenever the copy gets new events. */
-  private readonly bell = new ChangeSignal();
+  private readonly commitSignal = new ChangeSignal();
   private readonly closing = new AbortController();
   private closed: Promise<void> | undefined;
   /** A position that the copy did not reach in time. Until it does, nobody waits for the copy again. */
-  private missed: Position = 0n;
+  private missedPosition: Position = 0n;
   clockAhead = 0;
 
   constructor(
@@ -88,7 +88,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
     this.appends = new Appends(head, client, options);
     this.reader = new LogReader(options.directory);
     this.commits = new BroadcastChannel(commitChannel(identity.logId));
-    this.commits.onmessage = () => this.bell.notify();
+    this.commits.onmessage = () => this.commitSignal.notify();
     this.commits.unref();
   }
 
@@ -121,6 +121,9 @@ class EventStoreDbEventStore implements EventStoreDbLog {
     }
   }
 
+  /**
+   * Returns the local copy once it has reached `position`. Returns undefined if the copy is too slow or not running.
+   */
   async copyAt(position: Position): Promise<StreamReader | undefined> {
     let timeout: AbortSignal | undefined;
     for (;;) {
@@ -128,10 +131,10 @@ class EventStoreDbEventStore implements EventStoreDbLog {
       const { state } = this.status();
       const head = this.reader.head();
       if (head >= position && state !== 'stopped') return this.reader;
-      if (timeout?.aborted) this.missed = position;
-      if (head < this.missed || state !== 'running') return undefined;
-      timeout ??= AbortSignal.timeout(copyPatience);
-      await this.bell.waitForChange(timeout);
+      if (timeout?.aborted) this.missedPosition = position;
+      if (head < this.missedPosition || state !== 'running') return undefined;
+      timeout ??= AbortSignal.timeout(copyTimeoutMs);
+      await this.commitSignal.waitForChange(timeout);
     }
   }
 
@@ -157,7 +160,10 @@ class EventStoreDbEventStore implements EventStoreDbLog {
     if (abortedOrClosed.aborted) return;
     await this.waitForCopy(await this.head(), abortedOrClosed);
     const read = (after: Position, limit: number): FeedBatch => this.reader.batch(after, limit);
-    yield* follow({ read, bell: this.bell, patience: bellPatience }, { ...options, signal: abortedOrClosed });
+    yield* follow(
+      { read, bell: this.commitSignal, patience: commitSignalTimeoutMs },
+      { ...options, signal: abortedOrClosed },
+    );
   }
 
   /** Waits for pending appends, then closes the connection and the copy. */
@@ -185,15 +191,16 @@ class EventStoreDbEventStore implements EventStoreDbLog {
    * @throws CopyStopped, LogStopped, LogUnreachable
    */
   private async waitForCopy(position: Position, signal: AbortSignal): Promise<boolean> {
-    const began = Date.now();
+    const startedAt = Date.now();
     while (!signal.aborted) {
       if (this.reader.head() >= position) return true;
       const { state, progressAt, error, mayContinue } = this.status();
+      // `mayContinue` means that the copy has stopped until the database gets its lost events back.
       if (mayContinue) throw new LogStopped('the database has lost events');
       if (state === 'stopped') throw new CopyStopped(orThrow(error, 'the reason why the copy has stopped'));
-      if (Date.now() - Math.max(began, progressAt) > this.options.patience)
+      if (Date.now() - Math.max(startedAt, progressAt) > this.options.patience)
         throw new LogUnreachable(error ?? 'the copy of the log gets no further');
-      await this.bell.waitForChange(signal, Math.min(bellPatience, this.options.patience));
+      await this.commitSignal.waitForChange(signal, Math.min(commitSignalTimeoutMs, this.options.patience));
     }
     return false;
   }
@@ -209,8 +216,8 @@ async function askUntilAnswered<Answer>(patience: Patience, ask: () => Promise<A
 }
 
 /**
- * Finds the end of the log, and waits as long as that search makes progress. After a move or a scavenge, all keys of
- * sealed fields lie behind the log's last event, and the first search has to read them.
+ * Finds the log's last event, and waits as long as that search makes progress. The search can be long: after the log
+ * was moved or scavenged, all encryption keys are stored after the last event, and the search has to read past them.
  * @throws CallFailed
  */
 async function readFirstHead(client: ClientThread, patience: Patience): Promise<Position> {

@@ -3,6 +3,9 @@ import type { LogIdentity, Position } from '../port';
 import type { LogStatus } from '../status';
 import type { TypesRecord } from './agreed-types';
 
+// The messages between the main thread and the thread that runs the EventStoreDB client. That thread also has the
+// "follower", which keeps a local copy of the log up to date. "Keys" are the encryption keys for personal data.
+
 /** The options with which the client's thread is started. */
 export interface ClientStart {
   readonly url: string;
@@ -12,7 +15,7 @@ export interface ClientStart {
   readonly callTimeout: number;
   /** The milliseconds of silence after which the follower checks whether it misses events. */
   readonly quiet: number;
-  /** See `EventStoreDbOptions`. */
+  /** The event types that this server can read, such as `DemandRegistered.v1`. */
   readonly eventTypes: readonly string[] | undefined;
 }
 
@@ -31,7 +34,7 @@ export type AppendAnswer =
 export interface Calls {
   /** Returns the identity of the log. Without a clock, no new log is created. */
   identify(clock: ClockKind | undefined): Promise<LogIdentity | undefined>;
-  /** Begins a new epoch and returns the log's identity. */
+  /** Records that the log was restored from a backup, and returns the log's identity with its new `restoreEpoch`. */
   markRestored(): Promise<LogIdentity | undefined>;
   /**
    * Whether the copy holds what the server holds. Called before anybody keeps the copy up to date. Fails as `lost` if
@@ -63,9 +66,9 @@ export interface Calls {
   readTypes(from: number): Promise<readonly TypesRecord[]>;
   /** Writes the record number `next`. Returns false if another server has written it. */
   appendTypes(next: number, record: TypesRecord): Promise<boolean>;
-  /** Returns the name of the file that marks the place of papers. A proposed name counts if there is none yet. */
+  /** Returns the name of the marker file in the storage for uploaded papers. The first proposed name is stored. */
   markOfPapers(proposed?: string): Promise<string | undefined>;
-  /** Answers `keys`. @param fault why this server could not store them */
+  /** Answers the thread's message `{ keys }`. @param fault why the main thread could not store the keys */
   keysTaken(fault: string | undefined): Promise<void>;
   close(): Promise<void>;
 }

@@ -32,14 +32,16 @@ export interface EventStoreDbOptions {
   /** The milliseconds of silence after which the feed checks whether it misses events. */
   readonly quiet?: number;
   /**
-   * Opens the keys that are kept beside the log, before the log is created or read.
+   * Opens the encryption keys for personal data, which are kept beside the log. It is called before the log is created
+   * or read.
    * @param isNew whether the log is about to be created
-   * @returns takes keys that other servers make from then on, each before this server's copy has an event that needs it
+   * @returns the receiver of keys that other servers make later; it gets each key before any event that needs the key
    */
   readonly openKeys?: (records: KeyRecords, isNew: boolean) => Promise<KeyTaker>;
   /**
-   * The event types that this server reads, such as `DemandRegistered.v1`. Other servers then write no other ones while
-   * this one runs. Left out by programs that work on the log as a whole, which write whatever it holds.
+   * The event types that this server reads, such as `DemandRegistered.v1`. While this server runs, it keeps other
+   * servers from introducing types that are not in the list. Programs that copy a whole log leave it out, and write any
+   * type.
    */
   readonly eventTypes?: readonly string[] | undefined;
   /**
@@ -47,7 +49,7 @@ export interface EventStoreDbOptions {
    * it rejects it in this time.
    */
   readonly typesPatience?: number;
-  /** Called before this process's copy of the log is opened. A new server can then start with another's copy. */
+  /** Called before this process's copy of the log is opened. A new server can then take over an existing copy. */
   readonly beforeCopy?: (log: Pick<EventFeed, 'identity' | 'eventAt'>) => Promise<void>;
   /** Called whenever the status of the copy changes. */
   readonly onStatus?: (status: LogStatus) => void;

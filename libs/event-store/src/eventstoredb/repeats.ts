@@ -1,11 +1,12 @@
 import type { Position } from '../port';
 
 /** The number of positions that are remembered, since answers may arrive in another order. */
-const mostRemembered = 10_000;
+const maxRememberedPositions = 10_000;
 
 /**
- * Distinguishes a repeated append from a first one, since the server answers both alike. The position of a first append
- * is beyond all positions that were known when it was sent, and no other append has it.
+ * Finds out whether an append wrote its events, or only repeated an earlier append. EventStoreDB answers both alike,
+ * with the position of the events in the log. An append is a repeat if that position is not beyond the newest one that
+ * was known when the append was sent, or if another append was already answered with the same position.
  */
 export class Repeats {
   /** The positions of first appends. */
@@ -23,7 +24,7 @@ export class Repeats {
     if (position <= mark || this.firstPositions.has(position)) return true;
     this.firstPositions.add(position);
     if (position > this.newest) this.newest = position;
-    if (this.firstPositions.size > mostRemembered) {
+    if (this.firstPositions.size > maxRememberedPositions) {
       // A set keeps the order of insertion, so its first position is the oldest.
       const [oldest] = this.firstPositions;
       if (oldest !== undefined) this.firstPositions.delete(oldest);

@@ -2,36 +2,39 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { CallDenied, CallFailed, missingRights } from './errors';
 import type { EventStoreDbOptions } from './options';
 
-const firstWait = 20;
-const longestWait = 1_000;
+const firstPauseMs = 20;
+const longestPauseMs = 1_000;
 
 export type Patience = Required<Pick<EventStoreDbOptions, 'patience'>> & Pick<EventStoreDbOptions, 'onDenied'>;
 
-/** Repeats a call that gets no answer, for `patience` milliseconds. @throws CallFailed, the last one, when they are over */
+/**
+ * Repeats a call to EventStoreDB that gets no answer, with growing pauses, for up to `patience` milliseconds.
+ * @throws CallFailed of the last attempt, when the time is over
+ */
 export async function retryCall<Answer>({ patience, onDenied }: Patience, ask: () => Promise<Answer>): Promise<Answer> {
-  const until = Date.now() + patience;
-  for (let wait = firstWait; ; wait = Math.min(wait * 2, longestWait)) {
+  const deadline = Date.now() + patience;
+  for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
     try {
       return await ask();
     } catch (fault) {
       if (!(fault instanceof CallFailed)) throw fault;
-      if (Date.now() + wait > until) {
+      if (Date.now() + pauseMs > deadline) {
         if (fault instanceof CallDenied) onDenied?.(missingRights);
         throw fault;
       }
-      await sleep(wait);
+      await sleep(pauseMs);
     }
   }
 }
 
-/** Repeats a call while the server denies it, for the given milliseconds. @throws CallDenied when they are over */
+/** Repeats a call while the server denies it, for the given milliseconds. @throws CallDenied after that time */
 export async function whenAllowed<Answer>(milliseconds: number, ask: () => Promise<Answer>): Promise<Answer> {
-  const until = Date.now() + milliseconds;
+  const deadline = Date.now() + milliseconds;
   for (;;) {
     try {
       return await ask();
     } catch (fault) {
-      if (!(fault instanceof CallDenied) || Date.now() > until) throw fault;
+      if (!(fault instanceof CallDenied) || Date.now() > deadline) throw fault;
     }
   }
 }

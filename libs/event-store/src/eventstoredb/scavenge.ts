@@ -1,4 +1,6 @@
-// Removes the keys of erased people from the disks of an EventStoreDB server or cluster.
+// Removes the encryption keys of erased people from the disks of an EventStoreDB server or cluster.
+// EventStoreDB keeps deleted records on disk until a "scavenge" rewrites its files. Each node of a cluster scavenges
+// its own disk, up to a marker in the log that is called a scavenge point.
 import type { KeyRecord } from '@jointly/kernel';
 import { orThrow } from '@jointly/kernel/without-schemas';
 import { LogUnreachable } from '../errors';
@@ -17,8 +19,8 @@ const callTimeout = 10_000;
 const maxRecordsPerAppend = 500;
 
 /**
- * Drops destroyed keys from the stream of keys and scavenges one node after the other, after which they are on no disk.
- * Servers may run meanwhile.
+ * Drops the destroyed keys from the stream of keys, and then scavenges one node after the other. Afterwards those keys
+ * are on no disk. Jointly's servers may keep running meanwhile.
  * @param url with the credentials of an administrator
  * @param report called with a sentence for each step
  * @param patience the milliseconds for which a node may be unreachable
@@ -27,12 +29,12 @@ const maxRecordsPerAppend = 500;
  */
 export async function scavengeKeys(url: string, report: Report, patience = defaults.patience) {
   const address = readAddress(checkConnectionString(url));
-  const repeating: Repeating = (call) => retryCall({ patience }, () => call().catch(rethrow));
-  const { members, end } = await prepare(url.trim(), repeating);
+  const withRetries: Repeating = (call) => retryCall({ patience }, () => call().catch(throwClassified));
+  const { members, end } = await prepare(url.trim(), withRetries);
   const hosts = chooseHosts(address.hosts, members);
   const nodes = new Map(hosts.map((host) => [host, new NodeClient(address.urlOf(host), callTimeout)]));
   try {
-    return await scavengeEach(nodes, end, repeating, report);
+    return await scavengeEach(nodes, end, withRetries, report);
   } finally {
     for (const node of nodes.values()) await node.close();
   }
@@ -46,11 +48,11 @@ export async function scavengeKeys(url: string, report: Report, patience = defau
 function chooseHosts(namedHosts: readonly string[], members: readonly Member[]): readonly string[] {
   const uniqueMembers = [...new Map(members.map((member) => [member.host, member])).values()];
   if (uniqueMembers.length <= new Set(namedHosts).size) return namedHosts;
-  const voters = uniqueMembers.filter(({ votes }) => votes).length;
-  if (voters % 2 === 1) return uniqueMembers.map(({ host }) => host);
+  const voterCount = uniqueMembers.filter(({ votes }) => votes).length;
+  if (voterCount % 2 === 1) return uniqueMembers.map(({ host }) => host);
   throw new LogRefused(
     'scavenge',
-    `the cluster knows ${voters} nodes, and their number should be odd. It may have forgotten one that has long been ` +
+    `the cluster knows ${voterCount} nodes, and their number should be odd. It may have forgotten one that has long been ` +
       'down. Name all nodes in JOINTLY_EVENT_STORE_URL, and start those that are down.',
   );
 }
@@ -58,21 +60,21 @@ function chooseHosts(namedHosts: readonly string[], members: readonly Member[]):
 type Nodes = ReadonlyMap<string, NodeClient>;
 type Report = (step: string) => void;
 
-/** @returns the nodes that have not completed a scavenge point after `end` */
-async function scavengeEach(nodes: Nodes, end: bigint, repeating: Repeating, report: Report): Promise<string[]> {
-  const unfinished = new Set(nodes.keys());
+/** Scavenges the nodes in turn, each past the position `end`. @returns the nodes that did not finish */
+async function scavengeEach(nodes: Nodes, end: bigint, withRetries: Repeating, report: Report): Promise<string[]> {
+  const unfinishedHosts = new Set(nodes.keys());
   for (const [index, [host, node]] of [...nodes].entries()) {
-    if (!(await areAllUp(nodes, repeating, report))) break;
+    if (!(await areAllUp(nodes, withRetries, report))) break;
     const reportForNode: Report = (step) => report(`Node ${index + 1} of ${nodes.size}, ${host}: ${step}`);
     try {
-      await new NodeScavenge(node, repeating, reportForNode).runPast(end);
-      unfinished.delete(host);
+      await new NodeScavenge(node, withRetries, reportForNode).runPast(end);
+      unfinishedHosts.delete(host);
       reportForNode('done.');
     } catch (error) {
       reportForNode(`not finished: ${(error as Error).message}`);
     }
   }
-  return [...unfinished];
+  return [...unfinishedHosts];
 }
 
 /**
@@ -80,9 +82,9 @@ async function scavengeEach(nodes: Nodes, end: bigint, repeating: Repeating, rep
  * which that node's log ends. The node would have to cut its log back to the beginning of that file. KurrentDB refuses
  * to cut that much, and the node would no longer start.
  */
-async function areAllUp(nodes: Nodes, repeating: Repeating, report: Report): Promise<boolean> {
+async function areAllUp(nodes: Nodes, withRetries: Repeating, report: Report): Promise<boolean> {
   for (const [host, node] of nodes) {
-    const fault = await repeating(() => node.lastEvents('$scavengePoints', 1)).catch((error: Error) => error);
+    const fault = await withRetries(() => node.lastEvents('$scavengePoints', 1)).catch((error: Error) => error);
     if (!(fault instanceof Error)) continue;
     report(`${host} can’t be reached. No node is scavenged while one is down. ${fault.message}`);
     return false;
@@ -91,13 +93,13 @@ async function areAllUp(nodes: Nodes, repeating: Repeating, report: Report): Pro
 }
 
 /** Drops the destroyed keys. @returns the nodes of the cluster, and the position at which its log ends afterwards */
-async function prepare(url: string, repeating: Repeating) {
+async function prepare(url: string, withRetries: Repeating) {
   // The last argument is a prefix for the names of streams. Only tests use one.
   const connection = new Connection(url, callTimeout, '');
   try {
-    await repeating(() => dropDestroyed(connection));
-    const [last] = await repeating(() => connection.readBackwards(undefined, 1));
-    const members = await repeating(() => connection.members());
+    await withRetries(() => dropDestroyed(connection));
+    const [last] = await withRetries(() => connection.readBackwards(undefined, 1));
+    const members = await withRetries(() => connection.members());
     return { members, end: requirePosition(orThrow(last, 'the last event of the log')) };
   } catch (error) {
     throw error instanceof CallFailed ? new LogUnreachable(error, redactUrl(url)) : error;
@@ -110,7 +112,7 @@ async function prepare(url: string, repeating: Repeating) {
  * Turns an error of the client into `CallFailed` if the call is worth repeating, and into `LogRefused` if not. A denial
  * is final here, since no node denies an administrator anything, not even after its start.
  */
-function rethrow(error: Error): never {
+function throwClassified(error: Error): never {
   if (isDenial(error))
     throw new LogRefused('scavenge', 'only an administrator may do this; give their user and password');
   if (isFinal(error)) throw new LogRefused('scavenge', describe(error));
@@ -148,18 +150,20 @@ async function readAllKeys(connection: Connection, from: number) {
 }
 
 /**
- * Returns one record for each subject, such as a person. If the subject's key was destroyed, `wrapped` is null. This
- * record stays, so that no server makes another key, and it needs the id of the destroyed key. A server that did not
- * know the key recorded another id. So the id is taken from the record with the key, which may come later.
+ * Returns one record for each subject, such as a person. `wrapped` is the subject's encrypted key, or null if the
+ * record says that the key was destroyed. Such a record is kept, so that no server makes a new key for the subject.
+ *
+ * The kept record must have the id of the real key. A server that destroyed a key without knowing it recorded another
+ * id. So the id is taken from the record that had the key, whether that record comes before or after the destruction.
  */
 function keepOnePerSubject(records: readonly KeyRecord[]): KeyRecord[] {
-  const last = new Map<string, KeyRecord>();
+  const recordsBySubject = new Map<string, KeyRecord>();
   for (const record of records) {
     const subject = `${record.association} ${record.subject}`;
-    const before = last.get(subject);
-    const isDestroyed = record.wrapped === null || before?.wrapped === null;
-    const recordWithId = record.wrapped === null ? (before ?? record) : record;
-    last.set(subject, isDestroyed ? { ...recordWithId, wrapped: null } : record);
+    const earlierRecord = recordsBySubject.get(subject);
+    const isDestroyed = record.wrapped === null || earlierRecord?.wrapped === null;
+    const recordWithId = record.wrapped === null ? (earlierRecord ?? record) : record;
+    recordsBySubject.set(subject, isDestroyed ? { ...recordWithId, wrapped: null } : record);
   }
-  return [...last.values()];
+  return [...recordsBySubject.values()];
 }
