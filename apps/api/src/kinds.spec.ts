@@ -8,7 +8,7 @@ import { kinds } from './features/joint-actions/kinds';
 
 const action = (id: string, phase: string, since: number): Listed => ({ id, phase, since, title: id, clusterId: 'c' });
 
-it('A search over all kinds finds a match behind a thousand other joint actions', async () => {
+it('A search over all kinds of joint action finds an old match behind 1,500 newer ones that do not match', async () => {
   const closed = Array.from({ length: 1_500 }, (_, at) => action(`purchase_${at}`, 'CLOSED', 2_000 - at));
   const all = [...closed, action('purchase_old', 'ORDERED', 400), action('asset_older', 'AVAILABLE', 300)];
   for (const { type, list } of kinds()) {

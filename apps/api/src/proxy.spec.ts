@@ -31,14 +31,14 @@ class WhoAsks {
 const health = { report: () => Promise.reject(new Error('nobody asks')) };
 const parts = { log: createLogger('silent'), bodyLimit: 10_000, budget: new WorkBudget(100), verifier, health };
 
-it('A server waits for the largest paper from a phone that sends 35 kB a second', async () => {
+it('A server’s request timeout is long enough to upload the largest allowed file at 35 kB a second', async () => {
   const server = await bareServer({ ...parts, providers: [Nothing] });
   const { requestTimeout } = server.getHttpServer() as { requestTimeout: number };
   await server.close();
   expect((requestTimeout / 1_000) * 35_000).toBeGreaterThanOrEqual(maxPaperBytes);
 });
 
-it('A server takes one file of 7 MB in the variables, and nothing else beyond its limit', async () => {
+it('A server accepts one file of 7 MB in the GraphQL variables, and refuses other requests over the body limit', async () => {
   const server = await bareServer({ ...parts, budget: new WorkBudget(10_000), providers: [Nothing] });
   await server.init();
   const claims = new SignJWT({ iss: 'urn:test', aud: 'jointly', sub: 'almaz' }).setExpirationTime('5m');

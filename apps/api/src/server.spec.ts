@@ -208,7 +208,7 @@ describe('the HTTP server', () => {
     ],
     ['too large a body', { query: `{ thing { name } } # ${'x'.repeat(11_000)}` }, 413, 'PAYLOAD_TOO_LARGE'],
     ['a page too long', { query: '{ things(first: 101) { nodes { name } } }' }, 200, 'BAD_USER_INPUT'],
-  ])('refuses %s', async (_what, payload, status, code) => {
+  ])('refuses a request with %s, and reveals no stack trace', async (_what, payload, status, code) => {
     const answer = await send(payload);
     expect([answer.statusCode, codeOf(answer)]).toEqual([status, code]);
     expect(answer.body).not.toMatch(/node_modules|\\n +at /);
@@ -219,7 +219,7 @@ describe('the HTTP server', () => {
     expect([answer.statusCode, codeOf(answer)]).toEqual([415, 'UNSUPPORTED_MEDIA_TYPE']);
   });
 
-  it('keeps 200 for an invalid document where the client only knows application/json', async () => {
+  it('answers an invalid GraphQL document with status 200 if the client accepts only application/json', async () => {
     const answer = await send({ query: '{ thing {' }, { accept: 'application/json' });
     expect([answer.statusCode, codeOf(answer)]).toEqual([200, 'GRAPHQL_PARSE_FAILED']);
   });

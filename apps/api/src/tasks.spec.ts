@@ -125,7 +125,7 @@ it('The association still has to answer a dispute after the member has made two 
   expect([await waiting(delegate, delegate), await waiting(delegate, treasurer)]).toEqual([1, 0]);
 });
 
-it('The task of an old campaign is found however many finished ones follow it, and ignores a voided cost', async () => {
+it('The treasurer’s task for an old campaign with only a voided cost is listed even behind 60 closed campaigns', async () => {
   const story = new CampaignStory().budgets(100);
   const budget = { lines: [{ name: 'Stand' }] };
   const old = { id: story.id, phase: 'UNDERWAY', budget, costs: [{ line: 'Stand', status: 'VOIDED' }], open: [] };
@@ -139,7 +139,7 @@ it('The task of an old campaign is found however many finished ones follow it, a
   ]);
 });
 
-it('The task to record the payments of a joint action is found among all open items, and says whether the money goes out', async () => {
+it('The task to record a joint action’s due payments is listed even behind 1,000 bills that are not due', async () => {
   const story = new Story();
   const item = (actionId: string, inFavourOf: string) => ({
     id: actionId,

@@ -20,11 +20,14 @@ it.each([
   ['a full page without `pageInfo`', 100, {}, true],
   ['a shorter list', 99, {}, false],
   ['a full page with `pageInfo`', 100, { pageInfo: { hasNextPage: true } }, false],
-])('A page that got %s (%i, %j) says that there may be more: %s', async (_, length, more, saysSo) => {
-  const who = { me: { roles: ['TREASURER'], enterprises: [] }, association: { name: 'Village' } };
-  const data = { ...who, asset: { costs: { nodes: Array.from({ length }, () => ({})), ...more } } };
-  const member = await loadMember({ ask: async () => ({ data }) } as unknown as Server, visitBy([]), 'village');
-  await member.query('{ asset { costs(first: 100) { nodes { id } } } }' as never);
-  const html = await renderPage(member, { title: 'Costs', body: null }).text();
-  expect(html.includes('may have more entries')).toBe(saysSo);
-});
+])(
+  'A page whose query returned %s (%i entries, %j) warns that the list may have more entries: %s',
+  async (_, length, more, saysSo) => {
+    const who = { me: { roles: ['TREASURER'], enterprises: [] }, association: { name: 'Village' } };
+    const data = { ...who, asset: { costs: { nodes: Array.from({ length }, () => ({})), ...more } } };
+    const member = await loadMember({ ask: async () => ({ data }) } as unknown as Server, visitBy([]), 'village');
+    await member.query('{ asset { costs(first: 100) { nodes { id } } } }' as never);
+    const html = await renderPage(member, { title: 'Costs', body: null }).text();
+    expect(html.includes('may have more entries')).toBe(saysSo);
+  },
+);

@@ -20,7 +20,7 @@ test('A request for the style sheet of another version gets the present one, wit
   expect(Object.fromEntries(headers)).toEqual({ 'content-type': 'text/css; charset=utf-8' });
 });
 
-describe('A refusal by the work budget', () => {
+describe('The console, when a person is over the rate limit,', () => {
   const fault = Object.assign(new Error('Too much.'), { status: 429, extensions: { retryAfter: 7 } });
   const refuse = () => Promise.reject(fault);
   const server = { now: '2026-03-01T08:00:00Z', signedIn: true, ask: refuse, enter: refuse, everywhere: refuse };
@@ -28,7 +28,7 @@ describe('A refusal by the work budget', () => {
     respond(new Request(`http://localhost${path}`, init), { ...server, invitation: refuse } as unknown as Server);
 
   it.each(['/village', '/village/money/journal?download=csv', '/my-day'])(
-    'answers %s with a page that reloads',
+    'answers a request for %s with a 429 page that reloads itself',
     async (path) => {
       const page = await answerTo(path);
       expect([page.status, page.headers.get('retry-after'), page.headers.get('refresh')]).toEqual([429, '7', '67']);
@@ -41,14 +41,14 @@ describe('A refusal by the work budget', () => {
     expect(await page.text()).toMatch(/id="again".*value="ABCDE".*Send again/);
   });
 
-  it('carries the key of a preview’s long list, and not the list itself', async () => {
+  it('answers a form with a page that holds only the key of its long uploaded list, not the list', async () => {
     const fields = { 'kept.file': 'its-key', file: 'x'.repeat(1_000_000) };
     const page = await (await answerTo('/village/money', { method: 'POST', body: new URLSearchParams(fields) })).text();
     expect(page).toContain(fields['kept.file']);
     expect(page.length).toBeLessThan(100_000);
   });
 
-  it('is a page too if the form was not read yet', async () => {
+  it('answers a form that it has not read yet with a page that asks to reload', async () => {
     const page = consoleApp.busyPage(new Request('http://localhost/village', { method: 'POST' }), fault);
     expect(await page.text()).toMatch(/id="again".*reload this page/);
   });

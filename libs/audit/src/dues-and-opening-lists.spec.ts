@@ -18,7 +18,7 @@ it.each([
     'other lines than were proposed',
   ],
   ['ItemPosted', { itemId: 'entry_invented', standing: [] }, 'was not approved'],
-])('changed dues are detected in %s', async (type, change, says) => {
+])('The audit reports a fault if a dues event of the type %s was tampered with', async (type, change, says) => {
   const at = story.findLastIndex(({ event }) => event?.type === type);
   const event = story[at]!.event!;
   const changed = parseLogEntry(at + 1, leafBody({ ...event, data: { ...event.data, ...change } }));

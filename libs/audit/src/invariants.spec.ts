@@ -240,7 +240,7 @@ it.each([
   ['MemberCostAllocated', invoiceWith({ total: etb(1) }), 'states 100, and adds up to'],
   ['MemberCostAllocated', invoiceWith({ total: etb(1), lines: [{ kind: 'FEE', minor: 100 }] }), 'are charged'],
   ['MemberCostAllocated', invoiceWith({ lastOf: 9 }), 'another number of invoices'],
-])('a changed invoice is detected in %s (%#)', async (type, change, says) => {
+])('The audit reports a fault if invoice data in a %s event was tampered with (%#)', async (type, change, says) => {
   const at = bought.findLastIndex(({ event }) => event?.type === type);
   const event = bought[at]!.event!;
   const { faults } = await verified(

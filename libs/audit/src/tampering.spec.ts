@@ -26,7 +26,7 @@ const withoutCommand =
 
 const placeOf = (type: string): number => entries.findIndex(({ event }) => event?.type === type);
 
-describe('Verifying an export detects and locates tampering:', () => {
+describe('Verifying an audit export detects tampering if', () => {
   const at = placeOf('CommitmentMade');
   const first = async (changed: readonly string[]) => {
     const { faults, unmet } = await verified(changed, kept);
@@ -34,7 +34,7 @@ describe('Verifying an export detects and locates tampering:', () => {
   };
 
   it.each(['CommitmentMade', 'RoleGranted', 'DelegateAppointed', 'EnterpriseRegistered'])(
-    '%s was changed: that event alone is named, and no checkpoint confirms it',
+    'a %s event was changed, and names only that event',
     async (type) => {
       const place = entries.findLastIndex(({ event }) => event?.type === type);
       const changed = lines.with(place, lines[place]!.replace('"data":[{', '"data":[ {'));
@@ -63,7 +63,7 @@ describe('Verifying an export detects and locates tampering:', () => {
     ]);
   });
 
-  it('an event is there twice', async () => {
+  it('an event appears twice', async () => {
     const doubled = lines.toSpliced(at, 0, lines[at]!);
     expect(await first(doubled)).toEqual([at + 1, expect.stringContaining('is repeated'), 1]);
   });
@@ -90,7 +90,7 @@ describe('Verifying an export detects and locates tampering:', () => {
     expect(await first(changed)).toEqual([at + 1, 'it is not written in canonical JSON', 1]);
   });
 
-  it('the whole log was rewritten and signed again, which only a kept checkpoint reveals', async () => {
+  it('the whole log was rewritten and signed again, provided that somebody kept an earlier checkpoint', async () => {
     const forked = exported(
       rewritten(at, ({ metadata }) => ({ metadata: { ...metadata, salt: 'AQECAwQFBgcICQoLDA0ODw' } })),
     );
@@ -98,7 +98,7 @@ describe('Verifying an export detects and locates tampering:', () => {
     expect(await first(forked)).toEqual([undefined, undefined, 1]);
   });
 
-  it('an event was changed together with its hash: only the first checkpoint after it names a range', async () => {
+  it('an event was changed together with its hash, and names the range between the checkpoints around it', async () => {
     const ends = [at - 5, at + 5, entries.length];
     const withCheckpoints = ends.flatMap((end, place) => exported(entries.slice(0, end)).slice(ends[place - 1] ?? 0));
     expect((await verified(withCheckpoints)).faults).toEqual([]);

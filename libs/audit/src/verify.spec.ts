@@ -76,7 +76,7 @@ describe('an export of a whole purchase', () => {
     ]);
   });
 
-  it('has the server’s shown figures checked only if their formula version is the current one', async () => {
+  it('has the figures that the server showed recomputed only if they used the current version of the formula', async () => {
     const sequence = entries.length;
     const figure = 'savings';
     const shown = { is: 'shown', association: testAssociation, sequence, figure, digest: 'another' } as const;
@@ -105,7 +105,7 @@ describe('an export of a whole purchase', () => {
     expect((await verified(exported(entriesOf(world.log)))).faults).toEqual([]);
   });
 
-  it('is valid for any demands', async () => {
+  it('is valid whatever quantities the members requested', async () => {
     const quantities = fc.array(fc.integer({ min: 100, max: 5000 }).map(String), { minLength: 3, maxLength: 6 });
     await fc.assert(
       fc.asyncProperty(quantities, async (wants) => {
@@ -242,7 +242,7 @@ describe('an export under a limited audit permit', () => {
     expect([some.some(({ event }) => !event), await faultsIn(some)]).toEqual([true, []]);
   });
 
-  it('is valid if it hides the members and people after the period of the permit, and only then', async () => {
+  it('may hide members and people only if they were recorded after the period of the permit', async () => {
     const period = { end: entries[0]!.place.recordedAt };
     const withoutParties = under(logWith({ person_selam: period }), period);
     expect(exported(withoutParties).join()).not.toMatch(/EnterpriseRegistered|DelegateAppointed/);

@@ -27,12 +27,12 @@ describe('the file of a backup', () => {
     whole = await buffer(write(Object.entries(files).map(([name, bytes]) => entry(name, bytes))));
   });
 
-  it('gives back what was put in', async () => {
+  it('returns the same files that were packed into it', async () => {
     const expected = Object.entries(files).map(([name, bytes]) => [name, bytes.toString('hex')]);
     expect(Object.entries(await read(whole))).toEqual(expected);
   });
 
-  it('is refused wherever it is cut, also between two encrypted chunks', async () => {
+  it('is refused if it is truncated at any point, even between two encrypted chunks', async () => {
     const start = whole.indexOf('\n', whole.indexOf('\n--- ') + 1) + 17;
     const chunk = 65_536 + 16;
     for (const length of [0, 10, start - 8, start, start + chunk, start + 3 * chunk, 100_000, whole.length - 1])

@@ -7,7 +7,7 @@ import { copyKeysAround } from './copy-keys';
 
 const mill = 'mill' as AssociationId;
 
-it('A backup has the keys of people who are entered or erased while its log is copied', async () => {
+it('A backup has the encryption keys of people who are registered or erased while the log is being copied', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'jointly-keys-'));
   const { store } = openKeys(join(dataDir, 'keys'));
   const ids = ['erased before', 'erased meanwhile'].map((person) => store.keyFor(mill, person).id);

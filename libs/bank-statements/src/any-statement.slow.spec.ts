@@ -67,7 +67,7 @@ function draw(dice: Dice): KnownList {
   };
 }
 
-it('A bank statement is read right, or a question or a problem names the place', () =>
+it('Any generated bank statement is read correctly, or a question or a reported problem points to the unclear place', () =>
   checkAnyList(
     {
       draw,

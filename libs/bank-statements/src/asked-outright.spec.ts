@@ -23,7 +23,7 @@ async function read(...list: Parameters<typeof reading>): Promise<string[]> {
   );
 }
 
-describe('A column of fees', () => {
+describe('A bank statement’s column of fees', () => {
   const withBalances = (...balances: string[]) => [
     'Date,Name,Amount,Fee,Balance',
     `2026-03-02,Mill,80.00,0.00,${balances[0]}`,
@@ -34,7 +34,7 @@ describe('A column of fees', () => {
   const ownRow = [...net, '2026-03-03,Service,-2.00,0.00,118.00'];
 
   it.each([[gross], [net], [ownRow], [withBalances('', '')]])(
-    'raises a question, whatever the running balance shows: %j',
+    'makes the import ask how fees are charged, whatever the running balance shows: %j',
     async (list) => {
       const { questions, rows } = await reading(list);
       expect(questions).toContainEqual(
@@ -55,13 +55,13 @@ describe('A column of fees', () => {
     ['BESIDE_AMOUNT', ownRow, ['+80', '+40 FEE_TWICE BALANCE', '-2 FEE_TWICE BALANCE', '-2']],
     ['IN_AMOUNT', ownRow, ['+80', '+42 FEE_TWICE', '-2 FEE_TWICE', '-2']],
   ])(
-    'is read as %s if the person says so, and figures that contradict it only add a doubt',
+    'is read as %s if the user answers so, and rows that contradict the answer only get a warning',
     async (answer, list, amounts) => {
       expect(await read(list, { answers: { FEES: answer } })).toEqual(amounts);
     },
   );
 
-  it('is read for a program without an answer only if the balance loses each fee beside its amount', async () => {
+  it('is read in an unattended import only if the balance shows each fee deducted on top of its amount', async () => {
     const isUnattended = true;
     expect(await read(gross, { isUnattended })).toEqual(['+80', '+40', '-2']);
     const onlyInFirstRow = ['Date,Name,Amount,Fee,Balance', '2026-03-02,Mill,80.00,2.00,78.00'];
@@ -105,7 +105,7 @@ it.each([
   expect(await read([headings, row])).toEqual(['+10']);
 });
 
-it('A statement without a balance shows how its signs are read and lets the person change that, as it may be a card’s', async () => {
+it('Importing a statement without a balance reads unsigned amounts as money in, and lets the user reverse that', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
   expect((await reading(list)).questions).toMatchObject([
     { code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } },
@@ -123,12 +123,12 @@ it.each(['+ 12.00', '12.00 CR'])(
   },
 );
 
-it('A program is asked about the signs of a list that looks like a card’s', async () => {
+it('An unattended import of what looks like a credit card statement asks which way unsigned amounts go', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-04,Payment received - thank you,-5.00'];
   expect(await read(list, { isUnattended: true })).toEqual(['PLAIN_AMOUNTS']);
 });
 
-it('Amounts count cents if the person says so', async () => {
+it('A bank statement’s amounts are read as cents if the user says so', async () => {
   expect(await read(['Date,AmountCents', '2026-03-02,-1050'], { answers: { AMOUNTS_IN: 'CENTS' } })).toEqual(['-10.5']);
 });
 
@@ -142,7 +142,7 @@ it.each([
     ['-5.00,95.00', '20.00,75.00', '1.00,76.00'],
     ['-5', '-20 DIRECTION', '+1'],
   ],
-])('A statement with %s has a remark in that row', async (_trait, headings, lines, amounts) => {
+])('A bank statement with %s gets a remark on the affected row', async (_trait, headings, lines, amounts) => {
   expect(await read([`Date,${headings}`, ...lines.map((line, at) => `2026-03-1${at},${line}`)])).toEqual(amounts);
 });
 
@@ -151,20 +151,26 @@ it.each([
   ['Transaction ID,Name,Reference', 'T-1,Moor,4711', 'Moor 4711'],
   ['Reference,Name,ID', 'Dues Mill,Moor,T-1', 'Moor Dues Mill'],
   ['ID,Name,Sender’s own ref,Card ID', 'T-1,Moor,INV-7,card_9', 'Moor INV-7'],
-])('The payer’s reference is in the text below the headings %s', async (headings, cells, text) => {
-  const { rows } = await reading([`Date,Amount,${headings}`, `2026-03-02,10.00,${cells}`]);
-  expect(rows[0]?.value).toMatchObject({ text, reference: 'T-1' });
-});
+])(
+  'The payer’s reference becomes part of the payment’s text in a statement with the headings %s',
+  async (headings, cells, text) => {
+    const { rows } = await reading([`Date,Amount,${headings}`, `2026-03-02,10.00,${cells}`]);
+    expect(rows[0]?.value).toMatchObject({ text, reference: 'T-1' });
+  },
+);
 
 it.each([
   ['Transaction ID', 'TRF 12345'],
   ['Reference', '20250117'],
-])('A column "%s" with the cell "%s" is read as the bank’s own number', async (heading, reference) => {
-  const { rows } = await reading([`Date,Name,Amount,${heading}`, `2026-03-02,Moor,10.00,${reference}`]);
-  expect(rows[0]?.value).toMatchObject({ text: 'Moor', reference });
-});
+])(
+  'A statement’s column "%s" with the cell "%s" is read as the bank’s transaction number',
+  async (heading, reference) => {
+    const { rows } = await reading([`Date,Name,Amount,${heading}`, `2026-03-02,Moor,10.00,${reference}`]);
+    expect(rows[0]?.value).toMatchObject({ text: 'Moor', reference });
+  },
+);
 
-it('An available balance beside the booked one needs no question', async () => {
+it('A statement with both an available and a booked balance is read without a question', async () => {
   const list = [
     'Date,Amount,Available balance,Balance',
     '2026-03-02,10.00,510.00,10.00',

@@ -30,7 +30,7 @@ const year = fc.record({
   openedOn: fc.nat(40),
 });
 
-it('Every payment is in the books once, however typed entries and the bank’s lists overlap', () => {
+it('Every payment is booked exactly once, however manual entries and imported bank statements overlap', () => {
   const check = fc.property(year, ({ payments, lists, openedOn }) => {
     const bankRows = payments.map(({ payer, period, day, ...typing }, id) => {
       const { text, ...paid } = payers[payer]!;

@@ -13,16 +13,16 @@ async function read(headings: string, lines: readonly string[], answers?: Answer
   ];
 }
 
-describe('The direction of a payment', () => {
+describe('The direction of a payment in an imported bank statement', () => {
   it.each(['Dr/Cr', 'Kolom', 'Details'])(
-    'is in the column with DR and CR, also below "%s" and beside "Type"',
+    'is read from the column with DR and CR, even if it is headed "%s" and there is a column "Type"',
     async (heading) => {
       const lines = ['Deposit,120.00,CR,Mill', 'Cheque,300.00,DR,Shop'];
       expect(await read(`Type,Amount,${heading},Name`, lines)).toEqual(['+120', '-300']);
     },
   );
 
-  it('is asked for if a column has two unknown marks', async () => {
+  it('is asked of the user if a column has two unknown marks, such as "I" and "O"', async () => {
     const list = ['Name,Amount,Kolom', ['Mill,120.00,I', 'Shop,300.00,O']] as const;
     await expect(read(...list)).rejects.toThrow('MONEY_IN');
     expect(await read(...list, { answers: [{ question: 'MONEY_IN', answer: 'I' }] })).toEqual(['+120', '-300']);
@@ -36,7 +36,7 @@ describe('The direction of a payment', () => {
     ['Card Member,Amount', 'Refund'],
     ['Text,Amount', 'PAYMENT RECEIVED - THANK YOU'],
     ['Text,Amount', 'Ihre Zahlung. Vielen Dank'],
-  ])('is questioned in the list of a credit card: %s, %s', async (headings, text) => {
+  ])('is asked of the user if the statement looks like a credit card’s: %s, %s', async (headings, text) => {
     const lines = ['Mill,45.10', 'Shop,60.00', `${text},-105.10`];
     await expect(read(headings, lines)).rejects.toThrow('PLAIN_AMOUNTS');
     const answers = [{ question: 'PLAIN_AMOUNTS', answer: 'OUT' }];
@@ -44,7 +44,7 @@ describe('The direction of a payment', () => {
     expect(await read(headings, ['Mill,-45.10', 'Shop,-60.00', `${text},105.10`])).not.toContain('CARD_SIGNS');
   });
 
-  it('is doubted where a word contradicts the sign', async () => {
+  it('gets a warning where a word such as "Debit" contradicts the amount’s sign', async () => {
     const lines = ['Debit,-5.00', 'Debit,-6.00', 'Debit,70.00'];
     expect(await read('Type,Amount', lines)).toEqual(['-5', '-6', '+70', '4 DIRECTION']);
   });
@@ -55,19 +55,19 @@ describe('The direction of a payment', () => {
   });
 });
 
-describe('A running balance', () => {
+describe('The check of a bank statement’s running balance', () => {
   const lines = ['Mill,120.00,220.00', 'Shop,-20.00,200.00', 'Mill,5.00,205.00'];
 
-  it('puts a doubt on the row from which it does not follow', async () => {
+  it('warns about the row whose balance does not follow from its amount', async () => {
     expect(await read('Name,Amount,Balance', lines.with(2, 'Mill,50.00,205.00'))).toContain('4 BALANCE');
   });
 
-  it('still counts a row that is left out', async () => {
+  it('includes a row that the user left out of the import, and so gives no false warning', async () => {
     expect(await read('Name,Amount,Balance', lines, { leftOut: ['3'] })).toEqual(['+120', '+5']);
   });
 });
 
-describe('The fee of a payment', () => {
+describe('The fee of a payment in an imported bank statement', () => {
   it.each([
     ['gross and net amounts', 'Gross,Fee,Net', ['120.00,-3.00,117.00', '-50.00,-1.00,-51.00']],
     ['net amounts only', 'Net,Fee', ['117.00,3.00', '-51.00,1.00']],
@@ -79,7 +79,7 @@ describe('The fee of a payment', () => {
     expect(await read('Gross,Fee,Net', ['-120.00,3.00,-117.00'])).toEqual(['-120', '+3 fee']);
   });
 
-  it('is doubted if it does not explain the net amount', async () => {
+  it('gets a warning if the gross amount and the fee do not add up to the net amount', async () => {
     expect(await read('Gross,Fee,Net', ['-120.00,-3.00,-130.00'])).toContain('2 FEE');
   });
 });
@@ -92,18 +92,18 @@ it.each([
   ['amounts below an unknown heading', 'Amount,Kolom', ['9.00,0.25', '-5.00,0.10'], 'UNUSED_AMOUNTS'],
   ['a currency below an unknown heading', 'Amount,Kolom', ['9.00,USD', '-5.00,EUR'], '+9USD'],
   ['an unknown currency', 'Amount,Currency', ['9.00,Miles', '-5.00,eur'], '2 NO_CURRENCY'],
-])('A bank statement with %s reports that to the person', async (_trait, headings, lines, said) => {
+])('Importing a bank statement with %s gives a remark on the affected row', async (_trait, headings, lines, said) => {
   expect(await read(headings, lines)).toContain(said);
 });
 
-it('A pending payment without a day, and a row of 0.00, need no correction', async () => {
+it('Importing a bank statement skips pending payments, even without a date, and rows of 0.00', async () => {
   const rows = [',Mill,-4.00,Pending', '2026-04-13,Shop,-5.00,Authorised', '2026-04-14,Card check,0.00,Completed'];
   const text = ['Date,Name,Amount,Status', ...rows, '2026-04-15,Farm,9.00,Completed'].join('\n');
   const { rows: read } = await readStatement(text, { currency: 'EUR', decimals: 2 });
   expect(read.map(({ status }) => status)).toEqual(['SKIPPED', 'SKIPPED', 'SKIPPED', 'TAKEN']);
 });
 
-it('The order of day and month is asked for again if the answer is misspelt', async () => {
+it('Importing a bank statement asks again for the order of day and month if the answer is misspelt', async () => {
   const answers = [{ question: 'DAY_ORDER', answer: 'month_first' }];
   const list = readBankList('Date,Amount\n03/02/2026,1.00', { currency: 'EUR', decimals: 2 }, { answers });
   await expect(list).rejects.toThrow('DAY_ORDER');

@@ -73,7 +73,7 @@ describe('Comparing a bank statement with the cash book', () => {
     });
   });
 
-  it('pairs a row with an entry from before the list, unless the balances agree without that', () => {
+  it('pairs a row with an entry dated before the statement, unless the balances agree without that pairing', () => {
     const rows = [on(15, -500)];
     const lines = [on(12, -500)];
     expect(compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
@@ -82,7 +82,7 @@ describe('Comparing a bank statement with the cash book', () => {
     expect(places([on(17, -500, 'WAGES')], [on(10, -500, 'WAGES')])).toEqual([-1]);
   });
 
-  it('takes a row as recorded whose entry waits or is dated after the list, although the balance lacks it', () => {
+  it('pairs a row with an entry that awaits approval or is dated later, but still lists it as a difference', () => {
     const rows = [on(15, 5, 'A'), on(29, 7, 'B')];
     const lines = [on(13, 5, 'waits', { isCounted: false }), on(31, 7, 'later', { isCounted: false })];
     expect(places(rows, lines, 12)).toEqual([0, 1]);
@@ -94,18 +94,18 @@ describe('Comparing a bank statement with the cash book', () => {
     expect(places(rows, [on(16, 50, 'dues', abay)])).toEqual([-1, 0]);
   });
 
-  it('pairs all of a series that was typed late, although the nearest entry is that of the payment before', () => {
+  it('pairs equal payments that were entered late in their order, not each with the nearest entry', () => {
     expect(places([on(15, 5, 'X'), on(21, 5, 'X')], [on(20, 5, 'first'), on(26, 5, 'second')])).toEqual([0, 1]);
   });
 
-  it('pairs an entry in another account only by its day and its words, one row for each entry', () => {
+  it('pairs a row with an entry in another account only if day and text match, and each entry only once', () => {
     const lines = ['Salt', 'Mill 1'].map((text) => on(16, 52, text, { isExact: true }));
     expect(places([on(16, 52, 'Salt Mill 12'), on(16, 52, 'Salt Mill 12'), on(17, 52, 'Mill 1')], lines)).toEqual([
       0, -1, -1,
     ]);
   });
 
-  it('pairs a row with the message of its transaction number, and with no other', () => {
+  it('pairs a row with an imported mobile money message only if their transaction numbers match', () => {
     const message = on(18, 100, 'Ref: PP270118.1012.A1. You have received 100 from ABAY', { isFromList: true });
     const rows = ['A2', 'A1'].map((end) => on(18, 100, `Pay Bill from ABAY PP270118.1012.${end}`));
     expect([places(rows, [message]), places(rows.slice(0, 1), [message])]).toEqual([[-1, 0], [-1]]);

@@ -44,7 +44,7 @@ describe('A bank statement', () => {
       'a web page as its table',
       '<html><table><tr><th>Date<th>Text<th>Amount<tr><td>2026-04-14</td><td><b>M&#105;ll</b></td><td>52</td></tr><tr><td>2026-04-16<td>Fees&nbsp;<td>-3.50</table>',
     ],
-  ])('is read with %s', async (_kind, text) => {
+  ])('is read correctly if it has %s', async (_kind, text) => {
     expect(await read(text)).toEqual(both);
   });
 
@@ -65,7 +65,7 @@ describe('A bank statement', () => {
     expect(await read(text, { columns: [{ column: 'D', meaning: 'none' }] })).toEqual(both);
   });
 
-  it('reads each unknown status as the person says, and a known one as before', async () => {
+  it('asks the user whether each unknown payment status means booked, and follows the answers', async () => {
     const text =
       'Date;Text;Amount;Status\n2026-04-14;Mill;52;Stage 2\n2026-04-15;Oil;7;Stage 1\n2026-04-16;Tea;9;Failed';
     const answers = [
@@ -85,7 +85,7 @@ describe('A bank statement', () => {
     expect(await read(text, { dayOrder: 'YEAR_FIRST' })).toEqual([`2026-01-${day.slice(-2)} +52 Mill`]);
   });
 
-  it('is read with the columns and cells that the person chose', async () => {
+  it('is read with the column meanings and cell corrections that the user gave', async () => {
     const text = 'Siku;Nani;Toka;Ingia\n2026-04-14;Mill;;5x\n2026-04-16;Fees;3,50;';
     const columns = [
       { column: 'C', meaning: 'out' },

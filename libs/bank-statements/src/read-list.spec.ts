@@ -34,7 +34,7 @@ describe('readBankList: a bank statement', () => {
     ['900.00 Cr', '+900'],
     ['ETB 900', '+900'],
     ['900.0000', '+900'],
-  ])('shows the direction of a payment by the spelling %s', async (amount, signed) => {
+  ])('is read with the right direction for an amount written as %s', async (amount, signed) => {
     expect(await read(`Date;Text;Amount\n18.01.2026;X;${amount}`)).toEqual([`2026-01-18 ${signed} X`]);
   });
 
@@ -68,7 +68,7 @@ describe('readBankList: a bank statement', () => {
     expect(await read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).toContain('2 NO_DIRECTION');
   });
 
-  it('gets missing signs from occasional balances, and names the rows that these leave open', async () => {
+  it('without signs gets its directions from occasional balances, and reports rows that stay ambiguous', async () => {
     const listed = (...rows: string[]): string =>
       ['Date,Text,Amount,Balance', '13/01/2026,OPENING BALANCE,,100.00', ...rows].join('\n');
     const days = ['14/01/2026,A,5.00,', '15/01/2026,B,10.00,95.00', '16/01/2026,C,7.00,', '17/01/2026,D,2.00,100.00'];
@@ -84,7 +84,7 @@ describe('readBankList: a bank statement', () => {
       expect((await read(listed(...rows))).at(-1)).toMatch('NO_DIRECTION');
   });
 
-  it('has its amounts told from its balances without headings, also where "950" and "1.250" are whole amounts', async () => {
+  it('without headings is split into amounts and balances, even with whole amounts such as "950" and "1.250"', async () => {
     const rows = ['950\t10.950', '1.250\t12.200', '950\t13.150'].map((row, at) => `${at + 13}.01.2026\tA\t${row}`);
     expect(await read(rows.join('\n'))).toEqual(['2026-01-13 +950 A', '2026-01-14 +1250 A', '2026-01-15 +950 A']);
     const dinars = { currency: 'TND', decimals: 3 };

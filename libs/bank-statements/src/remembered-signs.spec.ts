@@ -11,9 +11,14 @@ it.each([
   ['account', 'OUT', undefined],
   ['card', 'OUT', 'OUT'],
   ['card', 'IN', undefined],
-] as const)('For the list "%s", the earlier answer %s about signs gives %s', async (kind, earlier, answer) => {
-  const list = { content: `Date,Text,Amount\n${lists[kind]}`, known: { currency: 'EUR', decimals: 2 } };
-  const { layout = '' } = await readList(bank, list);
-  const remembered = [{ layout, columns: [], answers: [{ question: 'PLAIN_AMOUNTS', answer: earlier }] }];
-  expect((await readList(bank, { ...list, remembered })).questions).toMatchObject([{ code: 'PLAIN_AMOUNTS', answer }]);
-});
+] as const)(
+  'Importing a statement of the kind "%s", where unsigned amounts meant %s last time, preselects the answer %s',
+  async (kind, earlier, answer) => {
+    const list = { content: `Date,Text,Amount\n${lists[kind]}`, known: { currency: 'EUR', decimals: 2 } };
+    const { layout = '' } = await readList(bank, list);
+    const remembered = [{ layout, columns: [], answers: [{ question: 'PLAIN_AMOUNTS', answer: earlier }] }];
+    expect((await readList(bank, { ...list, remembered })).questions).toMatchObject([
+      { code: 'PLAIN_AMOUNTS', answer },
+    ]);
+  },
+);

@@ -15,18 +15,22 @@ async function read(lines: readonly string[], choices: ListChoices, remembered: 
 it.each([
   ['two are frequent', ['pois', 'pois', 'pois', '/', '/', 'sisse']],
   ['none is frequent', ['pois', 'pois', '/', '/', 'sisse', 'sisse']],
-])('The person says which of three unknown marks are money in and out, if %s', async (_trait, marks) => {
-  const list = ['Date,Name,Amount,Suund', ...marks.map((mark) => `2026-03-02,Mill,5.00,${mark}`)];
-  const answered = (said = {}) => read(list, { columns: [{ column: 'D', meaning: 'side' }], answers: toAnswers(said) });
-  expect((await answered()).open).toMatchObject([{ code: 'MONEY_IN', options: ['pois', '/', 'sisse', 'BOTH'] }]);
-  expect((await answered({ MONEY_IN: 'sisse' })).open).toMatchObject([
-    { code: 'MONEY_OUT', options: ['pois', '/', 'NONE'] },
-  ]);
-  const { results } = await answered({ MONEY_IN: 'sisse', MONEY_OUT: 'pois' });
-  expect(results).toEqual(marks.map((mark) => ({ pois: 'OUT', sisse: 'IN' })[mark] ?? 'NO_DIRECTION'));
-});
+])(
+  'A bank import asks which of three unknown direction marks mean money in and money out, if %s',
+  async (_trait, marks) => {
+    const list = ['Date,Name,Amount,Suund', ...marks.map((mark) => `2026-03-02,Mill,5.00,${mark}`)];
+    const answered = (said = {}) =>
+      read(list, { columns: [{ column: 'D', meaning: 'side' }], answers: toAnswers(said) });
+    expect((await answered()).open).toMatchObject([{ code: 'MONEY_IN', options: ['pois', '/', 'sisse', 'BOTH'] }]);
+    expect((await answered({ MONEY_IN: 'sisse' })).open).toMatchObject([
+      { code: 'MONEY_OUT', options: ['pois', '/', 'NONE'] },
+    ]);
+    const { results } = await answered({ MONEY_IN: 'sisse', MONEY_OUT: 'pois' });
+    expect(results).toEqual(marks.map((mark) => ({ pois: 'OUT', sisse: 'IN' })[mark] ?? 'NO_DIRECTION'));
+  },
+);
 
-it('A text that the person calls a balance is no payment, in this statement and the next', async () => {
+it('Rows whose text the user marked as a balance are skipped in this bank statement and in the next import', async () => {
   const list = [
     'Date,Text,Amount',
     '2026-03-01,Jääk 01.03,90.00',

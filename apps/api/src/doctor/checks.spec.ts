@@ -21,7 +21,7 @@ test('The doctor does not warn of variables that the command line or other progr
   expect(checkNames({ JOINTLY_URL: 'x', PATH: 'x', PORT: 'x' }).level).toBe('ok');
 });
 
-test('After an invalid setting, nothing else is checked or sent', async () => {
+test('The doctor checks and sends nothing more after it finds an invalid setting', async () => {
   const lines: string[] = [];
   for await (const [subject, { level }] of examine({ JOINTLY_PORT: 'x' }, ['x'])) lines.push(`${subject} ${level}`);
   expect(lines).toEqual(['Settings failure', 'Other checks warning']);
@@ -36,7 +36,7 @@ test('The doctor does not advise the daily backup for a log on EventStoreDB', ()
   expect(checkLastBackup(settings).text).toContain('eventstoredb.md');
 });
 
-test('Little free disk space is a warning, and hardly any is a failure', () => {
+test('The doctor reports little free disk space as a warning, and hardly any as a failure', () => {
   expect([5e9, 5e8, 5e7].map((bytes) => checkRoom(bytes).level)).toEqual(['ok', 'warning', 'failure']);
 });
 
@@ -44,15 +44,15 @@ test.each([
   [90, 40, 'ok'],
   [90, 10, 'warning'],
   [0.5, 0.3, 'ok'],
-])('A certificate for %s days with %s left is: %s', (days, left, level) => {
+])('The doctor rates a certificate that is valid for %s days and has %s days left as: %s', (days, left, level) => {
   const inDays = (count: number): string => new Date(Date.now() + count * 86_400_000).toUTCString();
   expect(checkCertificate('', { valid_from: inDays(left - days), valid_to: inDays(left) }).level).toBe(level);
 });
 
-test('A check that never ends is a failure', async () => {
+test('The doctor reports a check that never ends as a failure', async () => {
   expect((await runWithTimeLimit(() => new Promise(() => undefined), 10)).level).toBe('failure');
 });
 
-test('A finding is printed on one line and without control characters, whatever another server sent', () => {
+test('The doctor prints a finding on one line and without control characters, whatever another server sent', () => {
   expect(formatFinding('Mail', ok('a\r\nb\u001b[2J'))).toMatch(/^ok +Mail +a b \[2J$/);
 });

@@ -5,6 +5,6 @@ import { refusalCatalogue } from './refusal-catalogue';
 
 const page = readFileSync(join(__dirname, '../../../../docs/reference/errors.md'), 'utf8');
 
-it('docs/reference/errors.md ends with all refusals (if it does not: npm run generated)', () => {
+it('docs/reference/errors.md ends with the list of all refusals (if it does not: npm run generated)', () => {
   expect(page.slice(page.indexOf('## Refusals\n'))).toBe(refusalCatalogue(allRefusals));
 });

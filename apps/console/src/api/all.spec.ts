@@ -17,15 +17,15 @@ async function collect(batches: Batches<number>): Promise<number[]> {
   return rows;
 }
 
-describe('A list for a file', () => {
-  it('loads one page before the file begins, and the others when they are needed', async () => {
+describe('A paged list that is loaded for a download', () => {
+  it('loads its first page before the download begins, and the other pages when they are needed', async () => {
     const ask = jest.fn(loadPage);
     const list = await beginList(ask);
     expect(ask).toHaveBeenCalledTimes(1);
     expect(await collect(readBatches(list))).toEqual([1, 2, 3]);
   });
 
-  it('is refused by the work budget only before the file begins, and waits for it afterwards', async () => {
+  it('fails if the rate limit is hit before the download begins, but waits and retries if it is hit later', async () => {
     const ask = jest.fn(loadPage).mockRejectedValueOnce(overBudget);
     await expect(beginList(ask)).rejects.toBe(overBudget);
     const list = await beginList(ask);
@@ -38,7 +38,7 @@ describe('A list for a file', () => {
     await expect(collect(readBatches(list))).rejects.toThrow(Withheld);
   });
 
-  it('fails if a read model is late', async () => {
+  it('fails if a read model lags behind the log', async () => {
     const list = await beginList((after) => (after ? Promise.reject(new Unavailable(true)) : loadPage(after)));
     await expect(collect(readBatches(list))).rejects.toThrow(Unavailable);
   });

@@ -14,6 +14,6 @@ it.each([
     [-30, 80],
     [-100, 0, 100],
   ],
-])('The axis of a chart of %j has zero and round figures', (values, ticks) => {
+])('The axis of a chart of the values %j includes zero and has ticks at round numbers', (values, ticks) => {
   expect(chooseTicks(values)).toEqual(ticks);
 });

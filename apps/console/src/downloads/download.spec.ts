@@ -68,7 +68,7 @@ describe('A long download', () => {
   const rows = range(1_200).map((n) => [n, { amount: `${n}.50` }]);
   const whole = { name: 'List', head: ['Number', 'Amount'], rows };
 
-  it('is the same whether its rows come at once or later', async () => {
+  it('has the same content whether its rows are available at once or arrive later', async () => {
     const inParts = () => ({ ...whole, rows: rows.slice(0, 7), later: readBatches({ nodes: rows.slice(7) }) });
     const textOf = (sheet: Sheet) => downloadResponse(sheet, 'csv', 'en').text();
     expect(await textOf(inParts())).toBe(await textOf(whole));
@@ -76,7 +76,7 @@ describe('A long download', () => {
     expect(written!.data.slice(1)).toEqual(range(1_200).map((n) => [n, n + 0.5]));
   });
 
-  it('lets other work in while its rows are written', async () => {
+  it('lets the server do other work while its rows are written', async () => {
     let isOtherWorkDone = false;
     let rowsBefore = 0;
     const cell = {

@@ -35,25 +35,25 @@ async function send(opened: object, fields: Record<string, string>, present: obj
   return { fields: Object.fromEntries([...form]), codes: reasons.map(({ code }) => code) };
 }
 
-it('A field that the person left alone gets what somebody else has saved', async () => {
+it('A form field that the user did not edit is sent with the value that somebody else saved meanwhile', async () => {
   const named = (value: string) => formWith({ markId: 'mark' }, field('name', { value }));
   const { fields, codes } = await send(named('Oil'), { markId: 'mark', name: 'Oil' }, named('Soap'));
   expect([fields['name'], codes]).toEqual(['Soap', []]);
 });
 
-it('A form that withdraws never takes the values of the form that applies', async () => {
+it('An outdated form to withdraw an application is refused as FORM_GONE, not merged with the form to apply', async () => {
   const application = formWith({ markId: 'mark' }, field('products.0', { value: 'Oil' }));
   const { codes } = await send(formWith({ markId: 'mark' }), { markId: 'mark' }, application);
   expect(codes).toEqual(['FORM_GONE']);
 });
 
-it('A form that corrects a record never takes the values of the form for a new one', async () => {
+it('An outdated form to correct a record is refused as FORM_GONE, not merged with the form for a new record', async () => {
   const correction = formWith({ corrects: 'cost' }, field('name', { value: 'Lorry' }));
   const { codes } = await send(correction, { corrects: 'cost', name: 'Lorry' }, formWith({}, field('name', {})));
   expect(codes).toEqual(['FORM_GONE']);
 });
 
-it('The member that was first in a list stays chosen when another one comes before it', async () => {
+it('The member chosen in a form stays chosen if another member is meanwhile added to the top of the options', async () => {
   const listing = (options: object) => formWith({}, field('enterpriseId', { options }));
   const opened = listing({ b: 'Bekele', c: 'Chala' });
   const present = listing({ a: 'Abebe', b: 'Bekele' });
@@ -61,7 +61,7 @@ it('The member that was first in a list stays chosen when another one comes befo
   expect([fields['enterpriseId'], codes]).toEqual(['b', []]);
 });
 
-it('A lot gets no delivery that arrived after its form was opened', async () => {
+it('Sending the form for a lot does not include a delivery that arrived after the form was opened', async () => {
   const tick = (value: string, place: number) =>
     h(Checkbox, { name: `deliveries.${place}.deliveryId`, value, checked: true, children: value });
   const lotOf = (...ids: string[]) => formWith({}, ...ids.map(tick));

@@ -27,7 +27,7 @@ it('typedParties books a bank row to the party whose name was typed, and to nobo
 it.each([
   [' café  union. ', ['REPEATED_NAME']],
   ['Cafe Union 2', []],
-])('A supplier or buyer is asked about if its name is there already: %s', async (name, codes) => {
+])('Registering a supplier asks for confirmation if one with that name already exists: %s', async (name, codes) => {
   const nodes = [null, 'Cafe Union'].map((known) => ({ id: 'supplier_1', name: known, status: 'ACTIVE' }));
   const visit = visitBy(['TREASURER'], () => ({ suppliers: { nodes, pageInfo: noMore } }));
   const asked = await askQuestions(declaredForms.get('registerSupplier') as never, toForm([['name', name]]), visit);
@@ -37,7 +37,7 @@ it.each([
 it.each([
   ['almaz tekle', ['OFFICERS_NAME']],
   ['Almaz Bedada', []],
-])('A new contact person is asked about if an officer has that name: %s', async (name, codes) => {
+])('Entering a new contact person asks for confirmation if an officer has that name: %s', async (name, codes) => {
   const roles = [{ person: null }, { person: { id: 'person_1', name: 'Almaz Tekle' } }];
   const visit = visitBy(['COORDINATOR'], () => ({ association: { roles } }));
   const form = toForm([['members.0.person', name]]);
@@ -45,7 +45,7 @@ it.each([
   expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 
-it('An agenda with 60 filled rows is one request, so that it never calls two meetings', async () => {
+it('The form that calls a meeting sends 60 agenda items in one request, so that it never calls two meetings', async () => {
   const fields: Record<string, string> = { isOneRequest: 'true' };
   for (let row = 0; row < 61; row++) {
     fields[`each.agenda.${row}.ifFilled`] = 'subject=RESOLUTION';
@@ -56,7 +56,7 @@ it('An agenda with 60 filled rows is one request, so that it never calls two mee
   expect([requests.length, ...sent]).toEqual([1, 'RESOLUTION', 'Question 1', 'Question 60', null]);
 });
 
-it('An order is refused if its field has another quantity than its button names', async () => {
+it('An order is refused if the quantity typed in the form differs from the quantity on its submit button', async () => {
   const order = (typed: string) =>
     check('makeCommitment', { 'said.quantity.value': '1,250', 'quantity.value': typed, 'quantity.unit': 'bag' });
   expect(await order('1250')).toBeInstanceOf(FormData);

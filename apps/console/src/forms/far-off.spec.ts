@@ -23,7 +23,7 @@ async function send(mutation: Mutation, input: InputProps, typed: Record<string,
 const weigh = (typed: string, refused?: Visit['refused']) =>
   send('recordDelivery', { name: 'quantity', unit: 'kg', value: '1.4' }, { 'quantity.value': typed }, refused);
 
-it('A figure far from the one that the field began with is asked about, beside its field', async () => {
+it('A form asks for confirmation beside a field whose typed figure is far from the prefilled one', async () => {
   expect((await weigh('1,372')).reasons).toMatchObject([
     { path: 'quantity.value', message: expect.stringMatching(/^Carrots: .* 1372 kg.* 1\.4 kg/) as string },
   ]);
@@ -37,16 +37,16 @@ it.each([
   ['0', 0],
   ['', 0],
   ['many', 0],
-])('Where 1.4 kg are expected, "%s" gives %i question(s)', async (typed, count) => {
+])('In a field that expects about 1.4 kg, typing "%s" raises %i question(s) for confirmation', async (typed, count) => {
   expect((await weigh(typed)).reasons).toHaveLength(count);
 });
 
-it('A tick confirms the figure that was asked about, and no other', async () => {
+it('Confirming an unusual figure lets that figure pass, and a different unusual figure is questioned again', async () => {
   expect((await weigh('1372', await weigh('1,372'))).reasons).toEqual([]);
   expect((await weigh('137', await weigh('1,372'))).reasons).toHaveLength(1);
 });
 
-it('An amount is compared with the figure of the choice in another field', async () => {
+it('A campaign cost is questioned if its amount is far from the budget of the line chosen in the form', async () => {
   const input = { name: 'amount', currency: 'ETB', expected: { by: 'line', of: { Stand: '900', Flyers: '40' } } };
   const ask = async (line: string) =>
     (await send('recordCampaignCost', input, { line, 'amount.amount': '880' })).reasons.length;

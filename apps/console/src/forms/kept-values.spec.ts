@@ -4,7 +4,7 @@ import { toForm } from './requests';
 const values = { file: 'x'.repeat(2_000_000), said: '{}' };
 const sentBack = (fields: Record<string, string>) => withKeptValues(toForm(Object.entries(fields)));
 
-test('a long value stays out of the page, and is in the form that comes back', () => {
+test('a long form value is kept on the server instead of in the page, and is restored when the form is sent', () => {
   const fields = keepLongValues(true, values);
   expect(JSON.stringify(fields).length).toBeLessThan(200);
   expect(Object.fromEntries(sentBack(fields))).toMatchObject(values);
@@ -15,7 +15,7 @@ test('a form whose value the server no longer has is marked as expired', () => {
   expect(sentBack({ 'kept.file': 'from before a restart' }).has('isExpired')).toBe(true);
 });
 
-test('with several servers, the page carries everything', () => {
+test('with several servers, long form values are put into the page instead of being kept on one server', () => {
   expect(keepLongValues(false, values)).toEqual(values);
 });
 

@@ -28,7 +28,7 @@ function readLines(form: FormData): Record<string, unknown> {
   );
 }
 
-it('Each line keeps the change of whoever changed it, in any order of rows, and two changes are asked about', () => {
+it('Merging two people’s edits of a form keeps each changed line, and asks about a line that both changed', () => {
   const quantity = fc.constantFrom('1', '2', '3');
   const delivery = fc.record({ flour: quantity, oil: quantity, salt: quantity });
   const order = fc.shuffledSubarray(['flour', 'oil', 'salt'] as const, { minLength: 3 });
@@ -44,7 +44,7 @@ it('Each line keeps the change of whoever changed it, in any order of rows, and 
   fc.assert(property, { seed: 80, numRuns: 300 });
 });
 
-it('Two people each add a row, and both rows are saved', () => {
+it('If two people each add a row to the same form at the same time, both rows are saved', () => {
   const free = (place: number, article = '', quantity = '') => [
     typed(`lines.${place}.article`, article),
     typed(`lines.${place}.quantity`, quantity),
@@ -57,31 +57,31 @@ it('Two people each add a row, and both rows are saved', () => {
   expect([readLines(form), asked]).toEqual([{ flour: '5', oil: '1', salt: '2' }, []]);
 });
 
-it('A removed row stays removed, and the person is told only if they changed it', () => {
+it('A form row that somebody else removed meanwhile stays removed, and the user is told only if they edited it', () => {
   const first = lines({ flour: '5', oil: '1' });
   const untouched = save(first, lines({ flour: '5', oil: '2' }), lines({ oil: '1' }));
   expect([readLines(untouched.form), untouched.hasLostRow]).toEqual([{ oil: '2' }, false]);
   expect(save(first, lines({ flour: '4', oil: '1' }), lines({ oil: '1' })).hasLostRow).toBe(true);
 });
 
-it('A row that is identified only by its position never mixes two people’s changes', () => {
+it('Merging two people’s edits never mixes them in a form row that is identified only by its position', () => {
   const row = (name: string, value: string) => [typed('targets.0.name', name), typed('targets.0.value', value)];
   const { form, asked } = save(row('Purchases', '4'), row('Purchases', '6'), row('Meetings', '4'));
   expect([form.get('targets.0.name'), asked]).toEqual(['Purchases', ['targets.0.name', 'targets.0.value']]);
 });
 
-it('Each tick box of a list keeps the change of whoever changed it', () => {
+it('Merging two people’s edits of a list of checkboxes keeps the changes of both', () => {
   const ticked = (...names: string[]) =>
     ['a', 'b', 'c'].map((name) => tick('ids', names.includes(name) ? name : undefined));
   expect(save(ticked('a'), ticked('a', 'b'), ticked('c')).form.getAll('ids')).toEqual(['c', 'b']);
 });
 
-it('The line breaks that a browser sends are no change', () => {
+it('Merging two people’s edits does not count a browser’s different line breaks as a change', () => {
   const { form, asked } = save([typed('note', 'a\nb')], [typed('note', 'a\r\nb')], [typed('note', '')]);
   expect([form.get('note'), asked]).toEqual(['', []]);
 });
 
-it('A form with very many lost rows is read only once', () => {
+it('Merging a form whose 500 rows were removed meanwhile does not search the form once for each row', () => {
   const first = lines(Object.fromEntries(Array.from({ length: 500 }, (_, place) => [`article ${place}`, '1'])));
   const searches = jest.spyOn(FormData.prototype, 'getAll');
   expect(save(first, first, []).hasLostRow).toBe(false);

@@ -10,7 +10,7 @@ const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]
   return form;
 };
 
-it('Only the selected rows of a list are sent, fifty in each request', () => {
+it('A form with a list sends only the selected rows, fifty in each request', () => {
   const [first, ...more] = splitIntoRequests(listOf([['CASH DEPOSIT'], ['ABAY', 'party.id=abay&obligationId=item_1']]));
   expect(more).toEqual([]);
   expect(Object.fromEntries(first!)).toEqual({
@@ -23,7 +23,7 @@ it('Only the selected rows of a list are sent, fifty in each request', () => {
   expect(many.map((form) => form.get('payments.9.reference'))).toEqual(['9', '59']);
 });
 
-it('A selected row can be a single value, such as an id', () => {
+it('A form whose selected rows are plain ids sends them as one list of ids', () => {
   const form = new FormData();
   form.append('idempotencyKey', 'key');
   for (const place of [0, 1]) form.append(`each.enterpriseIds.${place}.`, `=firm_${place}`);

@@ -19,7 +19,7 @@ it.each([
   expect(findMutation(coordinator, toForm([['do', name]]))).toBe(isSent ? name : undefined);
 });
 
-it('A person without a role can only sign out', () => {
+it('A person without a role can send no form except the one to sign out', () => {
   const found = ['signOutEverywhere', 'registerSupplier'].map((name) =>
     findMutation(withoutRole, toForm([['do', name]])),
   );

@@ -11,7 +11,7 @@ it.each([
   ['asks the same when the box is ticked', { idempotencyKey: 'third', agreed: 'yes' }, ['REPEATED_FORM']],
   ['lets a retry with the same key pass', {}, []],
   ['lets another entry pass', { idempotencyKey: 'second', 'amount.amount': '41' }, []],
-])('The memory of sent forms %s', (_title, changes, codes) => {
+])('The check for a form that is sent twice %s', (_title, changes, codes) => {
   const [cookie = ''] = writeSentCookie(visit, [sending(saved)]).split(';');
   const sentBefore = readSentBefore(new Request(visit.address, { headers: { cookie } }));
   expect(askAboutRepeat(sending({ ...saved, ...changes }), sentBefore).map(({ code }) => code)).toEqual(codes);

@@ -87,7 +87,7 @@ it.each([
   [true, 'MOBILE'],
   [false, 'BANK'],
 ])(
-  'A grant without an account is entered from a list (of mobile money messages: %s) through %s',
+  'A grant that has no party is recorded from an imported statement (mobile money: %s) in the account %s',
   async (isMessage, through) => {
     const items = [{ id: 'grant_1', party: null, action: { title: 'Fair' }, open: etb('500.00') }];
     const row = { day: '2026-02-01', text: 'Ministry', reference: 'Ministry', direction: 'IN', certainty: 'SURE' };

@@ -64,7 +64,7 @@ describe('The import pages for lists', () => {
   });
 });
 
-it('The page of sign-in codes says that it selects only the people on this page', async () => {
+it('The "Select" box on the page of sign-in codes says that it selects only the people on the current page', async () => {
   const mandates = [{ end: null, endedAt: null, person: { id: 'person_1', name: 'Abebe' } }];
   const enterprises = { nodes: [{ name: 'Mill', mandates }], pageInfo: { hasNextPage: true, endCursor: 'next' } };
   const html = await shown(
@@ -91,7 +91,7 @@ it('An installation that sends no messages says so once, and not beside each per
   expect(page.match(/Sara|sends no messages|Hawi/g)).toEqual(['sends no messages', 'Sara', 'Hawi']);
 });
 
-it('Officers, suppliers and disputes can be downloaded', async () => {
+it('The lists of officers, suppliers and disputes can be downloaded', async () => {
   const officer = {
     role: 'TREASURER',
     clusters: [],
@@ -268,7 +268,7 @@ it('The home page asks to send codes only while somebody has not signed in', asy
   expect(await home(true, true)).not.toContain('Send your half of each code');
 });
 
-it('Codes that the server could not send are a task again, also after the sheet was marked as sent', async () => {
+it('The home page asks again to send sign-in codes if sending one failed, even if their sheet was marked as sent', async () => {
   const page = (hasFailed: boolean, ...path: [string, ...string[]]) => {
     const codes = [{ half: 'ABCDE', hasFailed }];
     const sheet = { id: 'sheet_1', expiresAt: '2026-03-04T08:00:00Z', codes, persons: [], mandates: [] };

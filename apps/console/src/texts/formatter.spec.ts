@@ -9,7 +9,7 @@ describe('The formatter', () => {
   it.each([
     ['2026-03-22T22:30:00.000Z', '2026-03-29T23:30'],
     ['2026-10-18T22:30:00.000Z', '2026-10-26T00:30'],
-  ])('counts a week from %s in local days when the clocks change', (now, weekLater) => {
+  ])('adds seven local days to %s without shifting the time of day when the clocks change', (now, weekLater) => {
     const berlin = formatterFor('en-GB', 'Europe/Berlin', now);
     expect(berlin.timeField(berlin.daysAfter(now, 7))).toBe(weekLater);
     expect(berlin.fieldInDays(7)).toBe(weekLater.slice(0, 10));

@@ -26,7 +26,7 @@ it.each([
   expect(formatIn(language).quantity({ value, unit })).toBe(text);
 });
 
-it('A refusal has its quantities and moments as people write them', () => {
+it('A refusal’s message shows quantities and times in readable form, such as "40 chairs" and "March 2"', () => {
   const values = [{ name: 'most', text: '40 chair' }];
   const refusal = { code: 'NEW', message: 'Offer at most 40 chair before 2026-03-02T09:30:00.000Z.', values };
   expect(formatIn('en').refusal(refusal)).toMatch(/^Offer at most 40 chairs before March 2, 9:30\sAM\.$/);
@@ -42,7 +42,7 @@ it.each([
   expect(formatIn(language).refusal({ code, message: `At most ${text}.`, values })).toContain(written);
 });
 
-it('A day in a refusal is no quantity', () => {
+it('A date such as "18 February" in a refusal’s message is not reformatted as a quantity', () => {
   const refusal = { code: 'NEW', message: 'Pay by 18 February.', values: [{ name: 'day', text: '18 February' }] };
   expect(formatIn('en').refusal(refusal)).toBe('Pay by 18 February.');
 });

@@ -104,7 +104,7 @@ describe('The audit of a consortium’s book from an earlier release', () => {
     expect((await paymentEnteredBy(delegateOf(memberId(2)), theCompany))[0]).toEqual(aFault);
   });
 
-  it('accepts a stand-in only if that is a member’s delegate', async () => {
+  it('accepts a baseline verified in place of a missing third officer only if a member’s delegate verified it', async () => {
     const story = new ConsortiumStory().seats();
     const { log } = new PurchaseStory({ members: 4, book: story.id }, story.world).open().close().baseline().world;
     const place = log.findLastIndex(({ type }) => type === 'BaselineVerified');

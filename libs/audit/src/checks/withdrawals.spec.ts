@@ -21,7 +21,7 @@ const withLastBy = (log: readonly RecordedEvent[], actor: typeof treasurer) =>
   log.map((event) => (event === log.at(-1) ? { ...event, metadata: { ...event.metadata, actor } } : event));
 
 describe('The audit', () => {
-  it('accepts a withdrawal by a proposer who could not reject the proposal, and by nobody else', async () => {
+  it('accepts that a proposer without the right to reject withdrew their own proposal, but not that others did', async () => {
     const story = new AssetStory();
     const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('350'), quotedAt: morning } as const;
     const baselineId = idIn(

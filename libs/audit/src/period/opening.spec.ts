@@ -27,14 +27,17 @@ function listFields(events: readonly RecordedEvent[]): string {
   return [...new Set(names)].sort().join(' ');
 }
 
-describe('The version of the opening states', () => {
+describe('The format version of the opening states in an audit export', () => {
   // Red? Then earlier exports hold states with other fields. If the fold or a figure can't do without a new field, raise
   // the version of `stateForm`. Then write version and fields into the file anew; its events stay.
-  it.each(Object.entries(golden.categories))('is tied to the fields of %s', (_category, { fields, events }) => {
-    expect({ version: stateForm.version, fields: listFields(events) }).toEqual({ version: golden.version, fields });
-  });
+  it.each(Object.entries(golden.categories))(
+    'must be raised when the event fields of %s change',
+    (_category, { fields, events }) => {
+      expect({ version: stateForm.version, fields: listFields(events) }).toEqual({ version: golden.version, fields });
+    },
+  );
 
-  it('covers every carried category that has no snapshot with a version of its own', () => {
+  it('is checked for every carried-over stream category that has no versioned snapshot of its own', () => {
     const unversioned = allAggregates.filter(({ category, snapshot }) => carriedCategories.has(category) && !snapshot);
     expect(Object.keys(golden.categories)).toEqual(unversioned.map(({ category }) => category).sort());
   });

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { RegisterDemand } from '@jointly/domain';
 import { mutation } from './mutation';
 
-it('A mutation is named after its command, in stack traces too', async () => {
+it('A mutation’s resolver class and its stack traces carry the name of its command', async () => {
   const RegisterDemandMutation = mutation(RegisterDemand);
   const steps = async () => {
     await Promise.resolve();

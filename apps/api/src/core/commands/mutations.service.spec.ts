@@ -2,7 +2,7 @@ import type { RequestContext } from '../graphql/context';
 import type { MutationHandler } from './handler';
 import { Mutations } from './mutations.service';
 
-it('A mutation’s consistency token covers its last command, even if it returns an earlier result', async () => {
+it('A mutation that sends several commands returns the consistency token of the last one', async () => {
   let position = 0n;
   const bus = { execute: async () => ({ position: ++position, stream: 'person-reop.person_1', state: {} }) };
   const mutations = new Mutations(

@@ -9,7 +9,7 @@ function yearArgs(latest: number) {
   return YearArgs;
 }
 
-it('checkArguments refuses arguments that only another class of the same name has accepted', () => {
+it('checkArguments applies each class’s own limits, even if two argument classes have the same name', () => {
   const lenient = yearArgs(9999);
   const strict = yearArgs(2200);
   checkArguments(lenient, { year: 3000 });

@@ -37,7 +37,7 @@ describe('an overloaded server', () => {
     expect((await crowd(10)).answeredBeforeHealth).toBeLessThan(3);
   });
 
-  it('refuses no request while it has time for all', async () => {
+  it('refuses no request that it can still answer in time', async () => {
     expect((await crowd(3)).answers).toEqual([200, 200, 200]);
   });
 });

@@ -1,7 +1,7 @@
 import { UnknownEvent } from '@jointly/kernel';
 import { readKnown } from './fault';
 
-it('an event of a newer version gives 503 UNAVAILABLE, and the message asks for an update', () => {
+it('reading an event that a newer release wrote gives 503 UNAVAILABLE, with a message that asks for an update', () => {
   expect(readKnown(new UnknownEvent('DemandRegistered', 9))).toMatchObject({
     code: 'UNAVAILABLE',
     status: 503,

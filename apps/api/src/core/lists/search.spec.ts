@@ -5,7 +5,7 @@ import { matchesSearch, matchingPage } from './search';
 
 const register = Array.from({ length: 2_500 }, (_, index) => ({ name: `Presser ${index + 1}`, since: index + 1 }));
 
-it('A search reads a limited number of names, and the next page continues from there', async () => {
+it('A search reads at most 1,000 names for one page, and the next page continues from there', async () => {
   let read = 0;
   const list = (asked: PageArgs) => {
     const { first, after = 0 } = pageRequest(asked);

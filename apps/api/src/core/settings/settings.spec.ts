@@ -45,7 +45,7 @@ describe('The server’s settings', () => {
     ['JOINTLY_PORT', 'abc', 'a whole number from 0 to 65535'],
     ['JOINTLY_BODY_LIMIT', '10', 'a whole number from 1024 to 8388608'],
     ['JOINTLY_LOG_LEVEL', 'loud', 'one of fatal, error, warn, info, debug, trace, silent'],
-  ])('say what %s=%s should have been', (name, value, wanted) => {
+  ])('refuse %s=%s with a message that states the allowed values', (name, value, wanted) => {
     expect(problemsOf({ [name]: value })[0]).toContain(`it must be ${wanted}`);
   });
 

@@ -58,7 +58,7 @@ it.each(settingsTable.map(({ name }) => name))('No value of %s crashes the start
 });
 
 it.each(['JOINTLY_PAPERS_DIR', 'JOINTLY_MESSAGE_HOOK_URL', 'JOINTLY_SMS_URL', 'JOINTLY_AUTH_JWKS_URL'])(
-  '%s takes plain http only for this machine',
+  'The setting %s refuses a plain http address of another machine',
   (name) => {
     for (const address of ['http://id:key@h.example/b', 'http://localhost:1@h.example/b', 'http:/id:key@h.example/b'])
       expect(() => readSettings({ ...valid, [name]: address })).toThrow(`${name} is`);
@@ -66,7 +66,7 @@ it.each(['JOINTLY_PAPERS_DIR', 'JOINTLY_MESSAGE_HOOK_URL', 'JOINTLY_SMS_URL', 'J
 );
 
 it.each(['"https://id:key@s3.example.org/b"', ' https://id:key@s3.example.org/b', 'id:key@s3.example.org/b'])(
-  'The mistyped bucket %s is not taken for a directory',
+  'The mistyped bucket address %s is not taken for a directory',
   (place) => {
     expect(() => readSettings({ JOINTLY_PAPERS_DIR: place })).toThrow('it must be a directory, or https://');
   },
@@ -77,7 +77,7 @@ it.each([
   [{ JOINTLY_SMS_ACCOUNT: 'hawi' }, 'it must be the Account SID'],
   [{ JOINTLY_SMS_SECRET: '"token"' }, 'begins or ends with a quote'],
   [hook, 'set either it or JOINTLY_MESSAGE_HOOK_URL'],
-])('Twilio with %j is refused: %s', (change, why) => {
+])('The Twilio settings %j are refused: %s', (change, why) => {
   expect(readSettings({ ...valid, ...twilio }).smsProvider).toBe('twilio');
   expect(() => readSettings({ ...valid, ...twilio, ...change })).toThrow(why);
 });

@@ -15,7 +15,7 @@ function listLargeNumbers(schema: TSchema, name = ''): string[] {
 const counts =
   /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|memberCount|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch)$/i;
 
-test('Each large whole number in an event is known as an amount or as a count', () => {
+test('Every event field for large whole numbers is classified as either money in minor units or a count', () => {
   const names = new Set(allEvents.flatMap(({ schema }) => listLargeNumbers(schema)));
   expect(names).toContain('minor');
   expect([...names].filter((name) => !fieldsInMinorUnits.has(name) && !counts.test(name))).toEqual([]);

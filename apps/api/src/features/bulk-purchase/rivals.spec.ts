@@ -39,8 +39,8 @@ it('A purchase keeps its banded disclosure after the association switches to ope
   expect(shown).toEqual(['BANDED', 'OPEN']);
 });
 
-describe('A member who commits and withdraws to find out what a rival takes', () => {
-  it('gets the same answers whatever the rival takes', () => {
+describe('A member who commits and withdraws to find out how much a rival orders', () => {
+  it('gets the same answers from the API whatever quantity the rival orders', () => {
     const observed = spiedOn('100');
     for (const quantity of ['1', '101', '250', '900']) expect(spiedOn(quantity)).toEqual(observed);
   });

@@ -40,7 +40,7 @@ const isPending = async (promise: PromiseLike<unknown>): Promise<boolean> => {
   return Promise.race([promise.then(() => false), later()]);
 };
 
-it('A form is answered while its import runs, and a server that stops waits for the import', async () => {
+it('An import form gets its response before the import ends, and a stopping server waits for the import', async () => {
   const { http, ends, send } = await withImports('town');
   expect(await send('first')).toEqual({ refused: [] });
   const closed = http.close();

@@ -25,7 +25,7 @@ it.each([
   ['abc', 'abcd'],
   ['ab', 'ab1x'],
   ['a1x', 'a1x2'],
-])('A cursor after the events "%s" is found in the log "%s"', (read, log) => {
+])('An event feed cursor issued after the events "%s" resumes at the same position in the log "%s"', (read, log) => {
   expect(logOf(log).find(after(read))).toBe(read.length);
 });
 
@@ -52,10 +52,16 @@ it.each([
   ['abcd', 'ab'],
   ['a1xy', 'a1'],
   ['a1x', 'abcd'],
-])('A cursor after the events "%s" gives UNAVAILABLE on a server that has only "%s"', (read, log) => {
-  expect(logOf(log).faultOf(after(read)).code).toBe('UNAVAILABLE');
-});
+])(
+  'An event feed cursor issued after the events "%s" gives UNAVAILABLE on a server that has only "%s"',
+  (read, log) => {
+    expect(logOf(log).faultOf(after(read)).code).toBe('UNAVAILABLE');
+  },
+);
 
-it.each([logOf('ab', 'other').at(2), 'abc', after('abc').slice(0, -4)])('%s is refused as a cursor', (cursor) => {
-  expect(() => logOf('abc').find(cursor)).toThrow('must be a cursor of this association’s feed');
-});
+it.each([logOf('ab', 'other').at(2), 'abc', after('abc').slice(0, -4)])(
+  '%s is refused as an event feed cursor',
+  (cursor) => {
+    expect(() => logOf('abc').find(cursor)).toThrow('must be a cursor of this association’s feed');
+  },
+);

@@ -14,7 +14,7 @@ const saving = (basis: string, day: string) => ({
   jointCost: birr(400),
 });
 
-test('A statement that an earlier release closed still adds up every baseline, by the day of recording', async () => {
+test('An annual statement that an earlier release closed still counts members’ savings against every kind of baseline', async () => {
   const changes = [
     saving('STANDALONE', '2026-01-01'),
     saving('STANDALONE', '2026-05-01'),

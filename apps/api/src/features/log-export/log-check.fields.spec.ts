@@ -38,7 +38,7 @@ it.each([
   ['a changed event', [{ ...rowOf(2, 999), leaf: rowOf(2).leaf }], 2],
   ['a missing event', [], 2],
   ['a changed event with a new hash', [rowOf(2, 999)], 3],
-])('continueCheck finds %s in the log', async (_, second, faultAt) => {
+])('continueCheck, which verifies the event log, reports %s', async (_, second, faultAt) => {
   const log = logOf([rowOf(1), ...second, rowOf(3)]);
   expect(await continueCheck(log, treeOf(rowsOf(3)), start)).toMatchObject({ faultAt });
 });

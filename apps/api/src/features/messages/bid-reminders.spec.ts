@@ -61,7 +61,7 @@ describe('Reminders to suppliers of a bid deadline', () => {
     expect(await sentAt('2026-01-12T05:30:00.000Z')).toEqual(['+251911000007']);
   });
 
-  it('are also sent for the oldest of many purchases', async () => {
+  it('are sent even for the oldest of 250 purchases', async () => {
     expect(await sentAt('2026-01-12T05:30:00.000Z', true, 250)).toEqual(['+251911000007']);
   });
 

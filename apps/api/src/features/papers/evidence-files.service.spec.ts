@@ -42,7 +42,7 @@ describe('An uploaded evidence file', () => {
     },
   );
 
-  it('counts against the uploader’s budget by its size', async () => {
+  it('counts against the uploader’s rate limit by its size', async () => {
     for (const _ of ['first', 'second']) await sends('berhanu', maxPaperBytes);
     await expect(sends('berhanu', maxPaperBytes)).rejects.toMatchObject({ code: 'RATE_LIMITED' });
     await expect(sends('almaz', maxPaperBytes)).resolves.toBeDefined();

@@ -19,7 +19,7 @@ describe('The graph of members that acted together', () => {
     expect(new TieGraph(members, [tie('seed', 'a', 'b'), tie('fair', 'a', 'b')]).countPairs()).toBe(1);
   });
 
-  it('joins two groups by a later joint action, and by all ties of one joint action', () => {
+  it('connects two separate groups once a member of each takes part in the same joint action', () => {
     const apart = [tie('seed', 'a', 'b'), tie('fair', 'c', 'd')];
     expect(new TieGraph(members, apart).countLinked()).toBe(2);
     expect(new TieGraph(members, [...apart, tie('mill', 'b'), tie('mill', 'd')]).countLinked()).toBe(4);
@@ -30,7 +30,7 @@ describe('The graph of members that acted together', () => {
     expect(graph.countActions(['a', 'b', 'd'])).toBe(2);
   });
 
-  it('counts the linked members again without the most active one', () => {
+  it('counts how many members stay linked if the most active member is left out', () => {
     expect(graph.countLinkedWithoutFirst()).toBe(2);
     expect(new TieGraph(members).countLinkedWithoutFirst()).toBe(0);
   });

@@ -16,11 +16,12 @@ describe('A search', () => {
     (typed) => expect(rankOf(typed)).toBe(ranks.whole),
   );
 
-  it.each(['936', '93.60', '9360.01', '936000', 'USD 9360'])('does not match an amount of 9,360 by %s', (typed) =>
-    expect(rankOf(typed)).toBe(ranks.none),
+  it.each(['936', '93.60', '9360.01', '936000', 'USD 9360'])(
+    'does not find an amount of 9,360 when %s is typed',
+    (typed) => expect(rankOf(typed)).toBe(ranks.none),
   );
 
-  it('reads three digits after a mark as decimals only in a currency that has three', () => {
+  it('reads three digits after a point or comma as decimals only in a currency with three decimals', () => {
     expect(rankOf('9,360', toFindable({ amounts: [money(936, 'ETB')] }))).toBe(ranks.none);
     expect(rankOf('9,360', toFindable({ amounts: [money(9_360, 'TND')] }), 'TND')).toBe(ranks.whole);
   });
@@ -34,11 +35,11 @@ describe('A search', () => {
     expect(rankOf(typed)).toBe(ranks.whole),
   );
 
-  it('needs every word, and the whole of a payment reference', () => {
+  it('finds nothing if one typed word does not match, or if only a part of a payment reference is typed', () => {
     expect([rankOf('diaye salt'), rankOf('4512')]).toEqual([ranks.none, ranks.none]);
   });
 
-  it('has no terms without letters or digits, and never more than six', () => {
+  it('ignores terms without letters or digits, and uses at most six terms', () => {
     expect(readTerms(' % _ \n', 'ETB')).toEqual([]);
     expect(readTerms('a b c d e f g h', 'ETB')).toHaveLength(6);
   });

@@ -11,7 +11,7 @@ describe('people who guess sign-in codes', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-codes-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('share one person’s work budget, however many they are', async () => {
+  it('share a single rate limit, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
     const installation = { keys: { secrets: {} }, models: { acrossAssociations: { associationIds: async () => [] } } };
     const codes = new Codes(installation as never, budget, {} as never);

@@ -29,7 +29,7 @@ describe('The link to the form for the first association', () => {
     expect(await other.isValid(secret)).toBe(false);
   });
 
-  it('is used by one server at a time, also if that one is killed', async () => {
+  it('can be claimed by one server at a time, and a claim that is never released expires after a minute', async () => {
     expect((await Promise.all([one.claim(), other.claim()])).sort()).toEqual([false, true]);
     await one.release();
     expect([await other.claim(), await one.claim()]).toEqual([true, false]);

@@ -50,7 +50,7 @@ const visibility = ({
     },
   );
 
-describe('What a viewer sees of the other users of a shared asset', () => {
+describe('The visibility of other members’ use of a shared asset', () => {
   it.each<[string, Looks, { all: boolean; names: boolean; totals: boolean }]>([
     ['a member sees that time is taken', {}, { all: false, names: false, totals: false }],
     ['a member under open disclosure sees by whom', { disclosure: 'OPEN' }, { all: false, names: true, totals: true }],
@@ -73,7 +73,7 @@ describe('What a viewer sees of the other users of a shared asset', () => {
     ],
     ['a custodian sees all', { person: custodian }, { all: true, names: true, totals: true }],
     ['who steers or keeps the books sees all', { seesMembers: true }, { all: true, names: true, totals: true }],
-  ])('%s', async (_, looks, expected) => {
+  ])('follows the viewer’s role and the disclosure setting: %s', async (_, looks, expected) => {
     expect(await visibility(looks)).toEqual({ ...expected, own: [own] });
   });
 
@@ -84,7 +84,7 @@ describe('What a viewer sees of the other users of a shared asset', () => {
     expect(visibleParts(parts, await visibility({ person: custodian }))).toEqual(parts);
   });
 
-  it('includes a total only if it has three parts, two of them from others', async () => {
+  it('lets a member see a total only if it sums at least three parts, two of them from other members', async () => {
     const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
     const seenBy = async (looks: Looks, ...enterprises: string[]) =>
       maySeeSum(parts(...enterprises), await visibility(looks));
@@ -95,7 +95,7 @@ describe('What a viewer sees of the other users of a shared asset', () => {
     expect(await seenBy({ disclosure: 'OPEN' }, own, other)).toBe(true);
   });
 
-  it('includes no total while parts can change, since two totals would reveal the change', () => {
+  it('hides a total while its parts can still change, since comparing two totals would reveal the change', () => {
     const fields = {
       joined: sumOf({ parts: 'parts', once: 'enough' }, Type.Integer(), 'All.'),
       enough: Type.Boolean(),

@@ -67,7 +67,7 @@ describe('A table', () => {
     expect(shown('show=constructor&sort=nothing&page=-4').names).toEqual(shown('').names);
   });
 
-  describe('with a download', () => {
+  describe('that can be downloaded', () => {
     const batch = {
       download: 'batch',
       columns: {
@@ -78,7 +78,7 @@ describe('A table', () => {
       fileCells: { kind: () => 1257.6, amount: (row: Member) => row.owes },
     } as const;
 
-    it('gives all matching rows in the declared columns, whatever the table shows', () => {
+    it('exports all rows that match the filter, in the columns declared for the download', () => {
       const { sheet } = shown('show=much&download=csv', batch);
       expect([sheet?.head, sheet?.rows.length, sheet?.rows[0]]).toEqual([
         ['Details', 'Type', 'Amount (KES)', 'Outstanding (ETB)'],
@@ -87,7 +87,7 @@ describe('A table', () => {
       ]);
     });
 
-    it('gives the same columns without rows, also if the page then shows no table', () => {
+    it('exports its column headings even if it has no rows and the page shows no table', () => {
       const props = { ...batch, rows: [], empty: false };
       expect(shown('', props).html).toBe('');
       expect(shown('download=csv', props).sheet?.head).toEqual([

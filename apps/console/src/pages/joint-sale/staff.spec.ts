@@ -21,7 +21,7 @@ const pageOf = (more: object, visit: object = {}) => {
   return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
-it('The form for a delivery suggests what a member still owes, and skips members whose delivery awaits approval', async () => {
+it('The delivery form prefills the quantity that a member has yet to deliver, and skips members awaiting approval', async () => {
   const part = (id: string, delivered: string) => ({
     ...{ enterprise: { id, name: id }, isExcused: false, promised: [{ grade: 'fermented', quantity: kg('400') }] },
     deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered), advance }],

@@ -31,7 +31,7 @@ it('The download of payments lists the latest first, and payments of the same mo
   expect(sheet?.rows.map(([, name]) => name)).toEqual([...'ABCDEF']);
 });
 
-it('The cash book’s download breaks off if a year is reopened meanwhile and a line comes twice', async () => {
+it('The cash book’s download is aborted if a year is reopened meanwhile and a line would appear twice', async () => {
   const line = (id: string) => ({
     ...{ at: '2026-02-01T08:00:00Z', datedAt: '2026-02-01T08:00:00Z', item: item({ id, kind: 'PAYMENT_IN' }) },
     movements: [{ account: 'BANK', amount: etb('1.00'), balance: etb('1.00') }],

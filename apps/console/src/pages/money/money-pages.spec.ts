@@ -100,7 +100,7 @@ describe('The page for a member’s money', () => {
   const firm = { id: 'enterprise_1', name: 'Mill' };
   const etb = (amount: string) => ({ amount, currency: 'ETB' });
 
-  it('keeps what is owed to a consortium out of the sum above the association’s account', async () => {
+  it('shows debts to a consortium apart from the total that is payable to the association', async () => {
     const bill = (amount: string, book: object | null) => ({ id: amount, party: firm, open: etb(amount), book });
     const answer = () => ({ enterprise: { bills: [bill('500.00', { id: 'consortium_1' }), bill('55.00', null)] } });
     const [ofAssociation, rest] = (await shown(visitBy([], answer, { firm }), 'money')).split('Where to pay');

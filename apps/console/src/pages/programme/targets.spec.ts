@@ -1,6 +1,6 @@
 import { computeProgress } from './targets';
 
-it('computeProgress measures the way from the first figure to the target, also if the target is lower', () => {
+it('computeProgress returns the share of the way from the starting figure to a higher or lower target', () => {
   expect([
     computeProgress('312', '312', '400'),
     computeProgress('312', '356', '400'),

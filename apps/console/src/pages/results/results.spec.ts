@@ -34,7 +34,7 @@ function visitAt(search = '', onAsked = (_asked: object): unknown => undefined) 
 const textOf = async (visit = visitAt()) => (await shown(visit, 'results')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
 
 describe('The results page', () => {
-  it('opens with three figures beside the period before, and the association’s line', async () => {
+  it('shows savings, participation and the cost to the association, with figures of the previous period', async () => {
     const text = await textOf();
     expect(text).toMatch(/-70.00 ETB Previous period: .* Members saved 130.00 Cost to the association -200.00/);
     expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
@@ -47,7 +47,7 @@ describe('The results page', () => {
     expect(text.match(/Mill \d+/g)).toHaveLength(65);
   });
 
-  it('is downloaded with a row for what the association bore', async () => {
+  it('has a row "Cost to the association" in its download', async () => {
     const sheet = await downloaded(visitAt(), 'results');
     const cells = (...amounts: number[]) => amounts.map((amount) => ({ amount: amount.toFixed(2) }));
     expect(sheet?.head[3]).toBe('Saved or gained');
@@ -61,7 +61,7 @@ describe('The results page', () => {
   it.each([
     ['members0', 'Alone (ETB)'],
     ['members1', 'Income alone (ETB)'],
-  ])('keeps the download of the table %s', async (id, heading) => {
+  ])('offers the members’ table %s as a CSV download', async (id, heading) => {
     const onDownload = jest.fn();
     await textOf({ ...visitAt(`?${id}.download=csv`), onDownload });
     expect(onDownload.mock.calls).toMatchObject([[{ head: expect.arrayContaining([heading, 'Rate']) }, 'csv']]);
@@ -80,16 +80,21 @@ describe('The results page', () => {
       { kind: 'CAMPAIGN' },
     ],
     ['?from=1900-01-01&until=2099-01-01&cluster=nowhere&kind=none', ['2026-03-02', '2024-06-10'], {}],
-  ])('asks the API at "%s" for the periods between %j', async (search, days, filters) => {
-    const asked = jest.fn();
-    await textOf(visitAt(search, asked));
-    const moments = days.map((day) => `${day}T00:00:00.000Z`);
-    expect(asked.mock.calls).toEqual(
-      moments.slice(1).map((start, place) => [{ start, end: moments[place], clusterId: null, kind: null, ...filters }]),
-    );
-  });
+  ])(
+    'at the address "%s" queries the chosen period and the one before it, bounded by %j',
+    async (search, days, filters) => {
+      const asked = jest.fn();
+      await textOf(visitAt(search, asked));
+      const moments = days.map((day) => `${day}T00:00:00.000Z`);
+      expect(asked.mock.calls).toEqual(
+        moments
+          .slice(1)
+          .map((start, place) => [{ start, end: moments[place], clusterId: null, kind: null, ...filters }]),
+      );
+    },
+  );
 
-  it('names a period of one day once', async () => {
+  it('shows a period of one day as a single date, not as a range', async () => {
     expect(await textOf(visitAt('?from=2025-05-01&until=2025-05-01'))).not.toContain('2025 to');
   });
 

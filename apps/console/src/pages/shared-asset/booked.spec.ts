@@ -11,7 +11,7 @@ it.each([
   [-4, true],
   [-7.5, false],
 ])(
-  'A booking of eight hours offers "Shorten" only while a start is left (begins in %d hours: %s)',
+  'An eight-hour booking offers "Shorten" unless it is nearly over (begins in %d hours, offered: %s)',
   (hours, isOffered) => {
     const enterprise = { id: 'mill', name: 'Mill' };
     const visit = { ...visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } }), firm: enterprise };

@@ -16,7 +16,7 @@ it('valueInWords writes the payment terms of an offer in words', () => {
   expect(valueInWords(visitBy([]), { field: 'payment', type: 'CODE', text: 'IN_30_DAYS' } as Value)).toBe('in 30 days');
 });
 
-it('An approval has the end of a time right after its start', () => {
+it('The changes on an approval page list an end time directly after its start time', () => {
   const changes = ['endsAt', 'enterpriseId', 'startsAt'].map((field) => ({ field, label: '', before: [], after: [] }));
   expect(combineChanges(visitBy([]), changes).map(({ field }) => field)).toEqual(['enterpriseId', 'start', 'endsAt']);
 });

@@ -54,7 +54,7 @@ function page(...proposals: Proposal[]): string {
 }
 
 describe('The approver of a proposal', () => {
-  it('reads every change in words, with the value that it replaces', () => {
+  it('sees every change in words, with the value that it replaces', () => {
     const text = page(
       waiting('RULES', [
         change('costLimit', [birr('5000.00')], [birr('1000.00')]),
@@ -80,7 +80,7 @@ describe('The approver of a proposal', () => {
     expect(text).toContain('TypeAmountfreight30.00 ETB');
   });
 
-  it('reads a removed row as it was, marked once', () => {
+  it('sees a removed row with its former values and a single label "Removed"', () => {
     const row = (code: string) => [value('TEXT', { text: code }, 'code'), birr('5.00', 'amount')];
     const text = page(waiting('RULES', [change('lines', row('F1')), change('lines', [], row('S1'))]));
     expect(text).toMatch(/S1 Removed\s*5\.00 ETB/);
@@ -114,13 +114,13 @@ describe('The approver of a proposal', () => {
     expect(page(waiting('PAYMENT', changes))).toContain('|Entry Received in cash|');
   });
 
-  it('reads a whole day without a time, and a deadline at midnight as the day before', () => {
+  it('sees a whole day without a time, and a deadline at midnight as the day before', () => {
     const midnight = [value('TIME', { at: '2026-01-05T00:00:00Z' })];
     const text = page(waiting('INVOICE', [change('invoicedAt', midnight), change('expiresAt', midnight)]));
     expect(text).toContain('|Invoice date January 5|Valid until January 4|');
   });
 
-  it('reads every row of a long list, each cell beside the value that it replaces', () => {
+  it('sees every row of a long list, each cell beside the value that it replaces', () => {
     const row = (place: number, amount: string) => [
       value('TEXT', { text: `A${place}` }, 'article'),
       birr(amount, 'amount'),
@@ -129,13 +129,13 @@ describe('The approver of a proposal', () => {
     expect(page(waiting('INVOICE', rows)).match(/A\d+6.00 ETB \(before: 5.00 ETB\)/g)).toHaveLength(70);
   });
 
-  it('reads the changes of each answer in a list of answers from paper', () => {
+  it('sees the changes of each answer in a list of answers that were entered from paper', () => {
     const answer = waiting('WORD', [change('bill', [birr('400.00')], [birr('800.00')])]);
     const [list] = page(answer, { ...answer, id: 'another' }).split('Approve selected');
     expect(list!.match(/Bill: 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);
   });
 
-  it('reads both contacts that are confirmed with a role', async () => {
+  it('sees the phone number and the e-mail address of a person who is proposed for a role', async () => {
     const contacts = { phone: '+251911000001', email: 'almaz@example.org' };
     const role = waiting(
       'ROLE',
@@ -157,7 +157,7 @@ describe('The approver of a proposal', () => {
     expect(/You have .*? approvals/.exec(html)?.[0]).toBe(heading);
   });
 
-  it('reads the terms that change, are new or end, and not those that stay', () => {
+  it('sees the terms that change, are new or end, and not those that stay', () => {
     const text = page(
       waiting('AWARD', [
         change('terms.freight', [birr('40.00')], [birr('30.00')]),
@@ -175,7 +175,7 @@ describe('The approver of a proposal', () => {
   });
 });
 
-it('A waiting invoice reads in brief with its reasons in words, and with what was agreed only where a line differs', () => {
+it('The summary of an invoice that awaits approval gives the reasons, and the agreed price of each line that differs', () => {
   const line = (name: string, price: string) => [value('TEXT', { text: name }, 'article'), birr(price, 'unitPrice')];
   const tax = value('SHARE', { text: '0.15' }, 'taxRate');
   const changes = [

@@ -14,11 +14,11 @@ it.each([
   [null, '70.00'],
   ['REACHED', '70.00'],
   ['FAILED', '0.00'],
-])('The pledges of a funding with the outcome %s count as %s', (outcome, total) => {
+])('A funding with the outcome %s shows a pledged total of %s', (outcome, total) => {
   expect(totalShown(outcome)).toBe(total);
 });
 
-it('Money raised beyond a price counts only while its funding still holds the money', () => {
+it('raisedBeyond returns how much more than a price was raised, and ignores cancelled fundings', () => {
   const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('40.00') };
   const fundings = ['CANCELLED', 'REACHED'].map((outcome) => ({ ...sums, outcome }) as unknown as Funding);
   expect(['80.00', '100.00'].map((price) => raisedBeyond(birr(price), fundings))).toEqual([birr('20.00'), undefined]);

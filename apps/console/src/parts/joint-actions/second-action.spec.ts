@@ -10,6 +10,6 @@ it.each([
   ['Spring fair', 'Autumn fair', false],
   ['Spring fair', 'Spring fair in Lima', false],
   ['Oil', 'Soil', false],
-])('The titles "%s" and "%s" are taken for the same: %s', (title, otherTitle, isSame) => {
+])('The joint action titles "%s" and "%s" count as nearly the same: %s', (title, otherTitle, isSame) => {
   expect([isNearlySame(title, otherTitle), isNearlySame(otherTitle, title)]).toEqual([isSame, isSame]);
 });

@@ -12,11 +12,11 @@ function readUnderPermit(path: string) {
 
 describe('readPeriod, under an audit permit for a year,', () => {
   it.each(['money/journal', 'print/statement/enterprise_other?from=2025-03-01&until=2028-01-31'])(
-    'gives the permit’s days for %s',
+    'limits the period of the page %s to the days of the permit',
     (path) => expect(readUnderPermit(path)).toEqual(limits),
   );
 
-  it.each(['rounds', 'print/statement/enterprise_own'])('does not limit %s', (path) =>
+  it.each(['rounds', 'print/statement/enterprise_own'])('does not limit the period of the page %s', (path) =>
     expect(readUnderPermit(path)).toEqual({ start: null, end: null }),
   );
 });

@@ -35,7 +35,7 @@ async function ask(mutation: Mutation, fields: Record<string, string>, node?: ob
   return questions.map(({ values }) => values?.map(({ text }) => text).join(', '));
 }
 
-describe('A price alone that is far from the price together', () => {
+describe('The check for a price of acting alone that is implausibly far from the joint price', () => {
   const others = {
     per: 'HOUR',
     basis: 'HOUR',
@@ -54,21 +54,21 @@ describe('A price alone that is far from the price together', () => {
     ['proposePriceChange', 'article.priceAlone', '36', '', undefined],
     ['proposeCampaignBudget', 'lines.0.alone', '36', '35', undefined],
   ] as const)(
-    'raises a question in %s if %s is "%s", but not if it is "%s"',
+    'asks for confirmation in %s if %s is "%s", but not if it is "%s"',
     async (mutation, field, far, near, node) => {
       expect(await ask(mutation, { ...others, [`${field}.amount`]: far }, node)).toHaveLength(1);
       expect(await ask(mutation, { ...others, [`${field}.amount`]: near }, node)).toEqual([]);
     },
   );
 
-  it('raises no question if an exchange rate closes the gap, or if the units differ', async () => {
+  it('asks nothing if an exchange rate explains the gap, or if the units differ', async () => {
     expect(
       await ask('recordOffer', { 'tiers.0.unitPrice.amount': '1', 'exchange.rate': '10' }, purchase('12')),
     ).toEqual([]);
     expect(await ask('declareHireBaseline', { 'rate.amount': '99', per: 'METER' }, asset)).toEqual([]);
   });
 
-  it('raises a question when a campaign ends, compared with each member’s share of the cost', async () => {
+  it('asks for confirmation at a campaign’s end if the cost alone is far from each member’s share', async () => {
     const budget = { lines: [{ name: 'Stand', amount: { amount: '100' }, alone: { amount: '150' } }] };
     const members = { 'enterpriseIds.0': 'mill', 'enterpriseIds.1': 'press' };
     expect(await ask('endCampaign', members, { __typename: 'Campaign', budget })).toEqual([
@@ -76,13 +76,13 @@ describe('A price alone that is far from the price together', () => {
     ]);
   });
 
-  it('raises the question again when a proposal is approved', async () => {
+  it('asks for confirmation again when a proposal is approved', async () => {
     expect(await ask('decide', {}, purchase('120'))).toEqual(['Seed, 120 ETB, 12 ETB, 0']);
     expect(await ask('decide', {}, purchase('15'))).toEqual([]);
   });
 
   it.each([false, true])(
-    'raises one question for a proposed price list, which counts the other articles (many changes: %s)',
+    'asks once for a proposed price list, and counts the other such articles (many changes: %s)',
     async (hasNextPage) => {
       const nodes = ['15', '120', '130'].map((amount) => ({
         name: 'Glue',

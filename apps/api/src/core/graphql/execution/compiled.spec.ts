@@ -45,7 +45,7 @@ async function steadyAnswerTo(document: string, variables?: object) {
 
 const echo = 'query ($order: Order!) { echo(order: $order) }';
 
-describe('A query that is used often', () => {
+describe('A GraphQL query that is used often', () => {
   it('is compiled, also with variables, fragments and a conditional field', () => {
     const document = 'query ($show: Boolean!) { sack @include(if: $show) { ...Name } } fragment Name on Sack { id }';
     expect([echo, document].map((text) => isCompilable(parse(text)))).toEqual([true, true]);
@@ -83,7 +83,7 @@ describe('A query that is used often', () => {
     ['null data without variables', { query: `${echo} # none` }, null],
     ['null data for an unknown operation', { query: '{ sack { id } }', operationName: 'Fill' }, null],
     ['no data with wrong variables', { query: `${echo} # wrong`, variables: {} }, undefined],
-  ])('gives a client of plain JSON %s, as released versions do', async (_what, request, data) => {
+  ])('answers a client that accepts only application/json with 200 and %s', async (_what, request, data) => {
     for (let use = 0; use < 3; use++)
       expect(await send(request, 'application/json')).toEqual({ status: 200, data, errors: [expect.anything()] });
   });
@@ -93,12 +93,12 @@ describe('A query that is used often', () => {
     ['query ($size: Int! = 2) { echo(order: { size: $size }) }', {}],
     ['query ($size: Int!) { echo(order: { size: $size }) }', { size: 2 }],
     ['query ($days: Int, $note: String) { echo(order: { size: 2, days: $days, note: $note }) }', {}],
-  ])('uses the defaults of what is left out in %s', async (document, variables) => {
+  ])('gets the default values of omitted variables and input fields in %s', async (document, variables) => {
     const { data } = await steadyAnswerTo(document, variables);
     expect(JSON.parse(data.echo)).toEqual({ size: 2, days: 14 });
   });
 
-  it('keeps a text that looks like a marker of the compiler', async () => {
+  it('returns a string argument unchanged even if it looks like the compiler’s internal date placeholder', async () => {
     const note = '__MAGIC_DATE__33a9e76d_02e0_4128_8e92_3530ad3da74d1+1';
     const escaped = note.replace('M', '\\u004D');
     const { data } = await steadyAnswerTo(`{ echo(order: { size: 1, note: "${escaped}" }) }`);
@@ -124,7 +124,7 @@ describe('A query that is used often', () => {
     expect(server.get(SackResolver).fillings).toBe(fillings + 3);
   });
 
-  it('keeps its data and errors for any mix of failing fields, fragments and conditions', async () => {
+  it('returns the same data and errors once compiled, for any mix of failing fields, fragments and conditions', async () => {
     const conditions = ['@include(if: $yes)', '@skip(if: $yes)', '@include(if: false)'];
     const condition = fc.oneof({ arbitrary: fc.constant(''), weight: 6 }, fc.constantFrom(...conditions));
     const leaf = fc.tuple(fc.constantFrom('id', 'text', 'grade', 'label', 'price', 'owner', '...Name'), condition);

@@ -29,7 +29,7 @@ async function idsIn(...asked: Parameters<typeof ask>): Promise<string[]> {
   return [...JSON.stringify(data).matchAll(/"id":"(\w+)"/g)].map(([, id]) => id!);
 }
 
-describe('A plain list', () => {
+describe('A GraphQL list field with the arguments first and skip', () => {
   const things = ['a', 'b', 'c'].map((id) => thing(id));
 
   it.each([
@@ -41,7 +41,7 @@ describe('A plain list', () => {
     ['latest', 'ab'],
     ['latest(first: null)', 'ab'],
     ['latest(skip: 2)', 'c'],
-  ])('answers %s with "%s"', async (field, ids) => {
+  ])('answers the query %s with the items "%s"', async (field, ids) => {
     expect((await idsIn(`{ ${field} { id lines(first: 1) { text } } }`, things)).join('')).toBe(ids);
   });
 
@@ -49,13 +49,13 @@ describe('A plain list', () => {
     ['things(first: 0)', 'first must be 1 or more.'],
     ['latest(first: 3)', 'first must be 1 to 2.'],
     ['things(skip: -1)', 'skip must be 0 or more.'],
-  ])('refuses %s', async (field, message) => {
+  ])('refuses the out-of-range argument in %s', async (field, message) => {
     expect((await ask(`{ ${field} { id } }`, things)).errors).toMatchObject([{ message }]);
   });
 });
 
-describe('The id of a part', () => {
-  it('leaves a costly field of the part to be computed when it is asked for', async () => {
+describe('The generated id of an object nested in an entity', () => {
+  it('is returned without computing the object’s other fields', async () => {
     const price = jest.fn(() => 7);
     const things = [thing('a', { terms: Object.defineProperty({}, 'price', { get: price, enumerable: true }) })];
     await idsIn('{ things { terms { id } } }', things);
@@ -69,14 +69,14 @@ describe('The id of a part', () => {
     expect(new Set(await idsIn(`{ things { ${parts} } }`, [thing('a'), thing('b')])).size).toBe(16);
   });
 
-  it('stays when the part changes, moves in its list or is on another page', async () => {
+  it('stays the same when the object changes, moves in its list or is on another page', async () => {
     const [terms, , ben] = await idsIn('{ things { terms { id } shares { id } } }', [thing('a')]);
     const changed = thing('a', { terms: { price: 2 }, shares: [{ person: 'Ben', units: 5 }] });
     expect(await idsIn('{ things { terms(draft: null) { id } shares { id } } }', [changed])).toEqual([terms, ben]);
     expect(await idsIn('{ things { shares(first: 1, skip: 1) { id } } }', [thing('a')])).toEqual([ben]);
   });
 
-  it('is new for a later notice, and for another viewer at the root', async () => {
+  it('differs between notices reported at different times, and between two viewers of `me`', async () => {
     const query = '{ me { id } things { notice { id } } }';
     const later = await idsIn(query, [thing('a', { notice: { reportedAt: 'Friday' } })], 'ben');
     expect(new Set([...(await idsIn(query, [thing('a')])), ...later]).size).toBe(4);

@@ -28,7 +28,7 @@ describe('The cost limit of a GraphQL document', () => {
     expect(refused('{ things { ...a } } fragment a on Thing { things { ...a } }', 10)).toBe(false);
   });
 
-  it('uses a cached cost that includes a field’s declared cost at each use', () => {
+  it('counts a field’s declared cost once for each item of the list around it', () => {
     const document = parse('{ things(first: 10) { ...a } } fragment a on Thing { ... { things { name } } }');
     schema.getQueryType()!.getFields()['things']!.extensions = { cost: 100 };
     (schema.getType('Thing') as GraphQLObjectType).getFields()['things']!.extensions = { cost: 30 };

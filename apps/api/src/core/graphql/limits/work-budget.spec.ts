@@ -4,7 +4,7 @@ const [almaz, berhanu] = ['almaz', 'berhanu'].map((subject) => ({ issuer: 'urn:t
 type Who = Parameters<WorkBudget['spend']>[0];
 const mutation = 500;
 
-describe('a person’s work budget', () => {
+describe('a person’s work budget (rate limit)', () => {
   /** How many mutations get through, where somebody tries so many in each second. */
   const written = (perSecond: number, seconds: number): number => {
     let now = 0;
@@ -29,7 +29,7 @@ describe('a person’s work budget', () => {
     expect(written(67, 600)).toBeCloseTo(20 * (600 + 60), -1);
   });
 
-  it('is separate for pages, where it lasts for ten downloads of a large association’s year', () => {
+  it('has a separate allowance for console pages, which lasts for ten large downloads', () => {
     const budget = new WorkBudget(100, () => 0);
     for (let download = 0; download < 10; download++) budget.spend(almaz, 600_000, true);
     expect(() => budget.spend(almaz, mutation, true)).toThrow(expect.objectContaining({ code: 'RATE_LIMITED' }));

@@ -45,10 +45,13 @@ describe('The page of a purchase for a member', () => {
   it.each([
     ['COMMITTING', 'makeCommitment', ['31,500', '90.00']],
     ['ORDERED', undefined, ['31,500']],
-  ])('shows the member’s maximum price of 90, not the current price of 80: %s', async (phase, command, figures) => {
-    const text = (await pageOf(phase, order('BINDING', '90'), command)).replaceAll(/<[^>]*>/g, ' ');
-    expect(text.match(/31,500|28,000|[89]0\.00(?= ETB per kg,)/g)).toEqual(figures);
-  });
+  ])(
+    'shows the order at the member’s maximum price of 90, not at the current price of 80, in the phase %s',
+    async (phase, command, figures) => {
+      const text = (await pageOf(phase, order('BINDING', '90'), command)).replaceAll(/<[^>]*>/g, ' ');
+      expect(text.match(/31,500|28,000|[89]0\.00(?= ETB per kg,)/g)).toEqual(figures);
+    },
+  );
 
   it('warns a member whose maximum is too low, and offers the order again at the present price', async () => {
     const html = await pageOf('COMMITTING', order('BINDING', '1'), 'makeCommitment');

@@ -32,7 +32,7 @@ async function quantitiesAfter(sent?: Record<string, string>) {
 }
 
 describe('The hand-out form for 250 members', () => {
-  it('shows 100 of them, and keeps the earlier quantities of the others', async () => {
+  it('shows 100 members at a time, and keeps the earlier quantities of the others', async () => {
     const quantities = await quantitiesAfter();
     expect([quantities.size, quantities.get(99), quantities.get(200)]).toEqual([101, '', '10']);
   });

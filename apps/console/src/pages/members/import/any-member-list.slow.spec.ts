@@ -23,7 +23,7 @@ function draw(dice: Dice): KnownList {
   return { lines, columns: dice.pick(headings).map((heading, at) => ({ heading, meaning: meanings[at]! })) };
 }
 
-it('Any list of members is read right, or a question or a remark names the place', () =>
+it('Any generated list of members is imported correctly, or a question or remark points to the unclear place', () =>
   checkAnyList({
     draw,
     read: async (content, _list, answers) =>

@@ -20,7 +20,7 @@ describe('The columns of a list of members', () => {
     ['Region name;Dairy name;Phone', 'COLUMN:enterprise Region name, Dairy name'],
     ['Region name;Dairy;Phone', 'COLUMN:enterprise Region name, Dairy'],
     ['Business;Trade name;Phone', 'COLUMN:enterprise Business, Trade name'],
-  ])('need a choice by the person if the headings are %s', async (headings, asked) => {
+  ])('must be assigned by the user if the headings are %s', async (headings, asked) => {
     const list = withRows(headings, (number) => `Hills ${number};Elm ${number};091122334${number}`);
     expect(await read(list)).toBe(asked);
     expect(await read(list, { 'COLUMN:enterprise': 'B' })).toBe(
@@ -28,7 +28,7 @@ describe('The columns of a list of members', () => {
     );
   });
 
-  it('never name the members after a region that repeats', async () => {
+  it('are not guessed to hold member names if the heading is "Region name" and the value repeats', async () => {
     const list = withRows('Region name;Phone', (number) => `North;091122334${number}`);
     expect(await read(list)).toBe('NO_COLUMN');
   });
@@ -47,7 +47,7 @@ describe('The columns of a list of members', () => {
     expect(await read(withRows(headings, row))).toBe(result);
   });
 
-  it('need a choice by the person if two of them could hold the contact person', async () => {
+  it('must be assigned by the user if two of them could hold the contact person', async () => {
     expect(await read(['Business;Name;Manager', 'Elm;Ada;Bea'])).toBe('COLUMN:person Name, Manager');
   });
 });

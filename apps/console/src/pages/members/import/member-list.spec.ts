@@ -55,7 +55,7 @@ describe('An imported list of members', () => {
     expect((await membersIn(list)).map(({ yearOfBirth }) => yearOfBirth)).toEqual(['1960', '1985']);
   });
 
-  it('names each cell that it does not store', async () => {
+  it('gets a remark for each cell whose value is invalid and is not stored', async () => {
     const { rows } = await reading(['Name;Phone;Email;Sex;Born', 'Sara;0911 22;sara@;both;long ago']);
     expect(rows[0]!.value).toEqual({ name: 'Sara', phones: [] });
     expect(rows[0]!.remarks.map(({ values }) => values['column'])).toEqual(['B', 'C', 'D', 'E']);
@@ -71,7 +71,7 @@ describe('An imported list of members', () => {
     expect(await read('Xa;Xb', 'Village Mill;0911223344', 'Town Press;0922334455')).toEqual([]);
   });
 
-  it('is read with the columns and the cells that a person chose, with or without headings', async () => {
+  it('is read with the column meanings and cell corrections that the user gave, with or without headings', async () => {
     const columns = [
       { column: 'A', meaning: 'enterprise' },
       { column: 'B', meaning: 'phone' },

@@ -55,11 +55,11 @@ describe('An imported list of opening debts', () => {
       'Member no;Member;Invoice date;Invoice;Amount\n7;Almaz Oil;2025-01-31;A-1;400',
       'almaz RECEIVABLE 400.00 A-1',
     ],
-  ])('is read with %s', async (_what, list, item) => {
+  ])('yields the right open amount if it has %s', async (_what, list, item) => {
     expect(await read(list)).toEqual([item]);
   });
 
-  it('reports each unusable cell, and a row without anything open', async () => {
+  it('reports each unusable cell, and each row without an open amount', async () => {
     const rows = [
       'Nobody;5;',
       'Abebe;5;',
@@ -86,7 +86,7 @@ describe('An imported list of opening debts', () => {
     ['Name;Amount;Currency\nAlmaz Oil;5;usd', 'B2 NO_BOOK_AMOUNT'],
     ['Name;Amount;Dr/Cr\nAlmaz Oil;5;X', 'C2 NO_SIDE'],
     ['Name;Debit;Balance\nAlmaz Oil;5;12', 'C2 BALANCE_DIFFERS'],
-  ])('says what is wrong in %j', async (list, remark) => {
+  ])('gets a remark that names the problem in %j', async (list, remark) => {
     expect(await read(list)).toContain(remark);
   });
 
@@ -96,7 +96,7 @@ describe('An imported list of opening debts', () => {
     ['Amount;Current balance', ['B', 'C']],
     ['Total;Past due', ['B', 'C']],
     ['Opening balance;Year end', ['B', 'C']],
-  ])('asks which of %s is still open', async (amounts, options) => {
+  ])('asks which column holds the open amount if the headings are %s', async (amounts, options) => {
     const content = `Name;${amounts}\nAlmaz Oil;700.00;55.00`;
     expect((await readList(opening, { content, known })).questions).toMatchObject([
       { code: 'COLUMN:balance', options },
@@ -110,7 +110,7 @@ describe('An imported list of opening debts', () => {
     expect((await readList(opening, { content, known })).questions).toMatchObject([{ options: ['B', 'E'] }]);
   });
 
-  it('names the amounts that it does not use', async () => {
+  it('gets a note that names the columns of amounts that were not used', async () => {
     const content = 'Name;Amount;Balance;Credit limit\nAlmaz Oil;700.00;55.00;900.00';
     const { notes } = await readList(opening, { content, known });
     expect(notes).toMatchObject([{ code: 'UNUSED_COLUMNS', values: { text: 'Amount, Credit limit' } }]);
@@ -156,7 +156,7 @@ function draw(dice: Dice): KnownList {
   return { lines, columns: meanings.map((meaning, at) => ({ meaning, heading: names[at]! })) };
 }
 
-it('Any opening list is read right, or a question or a remark names the place', () =>
+it('Any generated list of opening debts is imported correctly, or a question or remark points to the unclear place', () =>
   checkAnyList({
     draw,
     read: async (content, _list, answers) =>

@@ -7,7 +7,7 @@ it.each([
   ['1.5', 'h', { value: '1.5', unit: 'h' }],
   ['1.123456', 'h', { value: '1.123456', unit: 'h' }],
   ['1.116667', 'kg', { value: '1.116667', unit: 'kg' }],
-])('An invoice prints %s %s as %j', (value, unit, printed) => {
+])('An invoice prints the quantity %s %s as %j', (value, unit, printed) => {
   expect(inMinutesIfUneven(value, unit)).toEqual(printed);
 });
 
@@ -18,12 +18,15 @@ it.each([
   ['2026-03-02 08:00–11:07', '12.00', true, /^Correction of the use on/],
   ['2026-13-45 08:00–11:07', '12.00', null, /^2026-13-45 08:00–11:07$/],
   ['Pallets', '-12.00', null, /^Pallets$/],
-])('An invoice describes the line %s of %s', (name, amount, isCorrection, words) => {
-  const line = { kind: 'OTHER' as const, name, isCorrection, amount: { amount, currency: 'EUR' } };
-  expect(
-    describeLine(
-      visitBy([], () => ({})),
-      line,
-    ),
-  ).toMatch(words);
-});
+])(
+  'An invoice describes a line for the use at %s, with the amount %s, in words and readable dates',
+  (name, amount, isCorrection, words) => {
+    const line = { kind: 'OTHER' as const, name, isCorrection, amount: { amount, currency: 'EUR' } };
+    expect(
+      describeLine(
+        visitBy([], () => ({})),
+        line,
+      ),
+    ).toMatch(words);
+  },
+);

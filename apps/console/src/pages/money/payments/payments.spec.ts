@@ -79,15 +79,18 @@ it('A transfer’s page shows its two accounts', async () => {
   expect(text).toContain('From Loans To Bank');
 });
 
-it.each([true, false])('The statement offers to close a year only if it was kept: %s', async (wasKept) => {
-  const year = { startsAt: '2025-01-01T00:00:00Z', endsAt: '2026-01-01T00:00:00Z', status: 'OPEN', closings: [] };
-  const part = { total: etb('0.00'), previousTotal: etb('0.00'), rows: [] };
-  const parts = { income: part, expenses: part, assets: part, liabilities: part, funds: part, membersSaved: [] };
-  const annualStatement = { ...parts, year, surplus: etb('0.00'), previousSurplus: etb('0.00') };
-  const financialYears = [{ ...year, isNextToClose: true, wasKept }];
-  const { text } = await opened(treasurerWith([], { financialYears, annualStatement }), 'statement');
-  expect(text.includes('Close the year')).toBe(wasKept);
-});
+it.each([true, false])(
+  'The annual statement offers to close a year only if books were kept for that year: %s',
+  async (wasKept) => {
+    const year = { startsAt: '2025-01-01T00:00:00Z', endsAt: '2026-01-01T00:00:00Z', status: 'OPEN', closings: [] };
+    const part = { total: etb('0.00'), previousTotal: etb('0.00'), rows: [] };
+    const parts = { income: part, expenses: part, assets: part, liabilities: part, funds: part, membersSaved: [] };
+    const annualStatement = { ...parts, year, surplus: etb('0.00'), previousSurplus: etb('0.00') };
+    const financialYears = [{ ...year, isNextToClose: true, wasKept }];
+    const { text } = await opened(treasurerWith([], { financialYears, annualStatement }), 'statement');
+    expect(text.includes('Close the year')).toBe(wasKept);
+  },
+);
 
 it('The money overview shows the balance of each account, and the entries that await approval', async () => {
   const trialBalance = [{ account: 'cash', balance: etb('100.00') }];

@@ -26,7 +26,7 @@ describe('The form for a round’s invoice', () => {
     expect(form.length).toBeLessThan(400_000);
   });
 
-  it('lists none of 3,000 articles at first, and 20 for a wide search', () => {
+  it('lists no articles of a catalogue of 3,000 until a search, and then at most 20', () => {
     expect(articlesIn(formOf(3_000))).toEqual([]);
     expect(articlesIn(formOf(3_000, { find: 'flour' }))).toHaveLength(20);
   });
