@@ -38,7 +38,7 @@ describe('phonesIn: a typed telephone number', () => {
     expect(readPhoneNumbers(text, country)).toEqual({ phones: [], fault });
   });
 
-  it('is kept if another one beside it is unreadable, which is reported', () => {
+  it('is kept if the text also has an unreadable number, and the unreadable one is reported', () => {
     expect(readPhoneNumbers('77 000 01 01 / 76 000 01', 'SN')).toEqual({
       phones: ['+221770000101'],
       fault: 'PHONE_TOO_SHORT',

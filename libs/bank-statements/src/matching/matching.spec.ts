@@ -46,7 +46,7 @@ describe('A row of a bank statement', () => {
     expect(matched([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
   });
 
-  it('needs a choice if only the name or only the amount fits', () => {
+  it('is left to a person to match if only its name or only its amount fits an open bill', () => {
     const rows = [row('GUNA OIL PRESS', '40000'), row('ABEBE KEBEDE', '64758.02'), row('CASH DEPOSIT', '5000')];
     expect(matched(rows)).toEqual(['CHOOSE guna bill2', 'CHOOSE - bill2 bill3', 'UNKNOWN -']);
   });
@@ -80,7 +80,7 @@ describe('A row of a bank statement', () => {
     ]);
   });
 
-  it('takes no bill if it is recorded already', () => {
+  it('is matched to no bill if its payment is already in the books', () => {
     const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
     const matches = matchBankRows([paid, paid], known, (index) => index === 0);
     expect(matches.map(({ certainty }) => certainty)).toEqual(['ENTERED', 'SURE']);
@@ -103,13 +103,13 @@ describe('A row of a bank statement', () => {
       expect(matched(rows)).toEqual(['UNKNOWN abay', 'SURE abay bill1', 'SURE abay bill1']);
     });
 
-    it('needs a choice if it pays more than is open, or names two bills', () => {
+    it('is left to a person to match if it pays more than is open, or names two bills', () => {
       expect(
         matched([row(bankText('bill1'), '90661.24'), row(`${bankText('bill1')} ${bankText('bill2')}`, '5')]),
       ).toEqual(['CHOOSE abay bill1', 'CHOOSE - bill1 bill2']);
     });
 
-    it('needs a choice if that bill is no longer open, even if name and amount fit another one', () => {
+    it('is left to a person to match if the named bill is no longer open, even if name and amount fit another bill', () => {
       expect(matched([row(`ABAY ${bankText('paid')}`, '90661.23')])).toEqual(['CHOOSE abay bill1']);
     });
   });
@@ -131,7 +131,7 @@ describe('One transfer for several bills', () => {
     expect(matched([paid], owing('5.00', '0.10', '0.20'))).toEqual(['SURE abay b1 b2']);
   });
 
-  it('leaves the choice to a person if two choices fit, unless the row names its bills', () => {
+  it('is left to a person to match if two combinations of bills have its sum, unless it names its bills', () => {
     const bills = owing('10', '20', '20');
     expect(matched([row('ABAY EDIBLE OIL', '30')], bills)).toEqual(['CHOOSE abay b0 b1 b2']);
     const named = row(`${makePaymentReference('b0')}, ${makePaymentReference('b2')}`, '30');
@@ -143,6 +143,6 @@ it.each([
   ['RENT JANUARY 2027 REF 8812', 'Rent Feb. 27 ref 9001', true],
   ['LOYER JANV 0127', 'LOYER FÉVRIER 0227', true],
   ['MARKET FEE', 'LEDGER FEE', false],
-])('"%s" and "%s" have the same recurring words: %s', (left, right, isSame) => {
+])('recurringWords gives the same words for the bank texts "%s" and "%s": %s', (left, right, isSame) => {
   expect(recurringWords(left) === recurringWords(right)).toBe(isSame);
 });

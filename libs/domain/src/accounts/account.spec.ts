@@ -170,7 +170,7 @@ describe('a payment', () => {
 describe('a refund or another outgoing payment', () => {
   const out = { direction: 'OUT' as const };
 
-  it('pays a member’s credit out once, ordered by one person and approved by another', () => {
+  it('pays a member’s credit out only once, after one person has entered it and another has approved it', () => {
     const story = charged();
     story.pay(member, 9_010_00);
     const ordered = story.enter(member, 10_00, out);
@@ -243,7 +243,7 @@ describe('a wrong item on an account', () => {
   it.each([
     ['later', 50],
     ['earlier', 0],
-  ])('can be reversed with a new due date for the reopened debt, also a %s one', (_, after) => {
+  ])('can be reversed with a new due date for the reopened debt that is %s than the old one', (_, after) => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_000_00), 'itemId');
     const dueAt = later(story.wait(after).world.now, days(10));

@@ -55,7 +55,7 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     openItems(story.account(member)).map((item) => [item.open, currentDueDate(story.account(member).items, item)]);
   const onDay = (day: number) => daysAfter(morning, day);
 
-  it('is due anew only for its increase, and is settled once both parts are paid', () => {
+  it('gets a new due date only for the amount by which it rose, and is settled once both parts are paid', () => {
     const story = voidedOn(130);
     story.invoice(goods(60_000_00), 'A');
     expect(debts(story)).toEqual([
@@ -71,13 +71,13 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('is due anew if there was nothing to pay on its due date', () => {
+  it('gets a new due date if the old due date passed while the bill was void', () => {
     const story = voidedOn(2).wait(50);
     story.invoice(goods(), 'A');
     expect(debts(story)).toEqual([[9_000_00, onDay(82)]]);
   });
 
-  it('is due anew for its unpaid part if mediators had lowered it', () => {
+  it('gets a new due date for the unpaid part of the amount to which mediators had lowered it', () => {
     const story = new PurchaseStory().order().deliver('600');
     const invoiceId = story.invoice(goods(), 'A');
     const disputes = new Disputes(story);
@@ -89,7 +89,7 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(debts(story)).toEqual([[6_500_00, onDay(82)]]);
   });
 
-  it('is due anew if the member had paid it and got the money back', () => {
+  it('gets a new due date if the member had paid it and got the money back', () => {
     const story = voidedOn(130, true);
     story.pay(member, 9_000_00, { direction: 'OUT' });
     story.invoice(goods(), 'A');
@@ -103,7 +103,7 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(story.openOn(member)).toEqual({ other: 4_900_00 });
   });
 
-  it('stays one item if it is raised on the day of its issue', () => {
+  it('stays one debt with its first due date if it is raised within a day of its first issue', () => {
     const story = voidedOn(0.5);
     story.invoice(goods(60_000_00), 'A');
     expect(debts(story)).toEqual([[10_000_00, onDay(30)]]);

@@ -25,7 +25,7 @@ function corrects(story: PurchaseStory, minor: number, itemId = 'note'): void {
   story.does(PostObligation, { ...correction, corrects: true }, systemActor);
 }
 
-describe('the facts of accounts', () => {
+describe('the reliability facts of a member’s account, where outcome 1 means kept and 0 means missed', () => {
   it('a charge to a member is recorded as an obligationDue fact', () => {
     const facts = charged().world.facts();
     expect(facts.find((fact) => fact.fact === 'obligationDue' && fact.enterprise === member)).toMatchObject({

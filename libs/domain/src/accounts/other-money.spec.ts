@@ -54,7 +54,7 @@ describe('a deposit', () => {
     expect(pays('enterprise', member)).toMatchObject({ code: 'INVALID_INPUT', field: 'advanceFor.kind' });
   });
 
-  it('is returned, and forfeited, by two people like any payment', () => {
+  it('can be partly paid back and partly forfeited, each with a second person’s confirmation', () => {
     const { story, itemId, advanceFor, held } = deposited();
     expect(story.enter(member, 1_000_00, { direction: 'OUT' }).refusal?.code).toBe('ABOVE_CREDIT');
     story.pay(member, 1_000_00, { direction: 'OUT', advanceFor });
@@ -97,7 +97,7 @@ describe('payments and transfers in a book', () => {
     expect(transfers(story, {}, inspector).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('can have the book itself as their party, for unknown payers and for its own spending', () => {
+  it('can name the book itself as the party, for money from an unknown payer and for the book’s own spending', () => {
     const story = new PurchaseStory();
     const own = (more: object) => {
       const payment = {
@@ -118,7 +118,7 @@ describe('payments and transfers in a book', () => {
 describe('a payment by a third party', () => {
   const guarantor = { kind: 'SUPPLIER', id: supplierId } as const;
 
-  it('settles what it names, but does not count as a kept obligation', () => {
+  it('pays the member’s bill that it names, but counts as a missed payment in the member’s reliability', () => {
     const story = charged();
     const [charge] = Object.keys(story.openOn(member));
     const pays = (more: object) => story.enter(member, 6_000_00, { payer: guarantor, ...more });

@@ -46,11 +46,11 @@ describe('a payment that names no bill', () => {
     expect(openAfter(oweOld, 200)).toEqual({ next: 500 });
   });
 
-  it('pays an unsigned excess last if a bill is paid in parts', () => {
+  it('pays newer bills before the part of an old bill that the member never signed for', () => {
     expect(openAfter(unsigned, 250, 250, 50)).toEqual({ old: 150 });
   });
 
-  it('otherwise pays what is due first', () => {
+  it('pays the debt that is due first if the older debt is an ordinary bill, or if its amount singles out no bill', () => {
     expect(openAfter((story) => owes(story, 'old', 200, 1), 500)).toEqual({ next: 200 });
     expect(openAfter((story) => owes(story, 'old', 200, 1, dues), 300)).toEqual({ next: 400 });
     expect(openAfter((story) => owes(story, 'old', 500, 1, dues), 500)).toEqual({ next: 500 });

@@ -146,7 +146,7 @@ describe('a mandate to commit', () => {
     expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
   });
 
-  it('is needed to record a consent without a signed paper, which throws otherwise', () => {
+  it('is needed to record a consent that has no signed paper, and recording one with neither throws an error', () => {
     expect(() => determineConsent(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });

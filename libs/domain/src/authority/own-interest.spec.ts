@@ -87,7 +87,7 @@ const typesOf = ({ events }: Answer) => events.map(({ type }) => type);
 const markOf = ({ events }: Answer) => events[0]?.metadata.lookups?.['withoutThirdOfficer'];
 
 describe('One coordinator alone', () => {
-  it('can’t dismiss the treasurer, who can’t stop the dismissal either; another officer approves it', () => {
+  it('can’t dismiss the treasurer: the dismissal takes effect only when a third officer approves it', () => {
     const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
     const proposed = story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER', reason: 'Absent.' });
     expect(story.holds(treasurer, 'TREASURER')).toBe(true);
@@ -99,7 +99,7 @@ describe('One coordinator alone', () => {
     expect(story.holds(treasurer, 'TREASURER')).toBe(false);
   });
 
-  it('needs the delegate of a member without officers to dismiss the only other officer', () => {
+  it('can’t dismiss the only other officer until the delegate of a member without officers approves', () => {
     const story = new SmallAssociation();
     const proposed = story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER' });
     expect(codeOf(story.decides(proposed, delegateOf(own), own))).toBe('NOT_PERMITTED');
@@ -136,7 +136,7 @@ describe('One coordinator alone', () => {
     ]);
   });
 
-  it('can’t reprice a machine, and the approver can’t put another price in its place', () => {
+  it('can’t change a machine’s tariff: another officer must approve exactly the proposed price', () => {
     const story = new SmallAssociation();
     const proposed = story.tries(SetTariff, { ...hourlyTariff, member: price('0.01') });
     expect(tariffAt(story.asset, story.world.now)!.member).toEqual(price('200'));
@@ -149,7 +149,7 @@ describe('One coordinator alone', () => {
   });
 });
 
-it('A higher price that is approved late still leaves members time to release their bookings', () => {
+it('A tariff increase that is approved after its start date takes effect 48 hours after the approval', () => {
   const story = new SmallAssociation();
   const startsAt = later(story.world.now, 48 * 3_600_000);
   story.book(3, later(startsAt, 120 * 3_600_000), later(startsAt, 122 * 3_600_000));
@@ -158,14 +158,14 @@ it('A higher price that is approved late still leaves members time to release th
   expect(events.at(-1)!.data['startsAt']).toBe(later(story.world.now, 48 * 3_600_000));
 });
 
-it('An officer resigns alone', () => {
+it('An officer can give up their own role without a second person’s approval', () => {
   const story = new SmallAssociation();
   expect(typesOf(story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER' }, treasurer))).toEqual([
     'RoleRevoked',
   ]);
 });
 
-it('Nobody confirms their own role', () => {
+it('Nobody can confirm a role that was granted to themselves', () => {
   const story = new SmallAssociation().knows(outsider);
   for (const [personId, memberId] of [
     [outsider, other],
@@ -177,38 +177,41 @@ it('Nobody confirms their own role', () => {
   }
 });
 
-describe('A custodian whom the asset does not know as a firm’s delegate', () => {
+describe('A machine’s custodian who became a firm’s delegate after that firm booked the machine', () => {
   function lateBooking() {
     const story = new SmallAssociation();
     const bookingId = story.book(3, monday('10:00'), monday('12:00'));
     return { story: story.appoint(custodian, other).at(monday('09:30')), bookingId };
   }
 
-  it('can’t displace its booking by maintenance after the cut-off', () => {
+  it('can’t schedule maintenance over the firm’s booking after the cut-off for cancelling', () => {
     const slot = { title: 'Oil', start: monday('10:00'), end: monday('11:00') };
     expect(codeOf(lateBooking().story.tries(ScheduleMaintenance, slot, custodian))).toBe('OWN_MATTER');
   });
 
-  it('does not free it of the fee by reporting a downtime', () => {
+  it('can’t spare the firm its no-show fee by reporting a breakdown', () => {
     const { story } = lateBooking();
     story.does(ReportDowntime, { expectedEndAt: tomorrow(8), cause: 'BREAKDOWN' }, custodian);
     expect(story.at(monday('13:00')).owes(other)).toBe(100_00);
   });
 });
 
-describe('With two officers who are members', () => {
+describe('In an association whose only two officers each act for a member firm', () => {
   it.each([
     ['the treasurer enters and the coordinator confirms', treasurer, coordinator],
     ['the coordinator enters and the treasurer confirms', coordinator, treasurer],
-  ])('the coordinator’s firm pays with evidence: %s, and the event says so', (_, first, second) => {
-    const story = new SmallAssociation();
-    const entered = story.receives(first);
-    expect(codeOf(story.decides(entered, outsider, other))).toBe('NOT_PERMITTED');
-    expect(markOf(story.decides(entered, second))).toBe('INTERESTED_OFFICER');
-    expect(story.owes(own)).toBe(-10_00);
-  });
+  ])(
+    'a payment with evidence by the coordinator’s firm counts, marked INTERESTED_OFFICER, if %s',
+    (_, first, second) => {
+      const story = new SmallAssociation();
+      const entered = story.receives(first);
+      expect(codeOf(story.decides(entered, outsider, other))).toBe('NOT_PERMITTED');
+      expect(markOf(story.decides(entered, second))).toBe('INTERESTED_OFFICER');
+      expect(story.owes(own)).toBe(-10_00);
+    },
+  );
 
-  it('a payment without evidence, and a payout, need another member’s delegate', () => {
+  it('a payout to an officer’s firm, or its payment without evidence, must be confirmed by another member’s delegate', () => {
     const story = new SmallAssociation();
     for (const more of [{}, { direction: 'OUT', evidence: paper }]) {
       expect(codeOf(story.receives(coordinator, more))).toBe('OWN_PAYMENT');
@@ -220,19 +223,19 @@ describe('With two officers who are members', () => {
     expect(story.owes(own)).toBe(0);
   });
 
-  it('that delegate can reject it too', () => {
+  it('another member’s delegate can reject a payment without evidence by an officer’s firm', () => {
     const story = new SmallAssociation();
     expect(typesOf(story.decides(story.receives(treasurer, {}), outsider, other, 'reject'))).toEqual(['ItemRejected']);
   });
 
-  it('two officers of one firm are not enough for its payment', () => {
+  it('a payment by a firm for which both officers act must be confirmed by another member’s delegate', () => {
     const story = new SmallAssociation().appoint(treasurer, own);
     const entered = story.receives(treasurer);
     expect(codeOf(story.decides(entered, coordinator))).toBe('OWN_PAYMENT');
     expect(markOf(story.decides(entered, outsider, other))).toBe('DELEGATE');
   });
 
-  it('an excuse for the treasurer’s firm needs another member’s delegate', () => {
+  it('excusing a missed booking of the treasurer’s firm needs the approval of another member’s delegate', () => {
     const story = new SmallAssociation();
     const bookingId = story.book(2, monday('10:00'), monday('12:00'));
     const proposed = story.at(monday('13:00')).tries(ExcuseBooking, { ...story.naming(bookingId), reason: 'Ill.' });
@@ -242,7 +245,7 @@ describe('With two officers who are members', () => {
   });
 });
 
-it('With a third treasurer, an officer has no part in their own firm’s payment', () => {
+it('In an association with three officers, an officer can neither enter nor confirm a payment by their own firm', () => {
   const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
   expect(codeOf(story.receives(coordinator))).toBe('OWN_PAYMENT');
   const entered = story.receives(treasurer);

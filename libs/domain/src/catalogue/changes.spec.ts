@@ -125,7 +125,7 @@ describe('The changes that a proposal shows its approver', () => {
     expect([...new Set(approvals.flatMap(unlisted))]).toEqual([]);
   });
 
-  it('have old values for every correction that always waits', () => {
+  it('include the old values for every correcting command that always needs approval', () => {
     const types = allCommands.map(({ type }) => type);
     const corrections = types.filter(
       (type) => /^(Change|Correct|Edit|Move|Reclassify|Set)/.test(type) && types.includes(`Approve${type}`),

@@ -59,8 +59,8 @@ const pastTimes = allCommands.flatMap((definition) =>
     .map((path) => [`${definition.type}.${path.join('.')}`, definition, path] as const),
 );
 
-describe('A time that can’t be in the future', () => {
-  it('is refused in these fields if it is more than five minutes ahead', () => {
+describe('A time in a command that must not lie in the future', () => {
+  it('is refused if it is more than five minutes ahead, in each listed field such as EnterPayment.paidAt', () => {
     expect(pastTimes.map(([name]) => name).sort()).toEqual([
       'CorrectTraining.heldAt',
       'CorrectUse.end',
@@ -94,7 +94,7 @@ describe('A time that can’t be in the future', () => {
     expect([command.data, refusal]).toEqual([holding(path, now), undefined]);
   });
 
-  it('becomes the time of recording in occurredAt too, and other times stay as they are', () => {
+  it('is set to the time of recording if it is an occurredAt five minutes ahead, while a due date stays unchanged', () => {
     const soon = later(now, clockTolerance);
     const [command] = send(allCommands[0]!, { occurredAt: soon, data: { dueAt: soon } });
     expect(command).toMatchObject({ occurredAt: now, data: { dueAt: soon } });

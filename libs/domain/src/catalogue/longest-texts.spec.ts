@@ -35,7 +35,7 @@ describe('With the longest texts that commands accept, and blanks around them', 
   afterEach(() => jest.restoreAllMocks());
 
   const allStories = { ...stories, 'a billed round': () => billed(new RoundStory().agreed([article('OATS', '5')])) };
-  it.each(Object.entries(allStories))('%s is recorded to its end', (_name, play) => {
+  it.each(Object.entries(allStories))('the story "%s" records as many events as with ordinary texts', (_name, play) => {
     const usualCount = play().world.log.length;
 
     const { ask } = World.prototype;
@@ -46,13 +46,16 @@ describe('With the longest texts that commands accept, and blanks around them', 
   });
 });
 
-it.each([' Oats', '\uFEFFOats'])('bills a round whose stored price list has the name %j', (name) => {
-  const story = new RoundStory();
-  const priceListId = 'priceList_old';
-  const articles = [article('OATS', '5', { name })];
-  const data = { priceListId, supplierId, articles, isLast: true };
-  story.world.tell(priceListStream(testAssociation, priceListId), { type: 'ArticlesListed', data });
-  story.does(ProposeSupplyTerms, { ...story.proposal(articles), priceListId });
-  story.does(ApproveSupplyTerms, { version: 1 }, committee);
-  expect(billed(story).owes(story.members[0]!)).toBe(10_00);
-});
+it.each([' Oats', '\uFEFFOats'])(
+  'An order round can be billed although an article’s stored name begins with a blank character: %j',
+  (name) => {
+    const story = new RoundStory();
+    const priceListId = 'priceList_old';
+    const articles = [article('OATS', '5', { name })];
+    const data = { priceListId, supplierId, articles, isLast: true };
+    story.world.tell(priceListStream(testAssociation, priceListId), { type: 'ArticlesListed', data });
+    story.does(ProposeSupplyTerms, { ...story.proposal(articles), priceListId });
+    story.does(ApproveSupplyTerms, { version: 1 }, committee);
+    expect(billed(story).owes(story.members[0]!)).toBe(10_00);
+  },
+);

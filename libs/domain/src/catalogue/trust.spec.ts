@@ -53,18 +53,18 @@ describe.each([
     return story;
   }
 
-  it('has the reliability that its unpaid bills alone would give', () => {
+  it('has, if it never pays, only the reliability that its unpaid bills give, with no credit for the kept bookings', () => {
     const story = neverPaid();
     expect(figureOf(story)).toEqual(byPaymentsAlone(story));
     expect(figureOf(story)).toMatchObject({ expected, commitments: { k: 0, n: 3 } });
     expect(buildMemberRecord(stateOf(story)[member]!, story.world.now, rules).kept).toMatchObject({ k: 0, n: 3 });
   });
 
-  it('earns nothing by a return that is a little late, and still has it on its record', () => {
+  it('gains no reliability from slightly late returns while it does not pay, although they are counted as commitments', () => {
     expect(figureOf(neverPaid('08:01'))).toMatchObject({ kept: '0.000000', commitments: { k: 0, n: 6 } });
   });
 
-  it('gets its bookings counted once it has paid', () => {
+  it('has its bookings counted in its reliability once it has paid the bills', () => {
     const story = neverPaid();
     story.pay(member, story.owes(member), { paidAt: instant('2026-04-15'), evidence: receipt });
     expect(figureOf(story).commitments).toMatchObject({ n: 9 });
@@ -104,7 +104,7 @@ describe('A kept booking or run, in the member’s reliability,', () => {
   it.each([
     ['100.1', 0.02],
     ['105', 1],
-  ])('has a weight that its bill limits: the meter reading %s gives %d of the full weight', (reading, share) => {
+  ])('weighs less if its bill is small: the meter reading %s gives %d of the full weight', (reading, share) => {
     const story = booksInArrears(reading);
     expect(weight(story) / weight(booksInArrears('110'))).toBeCloseTo(share, 4);
     expect(figureOf(story).commitments).toMatchObject({ k: 2, n: 3 });
@@ -133,19 +133,19 @@ describe('An owner that is billed 2,000.00 for using its own machine', () => {
     return story.wait(24 * 7);
   }
 
-  it('clears no overdue bill with what it earns by that', () => {
+  it('still has another overdue bill counted against it, despite its income from that use', () => {
     const story = usesOwn((ownerStory) => bills(ownerStory, member, 300_00, -12));
     expect(figureOf(story)).toMatchObject({ overdue: 1, commitments: { k: 0, n: 1 } });
     expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '20.0' });
   });
 
-  it('earns nothing by paying ahead, since it gets the money back', () => {
+  it('gains no reliability by paying that bill in advance, since it gets the money back', () => {
     const story = usesOwn((ownerStory) => ownerStory.pay(member, 2_000_00));
     expect([story.owes(member), figureOf(story).n, lenderFigures(story).bills]).toEqual([-2_000_00, 0, []]);
     expect(byPaymentsAlone(story).n).toBe(0);
   });
 
-  it('still shows a lender that it owes the association’s fee', () => {
+  it('has only the association’s fee shown as billed and owed in its record for a lender', () => {
     expect(lenderFigures(usesOwn(() => undefined, '0.1'))).toMatchObject({ billed: '200.00', owed: '200.00' });
   });
 });
@@ -168,8 +168,8 @@ describe('A credit that is set off against a bill', () => {
   );
 });
 
-describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
-  it('is in no figure of trust until its purchase is billed', () => {
+describe.each(['0.5', '1'])('A prepayment of the share %s of a purchase’s cost', (share) => {
+  it('counts neither in the member’s reliability nor in its figures for a lender until the purchase is billed', () => {
     const story = new PurchaseStory({ terms: { prepayment: { share, dueAt: later(morning, days(65)) } } }).commit();
     for (const id of story.members) story.pay(id, story.owes(id));
     const counted = () => [figureOf(story).commitments.k, byPaymentsAlone(story).n, lenderFigures(story).billed];
@@ -184,7 +184,7 @@ describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
   });
 });
 
-describe('The record for a lender', () => {
+describe('A member’s payment record for a lender', () => {
   function overdue() {
     const story = new PurchaseStory();
     bills(story, member, 900_00, 0, 'bill');

@@ -76,7 +76,7 @@ const otherwiseByTwo = {
   'It opens a proposal that no story here has': ['ChangeBooking', 'ChangeOwnContacts', 'CorrectRunCost'],
 };
 
-it('A command that says it takes two people opens a proposal, or is one of a pair of steps', () => {
+it('A command whose description says that it takes two people opens a proposal, or is one of a pair of steps', () => {
   const alone = saying(/It takes two people|once another person/i).filter(
     (definition) =>
       !onePerson.test(definition.description) &&

@@ -119,12 +119,12 @@ function undo(doing: Doing, byTwo: boolean) {
   return { world: story.world, answer, types: answer.events.map(({ type }) => type) };
 }
 
-describe.each(Object.entries(doings))('%s', (_command, doing) => {
-  it('takes effect at once for what took one person', () => {
+describe.each(Object.entries(doings))('The undoing command %s', (_command, doing) => {
+  it('takes effect at once if one person alone could do what it undoes', () => {
     expect(undo(doing, false).types).not.toContain('ChangeProposed');
   });
 
-  it('waits for a second person otherwise, and then does the same', () => {
+  it('waits for a second person’s approval if it undoes something that took two people', () => {
     const { world, answer } = undo(doing, true);
     // The reason can be sealed only if it has a subject.
     const subject = answer.events[0]?.data['reason'] === undefined ? {} : { subjectId: expect.any(String) };
@@ -142,7 +142,7 @@ it('The approver of a voided cost sees its amount', () => {
   expect(amount?.after[0]?.value).toEqual(etb(5_000));
 });
 
-it('A notice that the member corrects while its dismissal waits is not dismissed', () => {
+it('The dismissal of a payment notice can’t be approved once the member has corrected the notice', () => {
   const { story, report, dismiss } = reportedPayment(true);
   story.approvesChanges = false;
   const proposed = dismiss();
@@ -151,7 +151,7 @@ it('A notice that the member corrects while its dismissal waits is not dismissed
   expect(() => story.world.approved(proposed)).toThrow('No treasurer can approve');
 });
 
-it('An approved cost is corrected by two people, also after the limit was raised', () => {
+it('Correcting an approved campaign cost needs approval again, even if the budget was raised meanwhile', () => {
   const story = new CampaignStory().budgets(100);
   const approved = story.spends(150);
   story.agrees(approved);
@@ -160,7 +160,7 @@ it('An approved cost is corrected by two people, also after the limit was raised
   expect(story.does(domain.RecordCampaignCost, correction).events).toMatchObject([{ data: { awaitsApproval: true } }]);
 });
 
-it('Whoever lowers a large cost of a sale after it was shared does not share the proceeds again', () => {
+it('A treasurer who lowers a large cost of a sale must leave it to another treasurer to share the proceeds again', () => {
   const story = new SaleStory().contracts(1_000);
   story.judges(story.sends(story.delivers(1, 1_000)), 1_000);
   const cost = { what: 'Transport', borneBy: 'ALL' } as const;

@@ -77,7 +77,7 @@ const openedBy = (events: readonly RecordedEvent[]) =>
 const where = (isSo: (example: Case) => unknown) => uniq(cases.filter(isSo).map(({ opening }) => opening.type)).sort();
 
 describe('Every kind of proposal', () => {
-  it('is covered by one of the stories that these tests use', () => {
+  it('occurs in at least one of the test stories, so that its withdrawal is tested', () => {
     const kinds = new Set<string>(cases.map(({ proposal }) => proposal.kind));
     const declared = JSON.stringify(proposalKindSchema).match(/(?<=")[A-Z_]{4,}(?=")/g) ?? [];
     expect(declared.length).toBeGreaterThan(30);
@@ -93,7 +93,7 @@ describe('Every kind of proposal', () => {
     expect(stuck).toEqual([]);
   });
 
-  it('can be withdrawn by no outsider', () => {
+  it('can’t be withdrawn by an outsider', () => {
     const stranger = 'person_stranger' as PersonId;
     expect(where((example) => !withdraw(new Replay(example.until), example, stranger).refusal)).toEqual([]);
   });
@@ -118,14 +118,14 @@ describe('Every kind of proposal', () => {
     expect(where(withFacts)).toEqual(['CampaignSalesReported', 'SaleContractProposed']);
   });
 
-  it('can be entered again', () => {
+  it('can be entered again after it was withdrawn, with three listed exceptions', () => {
     const isFinal = (example: Case) =>
       openedBy(enterAgain(afterWithdrawal(example).world, example).events).length === 0;
     // The first two follow from what somebody else entered. The cost of a completed run is entered as a correction.
     expect(where(isFinal)).toEqual(['BookingPromoted', 'InvoiceQuestioned', 'RunCostStated']);
   });
 
-  it('does not wait beside a second entry of the same thing, unless such entries add up', () => {
+  it('can’t be pending twice for the same thing, except for entries that add up, such as costs', () => {
     const waitsBeside = (example: Case) => {
       const { events } = enterAgain(new Replay(example.until), example);
       const { id } = example.proposal;

@@ -83,7 +83,7 @@ it('After a disputed use of an asset is corrected down and back, a member owes t
   expect(owed).toEqual([14_000, 14_000, 5_000, 14_000]);
 });
 
-it('A decision still applies after an increase that was not disputed is taken back', () => {
+it('Mediators’ decision on a bill still applies after a later, undisputed increase of the bill is taken back', () => {
   const story = new RoundStory().agreed([article('SALT', '10')]).opened();
   story
     .closedWith({ SALT: [10, 20] }, { SALT: 10 })

@@ -29,7 +29,7 @@ function loweredBill(birr = 4_000) {
   return { story, disputes, opened, voidsInvoice, corrects, losses };
 }
 
-describe('The decision on a disputed bill', () => {
+describe('The mediators’ decision on a member’s disputed bill', () => {
   it('still applies after the supplier’s invoice was corrected, however often', () => {
     const { corrects, losses } = loweredBill();
     expect([corrects(28_500), losses()]).toEqual([
@@ -184,7 +184,7 @@ describe('The decision on a disputed bill', () => {
     expect(story.owes(first)).toBe(4_100_00);
   });
 
-  it('is not replaced by another amount while the invoice is voided', () => {
+  it('can’t be replaced by a decision on another amount while the supplier’s invoice is voided', () => {
     const { story, disputes, opened, voidsInvoice } = loweredBill();
     voidsInvoice();
     const proposed = disputes.proposes(opened, { amount: etb(3_000) });

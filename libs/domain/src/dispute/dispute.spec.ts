@@ -51,7 +51,7 @@ const corrects = ({ world }: AssetStory, action: Action, birr: number) =>
   );
 
 describe('A dispute about a bill', () => {
-  it('halves the bill once two uninvolved people agree, and sets a new due date', () => {
+  it('halves the bill and sets a new due date once two uninvolved people agree on that outcome', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     const proposed = disputes.proposes(opened, { amount: etb(400) });
@@ -234,7 +234,7 @@ describe('Safeguards of a dispute', () => {
     expect(code(disputes.proposes(opened, { amount: etb(0) }))).toBeUndefined();
   });
 
-  it('nobody can mediate who made a statement, recorded the bill or acts for a member', () => {
+  it('a person who made a statement, recorded the bill or acts for a member can’t mediate', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     story.uses(2, tomorrow(15), tomorrow(16));
@@ -249,7 +249,7 @@ describe('Safeguards of a dispute', () => {
     expect(code(disputes.proposes(opened, { amount: etb(801) }))).toBe('ABOVE_DISPUTED');
   });
 
-  it('opening one for a member needs that member’s mandate or signed paper', () => {
+  it('opening a dispute for a member needs that member’s mandate or signed paper', () => {
     const { disputes, line } = billed();
     expect(code(disputes.opens(line, {}, delegateOf(memberId(2))))).toBe('NO_MANDATE');
     expect(code(disputes.opens(line, {}, coordinator))).toBe('EVIDENCE_NEEDED');

@@ -39,7 +39,7 @@ function delivered(prepaidShare?: string) {
   return { story, disputes, bills, opens, lowers, voids, overdue, owed: () => story.owes(first) / 100 };
 }
 
-describe('A decision on a dispute', () => {
+describe('The mediators’ decision on one of a member’s several bills', () => {
   it('changes only its own bill if two decided invoices are credited, voided and entered again', () => {
     const { story, bills, lowers, voids, owed } = delivered();
     const invoices = [bills('A', 4_500), bills('B', 4_500)];
@@ -101,22 +101,25 @@ describe('A decision on a dispute', () => {
 it.each([
   ['stands', 6_000, 1_000],
   ['was lifted', 2_000, 2_000],
-])('Voiding a credit note late leaves nothing overdue if the decision %s', (decision, credited, rest) => {
-  const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
-  const goods = bills('A', 9_000);
-  const dispute = lowers('A', 4_000);
-  const note = bills('N', credited, goods);
-  if (decision === 'was lifted') disputes.decides(dispute);
-  story.pay(first, story.owes(first));
-  story.wait(60);
-  voids(note);
-  expect([owed(), overdue()]).toEqual([rest, 0]);
-});
+])(
+  'Voiding a credit note late makes no part of a disputed bill overdue if the mediators’ decision %s',
+  (decision, credited, rest) => {
+    const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
+    const goods = bills('A', 9_000);
+    const dispute = lowers('A', 4_000);
+    const note = bills('N', credited, goods);
+    if (decision === 'was lifted') disputes.decides(dispute);
+    story.pay(first, story.owes(first));
+    story.wait(60);
+    voids(note);
+    expect([owed(), overdue()]).toEqual([rest, 0]);
+  },
+);
 
 describe.each([
   ['lifts the reduction', {}, 5_000],
   ['raises the amount', { amount: etb(6_000) }, 2_000],
-])('A later decision that %s', (_title, outcome, rest) => {
+])('A second decision on a disputed bill that %s', (_title, outcome, rest) => {
   it.each([
     ['the same bill', undefined],
     ['a bill that was entered again', 'A'],
@@ -138,21 +141,24 @@ describe.each([
   });
 });
 
-it.each(['A', 'B'])('A decision reaches a bill that was entered again as %s during the dispute', (number) => {
-  const { story, disputes, bills, opens, voids, overdue, owed } = delivered();
-  const goods = bills('A', 9_000);
-  story.wait(80);
-  const dispute = opens('A');
-  voids(goods);
-  bills(number, 9_000);
-  expect(opens(number).refusal?.code).toBe('DISPUTED_ALREADY');
-  disputes.decides(dispute, { amount: etb(0) });
-  expect(owed()).toBe(0);
-  disputes.decides(dispute, { amount: etb(4_000) });
-  expect([owed(), overdue()]).toEqual([4_000, 0]);
-  disputes.decides(dispute);
-  expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([9_000, 0, 0, []]);
-});
+it.each(['A', 'B'])(
+  'The mediators’ decision applies to a bill that was voided during the dispute and entered again with the number %s',
+  (number) => {
+    const { story, disputes, bills, opens, voids, overdue, owed } = delivered();
+    const goods = bills('A', 9_000);
+    story.wait(80);
+    const dispute = opens('A');
+    voids(goods);
+    bills(number, 9_000);
+    expect(opens(number).refusal?.code).toBe('DISPUTED_ALREADY');
+    disputes.decides(dispute, { amount: etb(0) });
+    expect(owed()).toBe(0);
+    disputes.decides(dispute, { amount: etb(4_000) });
+    expect([owed(), overdue()]).toEqual([4_000, 0]);
+    disputes.decides(dispute);
+    expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([9_000, 0, 0, []]);
+  },
+);
 
 describe.each([
   ['is open', undefined],
@@ -187,7 +193,7 @@ describe.each([
   );
 });
 
-it('A lifted reduction gets a new due date, even if the new bill had a dispute of its own', () => {
+it('If mediators lift a reduction, the restored amount gets a new due date, even if the reissued bill was disputed separately', () => {
   const { story, disputes, bills, opens, lowers, voids, overdue, owed } = delivered();
   const goods = bills('A', 9_000);
   const dispute = lowers('A', 4_000);

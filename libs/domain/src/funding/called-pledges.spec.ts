@@ -61,7 +61,7 @@ function records(
 const moves = (story: Story) =>
   records(story, CorrectPledge, { enterpriseId: third, amount: etb(400), corrects: pledgeOf(story) });
 
-describe('A called pledge that was entered for the wrong member', () => {
+describe('A pledge that was entered for the wrong member and has already been charged', () => {
   it('goes to the right member once another person has confirmed it, and what was paid becomes credit', () => {
     const story = campaign();
     story.pay(second, 300_00);
@@ -70,7 +70,7 @@ describe('A called pledge that was entered for the wrong member', () => {
     expect([confirms(), ...debts(story), story.world.startOver()]).toEqual([undefined, 600, -300, 300, []]);
   });
 
-  it('is withdrawn, and the right member’s pledge is added', () => {
+  it('can be withdrawn and added for the right member in two steps, after which only the right member owes it', () => {
     const story = campaign();
     records(story, WithdrawPledge, { enterpriseId: second })();
     expect(debts(story)).toEqual([600, 0, 0]);
@@ -143,7 +143,7 @@ describe('A pledge that is added after a campaign’s end', () => {
     expect([mended.campaign.ended?.parts, mended.world.startOver()]).toEqual([right.campaign.ended?.parts, []]);
   });
 
-  it('counts no saving if the member only paid, or if nobody’s saving is counted', () => {
+  it('does not put its member among those whose saving is counted if it is marked onlyPaid, or if the campaign counts none', () => {
     const stories = [adds([first, second], { onlyPaid: true }), adds([])];
     expect(stories.map((story) => story.campaign.ended?.enterpriseIds)).toEqual([[first, second], []]);
   });
@@ -160,33 +160,36 @@ describe('After a campaign has ended', () => {
   it.each([
     ['FIRST', [900, 200, 200, 200]],
     ['NEVER', [1_500, 0, 0, 0]],
-  ])('a corrected grant that goes back %s changes everybody’s part', (goesBack, parts) => {
-    const { story, grantId } = ended(goesBack);
-    story.does(CorrectGrant, { grantId, amount: etb(1_500) });
-    expect([story.owes(municipality) / 100, ...debts(story)]).toEqual(parts);
-  });
+  ])(
+    'correcting the amount of a grant recalculates what the grantor and each member owe (goesBack: %s)',
+    (goesBack, parts) => {
+      const { story, grantId } = ended(goesBack);
+      story.does(CorrectGrant, { grantId, amount: etb(1_500) });
+      expect([story.owes(municipality) / 100, ...debts(story)]).toEqual(parts);
+    },
+  );
 
-  it('a withdrawn grant changes everybody’s part', () => {
+  it('withdrawing a grant recalculates what each member owes', () => {
     const { story, grantId } = ended('NEVER');
     story.does(WithdrawGrant, { grantId, reason: 'It was never given.' });
     expect([story.owes(municipality), ...debts(story)]).toEqual([0, 300, 300, 300]);
   });
 });
 
-describe('One officer alone', () => {
+describe('One officer without a second person’s approval', () => {
   const raised = () => Object.assign(new CampaignStory().budgets(2_100).raises(300, 1_200), { approvesChanges: false });
 
   it.each<[string, (story: CampaignStory) => unknown]>([
     ['calls it off', (story) => story.ends('It rains.')],
     ['ends it with little spent', (story) => [story.spends(1), story.ends()]],
     ['withdraws its grant', (story) => story.withdrawsGrant()],
-  ])('frees nobody from a campaign’s bills if she %s', (_, act) => {
+  ])('leaves every debt for a campaign unchanged if she %s', (_, act) => {
     const story = raised();
     act(story);
     expect([story.owes(municipality) / 100, ...debts(story)]).toEqual([1_200, 300, 300, 300]);
   });
 
-  it('ends a campaign that spent most of its money, but can’t call it cancelled afterwards', () => {
+  it('can end a campaign that spent most of its money, but can’t declare it cancelled afterwards', () => {
     const story = raised();
     story.spends(2_000);
     story.ends();

@@ -61,7 +61,7 @@ describe('money that was raised for an asset that was never delivered', () => {
     expect([...owed(story), story.balance('bank'), story.balance(incomeAndCostAccounts)]).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it('is shared again when the loss is corrected up or down', () => {
+  it('is divided among the givers again when the loss is corrected up or down', () => {
     const story = raised();
     const after = () => {
       cancels(story);
@@ -113,7 +113,7 @@ describe('money that was raised for an asset that was never delivered', () => {
     expect(owed(story)).toEqual([0, 100_000, -300_000]);
   });
 
-  it('can’t be refunded either if the asset was bought before it was raised', () => {
+  it('can’t be refunded while the asset is in use, even if the asset was bought before the money was raised', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     story.acquire({ price: etb(900) });
     story.wait(24 * 365).funds(300);
@@ -153,8 +153,8 @@ describe('money that was raised for an asset that was never delivered', () => {
   });
 });
 
-describe('a funding that is cancelled', () => {
-  it('leaves nobody owing anything if it was still open, and another one can be opened', () => {
+describe('cancelling a funding', () => {
+  it('leaves nobody owing anything if the funding was still open, and allows opening another one', () => {
     const story = new AssetStory().opensFunding(900);
     story.pledges(1, 900);
     story.grants(300, { grantorId: supplierId });
@@ -165,7 +165,7 @@ describe('a funding that is cancelled', () => {
     expect(story.opensFunding(900).fund.fundings.size).toBe(2);
   });
 
-  it('can be an earlier funding, but not a failed or unknown one', () => {
+  it('works for an earlier successful funding named by its id, and is refused for a failed or unknown one', () => {
     const story = new AssetStory({ until: 'REGISTERED' }).opensFunding(900);
     story.pledges(1, 900);
     story.does(CloseFunding, {});
@@ -178,7 +178,7 @@ describe('a funding that is cancelled', () => {
     expect(story.owes(first)).toBe(-900_00);
   });
 
-  it('refunds the grant if the target is missed, even a grant that is never refunded otherwise', () => {
+  it('refunds a grant if the target is missed, even a grant that is never refunded otherwise', () => {
     const story = new AssetStory().opensFunding(900);
     story.grants(300, { grantorId: supplierId, goesBack: 'NEVER' });
     story.pay(supplierId, 300_00, { direction: 'IN' });
@@ -194,7 +194,7 @@ it('a grant from a grantor without an account is not settled by a cost that has 
   expect(story.funding.grants.first()).toMatchObject({ settled: false });
 });
 
-it('members pay no more than they pledged, and together no more than the target needs or was lost', () => {
+it('for any funding, members pay no more than they pledged, and together no more than the target needs or than was lost', () => {
   const birr = fc.integer({ min: 1, max: 1000 });
   fc.assert(
     fc.property(

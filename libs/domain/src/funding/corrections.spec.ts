@@ -46,7 +46,7 @@ function correctsPledge(story: CampaignStory, birr: number) {
 }
 
 describe('The deadline of a funding', () => {
-  it('moves, keeps the pledges, and lets members withdraw after the old deadline', () => {
+  it('can be postponed, which keeps the pledges and lets members withdraw them after the old deadline', () => {
     const story = open();
     story.does(MoveFundingDeadline, { closesAt: daysAfter(story.world.now, 13) });
     story.world.now = daysAfter(story.world.now, 12);
@@ -64,7 +64,7 @@ describe('The deadline of a funding', () => {
   });
 });
 
-it('The target of a funding is corrected by two people once a member has pledged', () => {
+it('Correcting the target of a funding needs a second person’s approval once a member has pledged', () => {
   const story = open();
   story.approvesChanges = false;
   const proposed = story.does(CorrectFundingTarget, { target: etb(700) });
@@ -73,7 +73,7 @@ it('The target of a funding is corrected by two people once a member has pledged
   expect(latest(story).target).toEqual(etb(700));
 });
 
-describe('A corrected target', () => {
+describe('Correcting the target of a funding', () => {
   it('leaves members a day to withdraw before the funding closes', () => {
     const story = open();
     story.does(CorrectFundingTarget, { target: etb(700) });
@@ -84,7 +84,7 @@ describe('A corrected target', () => {
     expect(story.tries(CloseFunding, {}).refusal).toBeUndefined();
   });
 
-  it('changes what members owe after the call, once a second person has approved it', () => {
+  it('changes what members owe for pledges already charged, once a second person has approved it', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.pay(first, 300_00);
     story.approvesChanges = false;
@@ -100,7 +100,7 @@ describe('A corrected target', () => {
     expect(debts(story)).toEqual([300, 300, 300]);
   });
 
-  it('moves a deadline that is less than a day away', () => {
+  it('postpones a deadline that is less than a day away to a full day from now', () => {
     const story = open();
     story.world.now = daysAfter(story.world.now, 9.5);
     story.does(CorrectFundingTarget, { target: etb(700) });
@@ -108,8 +108,8 @@ describe('A corrected target', () => {
   });
 });
 
-describe('A corrected grant', () => {
-  it('is not paid while its increase is open', () => {
+describe('A grant whose amount is corrected', () => {
+  it('counts as unpaid after an increase until the grantor has paid the difference', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     const isPaid = () => latest(story).grants.first()?.settled;
     story.pay(municipality, 1_200_00, { direction: 'IN' });
@@ -126,7 +126,7 @@ describe('A corrected grant', () => {
     expect([story.owes(municipality), ...debts(story)]).toEqual([1_200_00, 0, 0, 0]);
   });
 
-  it('changes what members owe after the call, once a second person has approved it', () => {
+  it('changes what members owe for pledges already charged, once a second person has approved the correction', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.pay(first, 300_00);
     story.approvesChanges = false;
@@ -136,7 +136,7 @@ describe('A corrected grant', () => {
     expect([story.owes(municipality), ...debts(story)]).toEqual([1_500_00, -100, 200, 200]);
   });
 
-  it('leaves no trace in the debts when it is corrected back, and counts as paid once all of it is', () => {
+  it('leaves all debts as they were if it is raised and then corrected back', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     for (const birr of [1_500, 1_200]) story.does(CorrectGrant, { grantId: grantIdOf(story), amount: etb(birr) });
     expect([story.owes(municipality), ...debts(story)]).toEqual([1_200_00, 300, 300, 300]);
@@ -150,7 +150,7 @@ describe('A corrected grant', () => {
     expect(debts(story)).toEqual([300, 300, 300]);
   });
 
-  it('is refused while somebody advances it, and accepted once nobody does', () => {
+  it('keeps its amount while a member advances the grant’s money, and takes the new one once nobody does', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     const grantId = grantIdOf(story);
     story.bridges(first);
@@ -160,15 +160,15 @@ describe('A corrected grant', () => {
   });
 });
 
-describe('A pledge that is corrected after the call', () => {
-  it('changes everybody’s part once another person has confirmed the paper', () => {
+describe('A pledge that is corrected after the pledges were charged', () => {
+  it('changes every member’s contribution once another person has confirmed the signed paper', () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     const confirms = correctsPledge(story, 1_200);
     expect([confirms(coordinator), ...debts(story)]).toEqual(['SAME_PERSON', 300, 300, 300]);
     expect([confirms(), ...debts(story)]).toEqual([undefined, 600, 150, 150]);
   });
 
-  it('does not count as paid when an increase is corrected back', () => {
+  it('stays unpaid if it is raised and then corrected back without any payment', () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     const isPaid = () => latest(story).contributions.get(first)?.settled;
     for (const birr of [1_200, 300]) correctsPledge(story, birr)();
@@ -177,13 +177,13 @@ describe('A pledge that is corrected after the call', () => {
     expect([isPaid(), story.world.startOver()]).toEqual([true, []]);
   });
 
-  it('raises nobody’s part if the target is no longer reached', () => {
+  it('raises no member’s contribution if the target is no longer reached', () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     correctsPledge(story, 30)();
     expect(debts(story)).toEqual([30, 300, 300]);
   });
 
-  it('counts when the rest of the money goes back', () => {
+  it('counts with its new amount when the campaign ends and unspent money is returned', () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     correctsPledge(story, 1_200)();
     story.spends(600);

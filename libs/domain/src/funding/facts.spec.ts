@@ -33,7 +33,7 @@ describe('the facts of a funding', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
   });
 
-  it('record a tie between the members who pledged, once the target is reached', () => {
+  it('record a tie of cooperation between the members who pledged, once the target is reached', () => {
     const story = opened();
     story.pledges(1, 400);
     story.pledges(2, 600);
@@ -43,7 +43,7 @@ describe('the facts of a funding', () => {
     expect(facts(story, 'committed').every(({ binding }) => binding)).toBe(true);
   });
 
-  it('record no obligation and no tie below the target', () => {
+  it('record no obligation and no tie between members if the target is missed', () => {
     const story = opened();
     story.pledges(1, 100);
     story.pledges(2, 200);

@@ -15,7 +15,7 @@ const callsOff = (story: AssetStory) => story.tries(CancelFunding, { reason: 'No
 const debts = (story: AssetStory) => story.members.map((member) => story.owes(member) / 100);
 
 describe('A funding for the repair of a machine that the association paid for', () => {
-  it('is called off, and its givers do not bear the machine’s loss in value', () => {
+  it('can be called off, and its contributors then owe nothing for the machine’s loss in value', () => {
     const story = fundedInService(300);
     expect([callsOff(story).refusal, debts(story)]).toEqual([undefined, [0, 0, 0]]);
     story.does(RetireAsset, { reason: 'Worn out.' });
@@ -23,7 +23,7 @@ describe('A funding for the repair of a machine that the association paid for', 
     expect(debts(story)).toEqual([0, 0, 0]);
   });
 
-  it('leaves its givers owing what the repair has cost', () => {
+  it('leaves its contributors owing the cost of the repair if it is called off after the repair was paid', () => {
     const story = fundedInService(300);
     story.does(RecordAssetCost, { category: 'OTHER', variable: false, amount: etb(300), supplierId });
     story.pay(supplierId, 300_00);

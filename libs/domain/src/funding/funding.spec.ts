@@ -140,7 +140,7 @@ describe('a grant', () => {
 });
 
 describe('the funding of a joint action', () => {
-  it('calls every pledge when the target is reached at the deadline, grants included', () => {
+  it('charges every pledge and grant when the target is reached at the deadline', () => {
     const story = opened();
     story.pledges(2, 250);
     story.pledges(1, 300);
@@ -159,7 +159,7 @@ describe('the funding of a joint action', () => {
     ]);
   });
 
-  it('calls only the target less its grants, in proportion to the pledges and exact to the cent', () => {
+  it('charges members only the target less the grants, in proportion to their pledges and exact to the cent', () => {
     const calls = (granted: number) => {
       const story = opened();
       for (const member of [1, 2, 3]) story.pledges(member, 1000);

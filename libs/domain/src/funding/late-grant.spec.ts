@@ -12,7 +12,7 @@ const grant = {
 const debts = (story: CampaignStory) => [municipality, ...story.members].map((party) => story.owes(party) / 100);
 const called = () => new CampaignStory().budgets(900).raises(300, 0);
 
-describe('A grant that was left out before the call', () => {
+describe('A grant that is added after the members’ pledges were charged', () => {
   it('lowers the contributions once a second person has approved it', () => {
     const story = called();
     story.approvesChanges = false;
@@ -23,7 +23,7 @@ describe('A grant that was left out before the call', () => {
   });
 
   it.each(['FIRST', 'ALIKE', 'NEVER'] as const)(
-    'gives the same debts after a campaign’s end as a grant that was recorded in time, if it goes back %s',
+    'gives the same debts after a campaign’s end as a grant that was recorded in time (goesBack: %s)',
     (goesBack) => {
       const late = called();
       const inTime = new CampaignStory().budgets(900);

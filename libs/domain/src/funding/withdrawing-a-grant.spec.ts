@@ -26,7 +26,7 @@ describe('A grant', () => {
   });
 });
 
-it('A grant of 500 without an account and a cost of 500 without a supplier both stay open until each is paid', () => {
+it('A grant of 500 from a grantor without an account is not set off against a cost of 500 without a supplier', () => {
   const story = new CampaignStory().budgets(2_100);
   story.does(OpenFunding, { target: etb(2_100), closesAt: later(story.world.now, days(10)) });
   const amount = etb(500);

@@ -2,7 +2,7 @@ import type { PersonId } from '@jointly/kernel';
 import { delegateOf, inspector, memberId, Story, treasurer } from '../testing';
 import { SetBuyerDetails, SetSellerDetails } from './billing-details';
 
-describe('Details for invoices', () => {
+describe('The billing details that are printed on invoices', () => {
   const details = { address: 'Mill Road 4\nAdama', taxNumber: '0012345678' };
   const own = memberId(1);
   const other = memberId(2);

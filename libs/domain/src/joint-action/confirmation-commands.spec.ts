@@ -87,7 +87,7 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     expect(decides(story, 'ConfirmBulkPurchaseWord', answer, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is replaced by a corrected record, so that nobody confirms the wrong one', () => {
+  it('is replaced if the coordinator records it again, so that nobody can confirm the wrong record', () => {
     const { story, answer } = recorded();
     const corrected = story.does(MakeCommitment, { ...commitment, quantity: kg(50), evidence: paper }, coordinator);
     expect(corrected.events.map(({ type }) => type)).toEqual(['WordTurnedDown', 'WordRecorded']);
@@ -142,7 +142,7 @@ it('The record of a signed paper keeps no free text unencrypted', () => {
   expect(JSON.stringify(events)).not.toContain('Hawi');
 });
 
-it('A booking, a place on the waitlist and a pledge on paper wait for a second person as well', () => {
+it('A booking, a place on the waitlist and a pledge that are recorded from a signed paper each need a second person’s confirmation', () => {
   const story = new AssetStory();
   const slot = { start: monday('10:00'), end: monday('11:00') };
   const onPaper = { enterpriseId: first, evidence: paper };
@@ -180,7 +180,7 @@ describe('a pledge on paper', () => {
     expect(story.funding.contributions.has(first)).toBe(false);
   });
 
-  it('is not called if a withdrawal on paper was still waiting when the funding closed', () => {
+  it('is not charged if its withdrawal on paper still awaited confirmation when the funding closed', () => {
     const story = opened();
     for (const enterpriseId of [first, second])
       story.does(Pledge, { enterpriseId, amount: etb(300) }, delegateOf(enterpriseId));

@@ -39,7 +39,7 @@ function leaves({ world }: Pick<Story, 'world'>): void {
 }
 
 describe('A member that leaves during a purchase', () => {
-  it('no longer counts with its 900 of 1,000 kg when offers are compared', () => {
+  it('has its demand, 900 of 1,000 kg, left out when offers are compared', () => {
     const story = new PurchaseStory().close(['900', '60', '40']).baseline();
     story.offer();
     leaves(story);
@@ -57,7 +57,7 @@ describe('A member that leaves during a purchase', () => {
     expect(story.facts('committed').at(-1)).toMatchObject({ enterprise: leaver, binding: false });
   });
 
-  it('does not block the order with a withdrawal on paper that still waits', () => {
+  it('does not block the order, even if its withdrawal on paper still awaits confirmation', () => {
     const story = new PurchaseStory().commit();
     story.does(WithdrawFromPurchase, { enterpriseId: leaver, reason: 'No money.', evidence: paper });
     leaves(story);
@@ -81,7 +81,7 @@ describe('A member that leaves during a purchase', () => {
 });
 
 describe('A member that leaves while it has booked a machine', () => {
-  it('frees its time for the next in the queue, leaves the queue, and gets neither a fee nor a bad mark', () => {
+  it('loses its booking to the next on the waitlist and its own places there, without a fee or a bad mark', () => {
     const story = new AssetStory();
     const own = story.book(1, tomorrow(8), tomorrow(10));
     const waiting = story.waits(2, tomorrow(8), tomorrow(10));
@@ -132,7 +132,7 @@ describe('A member that leaves during a sale', () => {
     expect(story.facts('saving').findLast(({ enterprise }) => enterprise === leaver)!.quantity).toEqual(kg('0'));
   });
 
-  it('keeps a promise that the contract made binding, and loses any other promise', () => {
+  it('stays bound to deliver what an approved contract covers, and is released from any other promise', () => {
     const bound = new SaleStory().contracts(100, 100);
     const free = new SaleStory();
     free.promises(2, 100, { leastPrice: { amount: '1', currency: 'ETB' } });
@@ -176,7 +176,7 @@ describe('A member that leaves the association', () => {
     expect([proposed, founded].map(({ consortium }) => consortium.shares.has(leaver))).toEqual([false, true]);
   });
 
-  it('loses its application for a mark, and keeps its licence', () => {
+  it('loses its pending application for a quality mark, and keeps a licence that it already has', () => {
     const story = new MarkStory().licenses(1);
     story.applies(1, ['Belts']);
     leaves(story);

@@ -8,7 +8,7 @@ const paidAt = later(morning, -days(40));
 const rent = { account: 'expense:rent', amount: etb(1_000), paidAt, reason: 'Store' };
 const member = memberId(1);
 
-describe('A correction', () => {
+describe('A correction of a wrong entry in the books', () => {
   const mistyped = () => {
     const story = new Story();
     const replaces = idIn(
@@ -30,7 +30,7 @@ describe('A correction', () => {
     expect([story.balance('expense:rent'), story.balance('bank')]).toEqual([100_00, -100_00]);
   });
 
-  it('can’t be entered or approved once the wrong entry is gone', () => {
+  it('can’t be entered or approved if the wrong entry is already reversed or does not exist', () => {
     const { story, replaces, correct } = mistyped();
     const first = correct();
     const second = correct();
@@ -48,7 +48,7 @@ describe('A correction', () => {
     expect([story.owes(member), story.balance('bank')]).toEqual([8_100_00, 900_00]);
   });
 
-  it('can pay out as much as the wrong refund did, and no more', () => {
+  it('can replace a wrong refund only up to the credit that the member had before that refund', () => {
     const story = new PurchaseStory().charge();
     story.pay(member, 9_500_00);
     const refund = {
@@ -61,14 +61,14 @@ describe('A correction', () => {
   });
 });
 
-it('An unpaid bill of the book itself is taken back by a reversal', () => {
+it('Reversing an expense that was entered as unpaid removes it from the expense account', () => {
   const story = new Story();
   const bill = story.confirm(story.does(EnterIncomeOrExpense, { ...rent, isUnpaid: true, evidence: paper }, treasurer));
   story.reverse(associationBook, idIn(bill, 'itemId'));
   expect(story.balance('expense:rent')).toBe(0);
 });
 
-it('Repayments of a loan, including those that wait, can’t exceed what is owed, and repayments of capital have no limit', () => {
+it('Repayments of a loan, including unconfirmed ones, can’t exceed what is owed, but repayments of capital have no limit', () => {
   const story = new Story();
   const repay = (amount: number, to: 'LOAN' | 'EQUITY' = 'LOAN') =>
     story.tries(EnterTransfer, { amount: etb(amount), from: 'BANK', to, reason: 'Back' }, treasurer);

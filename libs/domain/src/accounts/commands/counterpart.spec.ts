@@ -30,7 +30,7 @@ class TwoBooks extends ConsortiumStory {
 }
 
 describe('A payment from one book to another', () => {
-  it('counts in the other book once one officer confirms its counterpart, which has no counterpart itself', () => {
+  it('counts in the other book once one officer confirms the matching entry there, and causes no further entry', () => {
     const story = new TwoBooks();
     story.passesOn(80_000_00);
     expect(story.debts).toEqual([0, 80_000_00]);
@@ -38,7 +38,7 @@ describe('A payment from one book to another', () => {
     expect([story.debts, story.account(theCompany).entered.size]).toEqual([[0, 0], 0]);
   });
 
-  it('has a counterpart for each of two equal payments', () => {
+  it('gets its own matching entry in the other book, even if an equal payment was made before', () => {
     const story = new TwoBooks();
     story.passesOn(40_000_00);
     story.passesOn(40_000_00);
@@ -46,7 +46,7 @@ describe('A payment from one book to another', () => {
     expect(story.debts).toEqual([0, 0]);
   });
 
-  it('has no counterpart if the other book has recorded the payment itself', () => {
+  it('gets no matching entry in the other book if that book has recorded the payment itself', () => {
     const story = new TwoBooks();
     const paidAt = later(story.world.now, -days(2));
     story.pay(association.id, 80_000_00, { party: association, book: story.id, direction: 'IN', paidAt } as never);
@@ -54,12 +54,15 @@ describe('A payment from one book to another', () => {
     expect([story.debts, story.other.entered.size]).toEqual([[0, 0], 0]);
   });
 
-  it.each(['confirmed', 'waiting'])('is reversed in both books, if its counterpart is %s', (status) => {
-    const story = new TwoBooks();
-    const paid = story.passesOn(80_000_00);
-    if (status === 'confirmed') story.confirmsAll();
-    story.reverse(theCompany, idIn(paid, 'itemId'));
-    story.confirmsAll();
-    expect([story.debts, story.account(theCompany).entered.size]).toEqual([[80_000_00, 80_000_00], 0]);
-  });
+  it.each(['confirmed', 'waiting'])(
+    'can be reversed in both books while its matching entry in the other book is %s',
+    (status) => {
+      const story = new TwoBooks();
+      const paid = story.passesOn(80_000_00);
+      if (status === 'confirmed') story.confirmsAll();
+      story.reverse(theCompany, idIn(paid, 'itemId'));
+      story.confirmsAll();
+      expect([story.debts, story.account(theCompany).entered.size]).toEqual([[80_000_00, 80_000_00], 0]);
+    },
+  );
 });

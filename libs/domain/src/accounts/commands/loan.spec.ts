@@ -56,7 +56,7 @@ describe('A loan that a consortium took', () => {
     [{ subject: 'INVEST' }, 'NOT_APPROVED_BY_OWNER'],
     [{}, undefined],
   ] as const)(
-    'can be exceeded by a loan within the officers’ general limit, but not within a limit for one subject: %j',
+    'may be exceeded in lending to a member within the officers’ spending limit, unless that limit is for one subject: %j',
     (scope, code) => {
       const limit = { rule: 'OFFICERS_UP_TO', value: '5000', clause: 'art. 20', ...scope } as const;
       const rules = rulesWith({ SHARE_PRICE: '10000' }, limit);

@@ -69,7 +69,7 @@ describe('Income or an expense in any category', () => {
     }
   });
 
-  it('keeps a bill and a claim without a party apart, until each is paid', () => {
+  it('stays an open item of its own until it is paid, so that an unpaid expense is not set off against unpaid income', () => {
     const story = new Story();
     enter(story, { isUnpaid: true, account: 'revenue:services', amount: etb(50) });
     const obligationId = idIn(enter(story, { isUnpaid: true }), 'itemId');
@@ -80,13 +80,13 @@ describe('Income or an expense in any category', () => {
     expect([open(), story.balance('expense:rent'), story.balance('bank')]).toEqual([[50_00, 0, 0], 120_00, -120_00]);
   });
 
-  it('names only a supplier that exists, and only if it is unpaid', () => {
+  it('is refused if it names an unknown supplier, or has a due date although it is paid', () => {
     const story = new Story();
     expect(refusalOf(story, { supplierId: 'supplier_unknown', isUnpaid: true })).toBe('NOT_FOUND');
     expect(refusalOf(story, { dueAt: morning })).toBe('INVALID_INPUT');
   });
 
-  it('takes a category once the book has added it, under a name of its own', () => {
+  it('can use a new category only after SetCategory has added it with a unique name', () => {
     const story = new Story();
     const insurance = { account: 'expense:insurance', name: 'Insurance' };
     expect(refusalOf(story, { account: insurance.account })).toBe('NOT_FOUND');

@@ -41,7 +41,7 @@ describe('A payment that was entered for the wrong member', () => {
     return { story, owed, move };
   }
 
-  it('moves to the right one with one approval, which shows both', () => {
+  it('moves to the right member with one approval, and the approver sees both members', () => {
     const { story, owed, move } = entered();
     story.confirm(move());
     story.world.startOver();
@@ -49,7 +49,7 @@ describe('A payment that was entered for the wrong member', () => {
     expect(shownToApprover(story, 'party')).toEqual([first, second]);
   });
 
-  it('moves only once', () => {
+  it('can’t be moved again by a second correction once the first is approved', () => {
     const { story, move } = entered();
     const earlier = move();
     const latest = move();
@@ -60,7 +60,7 @@ describe('A payment that was entered for the wrong member', () => {
     ]);
   });
 
-  it('is not approved by an officer of the firm that loses it', () => {
+  it('can’t have its correction approved by an officer who acts for the wrongly credited member', () => {
     const { story, move } = entered();
     const correction = move();
     story.world.tell(
@@ -72,7 +72,7 @@ describe('A payment that was entered for the wrong member', () => {
     expect(story.tries(ConfirmItem, withoutFormerParty, secondTreasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is approved by a delegate who stands in for the officers, unless its firm loses the payment', () => {
+  it('can have its correction approved by a delegate in place of the officers, unless that delegate acts for the wrongly credited member', () => {
     const { story, move } = entered();
     const correction = { party: memberParty(second), itemId: idIn(move(), 'itemId'), formerParty: memberParty(first) };
     for (const officer of [coordinator, secondTreasurer])
@@ -83,7 +83,7 @@ describe('A payment that was entered for the wrong member', () => {
   });
 });
 
-it('A corrected payment counts as early as the wrong one, which had evidence', () => {
+it('The correction of a payment with evidence counts as paid on the original date, but not on an earlier one', () => {
   const story = new PurchaseStory().charge();
   const paidAt = story.world.now;
   const replaces = idIn(story.wait(40).pay(first, 900_00, { paidAt, evidence: paper }), 'itemId');
@@ -92,7 +92,7 @@ it('A corrected payment counts as early as the wrong one, which had evidence', (
   expect(earlier.events[0]?.data).toHaveProperty('countsFrom', paidAt);
 });
 
-it('A corrected repayment of a loan may be as high as the loan', () => {
+it('The correction of a loan repayment may be as high as the whole loan, and is refused above it', () => {
   const story = new Story();
   story.confirm(story.does(EnterTransfer, { amount: etb(300), from: 'LOAN', to: 'BANK', reason: 'In' }, treasurer));
   const repayment = { amount: etb(200), from: 'BANK', to: 'LOAN', reason: 'Back' } as const;
@@ -108,7 +108,7 @@ it('A corrected repayment of a loan may be as high as the loan', () => {
   ]);
 });
 
-it('A write-off is corrected to a part of its bill', () => {
+it('Correcting a write-off to a part of the bill leaves the rest of the bill owed', () => {
   const story = new PurchaseStory().charge().wait(40);
   const owed = story.owes(first);
   const writeOff = {

@@ -34,7 +34,7 @@ function withDues() {
 }
 
 describe('A charge or credit for chosen members', () => {
-  it('warns of the dues of the same period, and counts beside them once a second person approves', () => {
+  it('is refused in a period with dues unless it is marked isRepeated, and is then added to the dues on approval', () => {
     const { story, books, propose, debts } = withDues();
     expect(propose({}).refusal).toMatchObject({
       code: 'CHARGED_ALREADY',
@@ -47,7 +47,7 @@ describe('A charge or credit for chosen members', () => {
     expect([story.balance('reserve'), story.world.startOver()]).toEqual([0, []]);
   });
 
-  it('gives half of the dues back, warns of a second credit, and is taken back', () => {
+  it('can refund half of the dues as a credit, which is not given twice by mistake and can be reversed', () => {
     const { story, books, propose, debts } = withDues();
     story.pay(first, 120_00);
     const half = { isCredit: true, amount: etb(60), account: 'revenue:dues' };
@@ -59,7 +59,7 @@ describe('A charge or credit for chosen members', () => {
     expect([debts(), story.balance('revenue:dues')]).toEqual([[0, 120_00, 120_00], -360_00]);
   });
 
-  it('counts in its period, and leaves the dues of that period to be charged', () => {
+  it('is dated in the period that it is for, and does not prevent charging dues for that period', () => {
     const { story, books, propose, debts } = withDues();
     const next = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     books.approve(propose(next));
@@ -103,7 +103,7 @@ describe('A charge or credit for chosen members', () => {
       expect([approve(delegateOf(second)), approve(secondTreasurer)]).toEqual(['OWN_PAYMENT', undefined]);
     });
 
-    it('is approved by the delegate of a member without it, if all other officers have an interest', () => {
+    it('is approved by the delegate of a member that gets no credit, if all other officers act for one that does', () => {
       const { story, approve } = proposeCredit({});
       const others = officers.map(([person]) => person).filter((person) => person !== treasurer);
       for (const person of new Set(others))

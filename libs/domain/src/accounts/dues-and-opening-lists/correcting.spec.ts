@@ -29,7 +29,7 @@ function charged() {
 }
 
 describe('An approved run of dues', () => {
-  it('gets another due date and amount from two people, and keeps its payments', () => {
+  it('can get another due date and amount if two people agree, and the payments made so far still count', () => {
     const { story, books, propose, openBills } = charged();
     story.pay(first, 40_00);
     const proposed = propose({ dueAt: inDays(60), amounts: [dues(100, 90)] });
@@ -59,7 +59,7 @@ describe('An approved run of dues', () => {
     expect(charged().propose(right).refusal?.code).toBe(code);
   });
 
-  it('names the members whose bills go down while others’ don’t, so that nobody who acts for them approves', () => {
+  it('lists members in favouredIds if a correction lowers their bills, but not if it lowers everybody’s', () => {
     const favoured = (...amounts: object[]) => {
       const [proposed] = charged().propose({ amounts }).events;
       return proposed && lookUp(allProposals.opened, proposed)?.data['favouredIds'];
@@ -67,7 +67,7 @@ describe('An approved run of dues', () => {
     expect([favoured(dues(100, 10)), favoured(dues(100, 120))]).toEqual([[first, second], undefined]);
   });
 
-  it('gets another title from one person, which later bills have too', () => {
+  it('can be renamed by one person, and a later correction carries the new title', () => {
     const { story, batchId, propose } = charged();
     story.does(EditBatchTitle, { batchId, title: 'Dues of the year' }, treasurer);
     expect(propose({ dueAt: inDays(60) }).events[0]?.data['title']).toBe('Dues of the year');

@@ -54,7 +54,7 @@ describe('Dues', () => {
     expect(debts()).toEqual([100_00, 250_00, 0]);
   });
 
-  it('charge a member once for a period, also while the first run waits or if periods only overlap', () => {
+  it('are refused for a period that equals or overlaps one already charged, even if the first run still awaits approval', () => {
     const { story, books } = started();
     const stale = books.run({ rates });
     books.proposeDues({ rates });
@@ -64,7 +64,7 @@ describe('Dues', () => {
     expect(books.proposeDues({ rates, ...december, periodStartsAt: year2026.periodEndsAt }).refusal).toBeUndefined();
   });
 
-  it('charge only the new member in a repeated run, and its joining fee once ever', () => {
+  it('are charged only to the new member if a run is repeated, and its joining fee is not charged again next year', () => {
     const { story, books, debts } = started();
     const newcomer = { ...books.payers.pop()!, joinedAt: morning };
     const terms = { rates, joiningFee: etb(30) };
@@ -95,7 +95,7 @@ describe('Dues', () => {
     expect(debts()).toEqual([80_00, 80_00, 80_00]);
   });
 
-  it('are taken back by two people, and what a member paid then pays the corrected dues', () => {
+  it('can be reversed by two people, and what a member had paid goes towards the corrected dues', () => {
     const { story, books, debts } = started();
     const run = books.proposeDues({ rates });
     books.approve(run);
@@ -146,7 +146,7 @@ describe('Dues', () => {
     expect(dates).toEqual([nextYear.periodStartsAt, nextYear.periodStartsAt]);
   });
 
-  it('record no obligation facts when they are charged or paid', () => {
+  it('record no obligation facts for a member’s reliability when they are charged or paid', () => {
     const { story, books } = started();
     books.approve(books.proposeDues({ rates }));
     story.pay(first, 100_00);

@@ -51,7 +51,7 @@ describe('A list of opening balances', () => {
     expect(reserve()).toBe(4_350_00);
   });
 
-  it('posts only to the balance sheet, records no facts, and keeps its date and the due dates', () => {
+  it('posts only to the balance sheet, records no trust facts, and keeps its own date and its items’ due dates', () => {
     const { story, list } = opened();
     expect(new Set(story.entries.map(({ account }) => classOfAccount(account)))).toEqual(
       new Set(['ASSET', 'LIABILITY', 'EQUITY']),

@@ -43,8 +43,8 @@ function charged() {
   return { ...start, run, itemId };
 }
 
-describe('The correction of one line', () => {
-  it('keeps its due date and its payment, although an older bill is open', () => {
+describe('Correcting the amount of one line in a run of dues or an opening list', () => {
+  it('keeps the line’s due date and the payment made for it, although an older bill is open', () => {
     const { story, books, propose, openBills, run, itemId } = charged();
     books.approve(books.proposeOpening({ kind: 'RECEIVABLE', party: memberParty(first), amount: etb(70) }));
     story.pay(first, 100_00, { obligationId: itemId });
@@ -61,7 +61,7 @@ describe('The correction of one line', () => {
     ]);
   });
 
-  it('keeps what mediators took off', () => {
+  it('keeps the reduction that mediators had granted on the line', () => {
     const { story, books, propose, run, itemId } = charged();
     const disputes = new Disputes(story);
     const action = { kind: 'dues', id: idIn(run, 'batchId') };
@@ -86,7 +86,7 @@ describe('The correction of one line', () => {
     expect(openBills()).toEqual([[700, morning]]);
   });
 
-  it('is refused without its party, and with the same amount or none', () => {
+  it('is refused if it does not name the line’s party, or if the new amount is unchanged or zero', () => {
     const { propose, run, itemId } = charged();
     const answers = [propose(run, itemId, 5), propose(run, itemId, 100, first), propose(run, itemId, 0, first)];
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual([

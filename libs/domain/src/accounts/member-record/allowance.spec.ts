@@ -112,7 +112,7 @@ describe('In a purchase that waives prepayment for members with a good payment r
     expect([allowance(story), story.account(first).waivers!.size]).toEqual([6_000_00, 0]);
   });
 
-  it('the bill replaces the waived amount in the allowance, and paying it frees the allowance', () => {
+  it('a member’s bill counts against its allowance in place of the waived prepayment, until the bill is paid', () => {
     const story = withGoodRecord(purchase(), first, [20_000_00, 20_000_00, 20_000_00]).commit();
     for (const id of story.members.slice(1)) story.pay(id, story.owes(id));
     story.charge();
@@ -172,7 +172,7 @@ describe('In an order round that waives prepayment for members with a good payme
       story.round.waivers?.get(first) ?? 0,
     );
 
-  it('the allowance covers a basket, less the bills that are not due yet', () => {
+  it('a member’s basket needs no prepayment up to its allowance, which is lowered by bills that are not due yet', () => {
     const story = round();
     bills(story, first, 150_00, 20);
     story.fill(first, { SALT: 4 });

@@ -40,12 +40,15 @@ describe('A payment that is entered late', () => {
     [7, '1'],
     [22, '0.5'],
     [47, '0'],
-  ])('after %d days without evidence has the outcome %s, and keeps its date in the books', (dayCount, outcome) => {
-    const { story, dueAt: paidAt } = dueSince(dayCount);
-    const [posted] = story.pay(member, 100_00, { paidAt }).events;
-    expect([outcomes(story), posted!.data['paidAt']]).toEqual([[outcome], paidAt]);
-    expect(posted!.data['countsFrom']).toBe(dayCount > 7 ? later(story.world.now, days(-7)) : undefined);
-  });
+  ])(
+    'gets, if entered after %d days without evidence, the reliability outcome %s, and keeps its date in the books',
+    (dayCount, outcome) => {
+      const { story, dueAt: paidAt } = dueSince(dayCount);
+      const [posted] = story.pay(member, 100_00, { paidAt }).events;
+      expect([outcomes(story), posted!.data['paidAt']]).toEqual([[outcome], paidAt]);
+      expect(posted!.data['countsFrom']).toBe(dayCount > 7 ? later(story.world.now, days(-7)) : undefined);
+    },
+  );
 
   it('counts as paid on its own date if it has evidence', () => {
     const { story, dueAt: paidAt } = dueSince(47);
@@ -53,7 +56,7 @@ describe('A payment that is entered late', () => {
     expect(outcomes(story)).toEqual(['1']);
   });
 
-  it('has the same outcome however long its confirmation takes', () => {
+  it('counts the same for the member’s reliability however long its confirmation takes', () => {
     const { story, dueAt: paidAt } = dueSince(7);
     const entered = story.enter(member, 100_00, { paidAt });
     after(story, 40).confirm(entered);

@@ -39,7 +39,7 @@ describe('A member’s notice that it has paid', () => {
     expect(reports().events[0]!.data).not.toHaveProperty('pauseEndsAt');
   });
 
-  it('is corrected in one step while it waits', () => {
+  it('can be replaced by a corrected notice while the payment is not entered yet', () => {
     const { story, paidAt, reports, entry } = owing();
     const correction = { ...bill, amount: money(60_00, 'ETB'), paidAt, through: 'CASH', isCorrection: true } as const;
     expect(story.tries(ReportPayment, correction, delegate).refusal?.code).toBe('NOT_FOUND');
@@ -68,12 +68,15 @@ describe('A member’s notice that it has paid', () => {
     ['has its amount', 40_00, {}, ['other']],
     ['has the sum of all notices', 140_00, {}, ['bill', 'other']],
     ['has another amount and names no bill', 70_00, {}, undefined],
-  ])('is matched to a payment only if amount and bill fit: an entry that %s', (_, minor, details, takesUp) => {
-    const { reports, entry } = owing();
-    reports();
-    reports(40_00, 'other');
-    expect(entry(minor, details).events[0]!.data['takesUp']).toEqual(takesUp);
-  });
+  ])(
+    'is linked to an entered payment only if bill or amount fit (case: the payment %s)',
+    (_, minor, details, takesUp) => {
+      const { reports, entry } = owing();
+      reports();
+      reports(40_00, 'other');
+      expect(entry(minor, details).events[0]!.data['takesUp']).toEqual(takesUp);
+    },
+  );
 
   it('keeps the date of a payment that the treasurer enters 20 days later, also after a rejected entry', () => {
     const { story, reports, entry } = owing();
@@ -90,7 +93,7 @@ describe('A member’s notice that it has paid', () => {
     [15, true],
     [48, true],
   ])(
-    'dates no payment and can be given again once it has lapsed without a receipt (after %d days, lapsed: %s)',
+    'no longer backdates the payment, and can be given again, once it has lapsed without a receipt (after %d days, lapsed: %s)',
     (dayCount, hasLapsed) => {
       const { story, reports, entry } = owing();
       reports(100_00, 'bill', delegate, false);
@@ -106,7 +109,7 @@ describe('A member’s notice that it has paid', () => {
     [1_00, true],
     [1_000_00, false],
   ])(
-    'is not needed to date a corrected payment if the wrong entry was as high (wrong amount: %d, counts as late: %s)',
+    'is not needed for a corrected payment to count as on time if the wrong entry was at least as high (wrong amount: %d, late: %s)',
     (minor, isLate) => {
       const { story, entry } = owing();
       const replaces = idIn(story.pay(member, minor), 'itemId');

@@ -59,7 +59,7 @@ describe('A small difference between a payment and its bill', () => {
     expect(story.owes(member)).toBe(1);
   });
 
-  it('gets the same outcome in the member’s payment record as the payment', () => {
+  it('counts as paid on time in the member’s payment record if it is waived after a punctual payment', () => {
     const { story, pays } = owing(100_00);
     pays(99_72);
     const outcomes = story
@@ -78,12 +78,12 @@ describe('A small difference between a payment and its bill', () => {
     expect(story.owes(member)).toBe(50);
   });
 
-  it('can’t be reversed without its payment', () => {
+  it('can’t have its waiver reversed separately from the payment', () => {
     const { story, pays } = owing(100_00);
     expect(story.entersReversal(member, differenceId(pays(99_72))).refusal?.code).toBe('PART_OF_PAYMENT');
   });
 
-  it('is undone when its payment is reversed, and restored when that reversal is reversed', () => {
+  it('loses its waiver when the payment is reversed, and regains it when that reversal is reversed', () => {
     const bills = fc.array(fc.integer({ min: 20_00, max: 300_00 }), { minLength: 1, maxLength: 3 });
     fc.assert(
       fc.property(bills, fc.integer({ min: -120, max: 120 }), (amounts, off) => {

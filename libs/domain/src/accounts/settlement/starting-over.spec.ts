@@ -85,13 +85,13 @@ describe('Processes that read the log again from its start', () => {
     expect(addedBy(story)).toEqual([]);
   });
 
-  it('keep a time held for an enterprise that left after it moved up from the waitlist', () => {
+  it('add no event for a booking whose enterprise moved up from the waitlist and then left the association', () => {
     const story = movedUp(new AssetStory());
     story.does(EndMembership, { enterpriseId: memberId(2), reason: 'Moved away.' }, coordinator);
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('keep a time held for a non-member if the rules have excluded non-members since', () => {
+  it('keep a non-member’s booking although the rules have excluded non-members since', () => {
     const story = new AssetStory({ members: 1, rules: { nonMembers: true } });
     story.admit(memberId(2));
     movedUp(story).does(ChangeAccessRules, { rules: easyRules, rulesVersion: 1 }, coordinator);

@@ -76,7 +76,7 @@ function expectSameOutcome(nth: number, play: (world: World) => void): void {
 
 const nth = fc.integer({ min: 1, max: 3 });
 
-describe('Packed accounts give the same events, refusals, facts and figures as plain ones', () => {
+describe('Accounts whose old settled items are packed to save memory give the same events, refusals, facts and figures as unpacked ones', () => {
   it('for any debts, payments, advances, write-offs and reversals', () => {
     const property = fc.property(nth, fc.array(step, { maxLength: 30, size: 'max' }), (every, steps) =>
       expectSameOutcome(every, (world) => {
@@ -144,7 +144,7 @@ describe('An account with a bill and a payment every four days', () => {
     expect(Math.max(...unpackedCounts)).toBeLessThanOrEqual(1 + 2 * 92 + 64);
   });
 
-  it('does not post a packed bill again', () => {
+  it('does not post a bill a second time after that bill was settled and packed', () => {
     expect(unpackedOf(story.account(member).items).has('bill_1')).toBe(false);
     expect(bills('bill_1', 100).events).toEqual([]);
   });

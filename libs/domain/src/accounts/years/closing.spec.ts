@@ -112,7 +112,7 @@ describe('Closing a financial year', () => {
   });
 });
 
-it('Two people reopen only the latest closed year, and closing it again gives the next number', () => {
+it('Only the latest closed year can be reopened, by two people, and closing it again raises its statement number', () => {
   const story = inFebruary(2028);
   expect(reopens(story, end2026).refusal?.code).toBe('NOT_LATEST_CLOSED_YEAR');
   for (const end of [end2026, end2027]) approve(story, closes(story, end));

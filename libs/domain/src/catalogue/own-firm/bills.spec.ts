@@ -17,7 +17,7 @@ function receivedRound(): cast.RoundStory {
   return story;
 }
 
-describe('An invoice below the agreement', () => {
+describe('A supplier’s invoice below the agreed price', () => {
   const invoiceOf = (amount: number) => {
     const story = new cast.PurchaseStory({ wants: ['500'], terms: { minimumMembers: 1 } }).order().deliver('500');
     appoint(story, treasurer, first);
@@ -30,24 +30,24 @@ describe('An invoice below the agreement', () => {
     );
   };
 
-  it('waits in a purchase in which the treasurer’s firm buys, and the agreed one does not', () => {
+  it('needs a second person’s approval in a purchase in which the treasurer’s firm buys, unlike one at the agreed price', () => {
     expect(typesOf(invoiceOf(1 / 8))).toEqual(['ChangeProposed']);
     expect(typesOf(invoiceOf(1))).toEqual(['InvoiceRecorded']);
   });
 
   const cheap = (article: string) => ({ lines: [{ article, unitPrice: price('1') }], total: etb(44) });
 
-  it('waits in a round if her firm takes the cheaper article', () => {
+  it('needs a second person’s approval in an order round only if the treasurer’s firm takes the cheaper article', () => {
     expect(typesOf(receivedRound().invoice(cheap('MILK')))).toEqual(['ChangeProposed']);
     expect(typesOf(receivedRound().invoice(cheap('FLOUR')))).toEqual(['RoundInvoiceRecorded']);
   });
 
-  it('waits in a round if it has a discount for all members', () => {
+  it('needs a second person’s approval in an order round if it has a discount for all members', () => {
     const freeLines = [{ name: 'Discount', amount: etb(-60), taxRate: '0', borneBy: 'MEMBERS' as const }];
     expect(typesOf(receivedRound().invoice({ freeLines, total: etb(20) }))).toEqual(['ChangeProposed']);
   });
 
-  it('does not keep its approver from correcting the receipt', () => {
+  it('does not prevent the officer who approved it from correcting the round’s goods receipt afterwards', () => {
     const story = receivedRound();
     expect(decides(story, story.invoice(cheap('MILK')), coordinator)).toBeUndefined();
     expect(story.tries(RecordRoundReceipt, { lines: [{ article: 'MILK', quantity: '5' }] }).refusal).toBeUndefined();
@@ -66,14 +66,14 @@ describe('A joint run that the coordinator’s firm has joined', () => {
     return { story, runId };
   }
 
-  it('needs a second person if she records that her firm came', () => {
+  it('is billed only after a second person’s approval if the coordinator records that her firm took part', () => {
     const { story, runId } = joinedRun();
     const waiting = story.at(monday('18:00')).does(CompleteRun, { runId, cost: etb(300) });
     expect([typesOf(waiting), story.owes(first)]).toEqual([['ChangeProposed'], 0]);
     expect([decides(story, waiting, treasurer), story.owes(first)]).toEqual([undefined, 150_00]);
   });
 
-  it('is completed at once if she records that it stayed away', () => {
+  it('is completed without approval if the coordinator records that her firm was absent', () => {
     const { story, runId } = joinedRun();
     const completion = { runId, cost: etb(300), absent: [first] };
     expect(typesOf(story.at(monday('18:00')).does(CompleteRun, completion))).toContain('RunCompleted');
@@ -82,13 +82,13 @@ describe('A joint run that the coordinator’s firm has joined', () => {
   it.each([
     ['13:00', 'RunCancelled'],
     ['15:00', 'ChangeProposed'],
-  ])('is cancelled by her alone only before it begins (%s)', (time, type) => {
+  ])('can be cancelled by the coordinator without approval only before it begins (cancelled at %s)', (time, type) => {
     const { story, runId } = joinedRun();
     expect(typesOf(story.at(monday(time)).does(CancelRun, { runId }))).toEqual([type]);
   });
 });
 
-describe('A billing that waits', () => {
+describe('A repeated billing of an order round that awaits approval', () => {
   function waitingBilling() {
     const story = receivedRound().billed().handedOut(first, { MILK: 3 }).handedOut(second, { MILK: 1 });
     return { story, waiting: story.does(BillRound, {}, treasurer) };
@@ -110,15 +110,15 @@ describe('A billing that waits', () => {
   });
 });
 
-describe('The text of a waiting change', () => {
-  it('is erased with the supplier if it is about a credit note', () => {
+describe('The free text of a change that awaits approval', () => {
+  it('is erased with the supplier’s data if the change is a credit note', () => {
     const story = receivedRound().billed();
     const credits = story.round.invoices[0]?.owed.invoiceId ?? '';
     const note = { number: 'C-1', credits, lines: [{ article: 'MILK', unitPrice: price('1') }], total: etb(36) };
     expect(story.invoice(note).events).toMatchObject([{ data: { subjectId: cast.supplierId } }]);
   });
 
-  it('is erased with the supplier if it is about voiding an approved invoice', () => {
+  it('is erased with the supplier’s data if the change voids an approved invoice', () => {
     const story = new cast.PurchaseStory().order().deliver('600');
     story.invoice([{ kind: 'GOODS', minor: 58_000_00 }]);
     const [invoiceId = ''] = story.purchase.invoices.keys();

@@ -19,14 +19,17 @@ const move = {
   ...{ termsVersion: 1, maximumLandedUnitPrice: price('99'), evidence: paper },
 };
 
-describe('Moving the order of an officer’s firm', () => {
-  it.each([wrong, right])('is left to other officers if she acts for %s', (firm) => {
-    const story = new PurchaseStory({ wants: ['100', '200'] }).order();
-    appoint(story, treasurer, firm);
-    expect(story.tries(MovePurchaseOrder, move, treasurer).refusal?.code).toBe('OWN_MATTER');
-    const recorded = story.does(MovePurchaseOrder, move, coordinator);
-    expect(decides(story, recorded, treasurer)).toBe('OWN_MATTER');
-    expect(decides(story, recorded, delegateOf(third), third)).toBe('NOT_PERMITTED');
-    expect(decides(story, recorded, secondTreasurer)).toBeUndefined();
-  });
+describe('Moving an order that was recorded for the wrong firm to the right one', () => {
+  it.each([wrong, right])(
+    'can be neither recorded nor approved by a treasurer who acts for one of the two firms (%s)',
+    (firm) => {
+      const story = new PurchaseStory({ wants: ['100', '200'] }).order();
+      appoint(story, treasurer, firm);
+      expect(story.tries(MovePurchaseOrder, move, treasurer).refusal?.code).toBe('OWN_MATTER');
+      const recorded = story.does(MovePurchaseOrder, move, coordinator);
+      expect(decides(story, recorded, treasurer)).toBe('OWN_MATTER');
+      expect(decides(story, recorded, delegateOf(third), third)).toBe('NOT_PERMITTED');
+      expect(decides(story, recorded, secondTreasurer)).toBeUndefined();
+    },
+  );
 });

@@ -33,7 +33,7 @@ function credits(story: cast.PurchaseStory, actor = treasurer): Answer {
 }
 
 describe('A credit note that lowers the bill of the treasurer’s firm', () => {
-  it('waits, says what her firm gains, and counts once another officer approves it', () => {
+  it('counts only once another officer approves it, and shows that officer what the treasurer’s firm gains', () => {
     const story = purchaseOf(1).charge();
     const owed = story.owes(first);
     const waiting = credits(story);
@@ -42,20 +42,20 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
     expect([decides(story, waiting, coordinator), story.owes(first)]).toEqual([undefined, owed - 700_00]);
   });
 
-  it('counts at once if somebody else enters it', () => {
+  it('counts at once if somebody other than the treasurer enters it', () => {
     const story = purchaseOf(1).charge();
     const owed = story.owes(first);
     credits(story, secondTreasurer);
     expect(story.owes(first)).toBe(owed - 700_00);
   });
 
-  it('waits also before the members are billed', () => {
+  it('needs approval even if the members have not been billed yet', () => {
     const story = purchaseOf(2).order();
     story.invoice([{ kind: 'GOODS', minor: 84_000_00 }]);
     expect(credits(story).events).toMatchObject([{ type: 'ChangeProposed', data: { memberCount: 2 } }]);
   });
 
-  it('can’t be approved once her firm would gain another amount than it says', () => {
+  it('can’t be approved if the gain of the treasurer’s firm has changed since it was entered', () => {
     const story = purchaseOf(2).charge();
     const waiting = credits(story);
     const members = [
@@ -67,14 +67,14 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
     expect(decides(story, waiting, coordinator, undefined, false)).toBeUndefined();
   });
 
-  it('can be taken back by her', () => {
+  it('can be taken back by the treasurer while it awaits approval', () => {
     const story = purchaseOf(1).charge();
     const waiting = credits(story);
     expect(decides(story, waiting, treasurer, undefined, false)).toBeUndefined();
     expect(decides(story, waiting, coordinator)).toBe('NOT_FOUND');
   });
 
-  it('is approved by the other officer if both firms share it', () => {
+  it('can be approved by the other officer if the firms of both officers share the credit', () => {
     const story = purchaseOf(2).charge();
     appoint(story, coordinator, second);
     keepOnly(story, coordinator, treasurer);
@@ -83,7 +83,7 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
     expect(decides(story, waiting, coordinator)).toBeUndefined();
   });
 
-  it('goes to another member’s delegate if both officers act for the one firm that gains', () => {
+  it('needs the approval of another member’s delegate if both officers act for the one firm that gains', () => {
     const story = purchaseOf(1).charge();
     appoint(story, coordinator, first);
     keepOnly(story, coordinator, treasurer);
@@ -146,14 +146,14 @@ describe('An officer whose firm would gain', () => {
   });
 });
 
-it('An officer approves a later deadline that all sellers get before it has passed', () => {
+it('An officer whose firm is a seller can approve a later delivery deadline for all sellers while the old one has not passed', () => {
   const story = new cast.SaleStory().contracts(100, 100);
   appoint(story, committee, first);
   const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(40)) });
   expect(decides(story, waiting, committee)).toBeUndefined();
 });
 
-it('A waiting change encrypts every field that the events of joint actions encrypt', () => {
+it('A change that awaits approval encrypts every field that the events of joint actions encrypt', () => {
   const ofJointActions = allEvents.filter(({ schema }) =>
     ['purchaseId', 'roundId', 'assetId', 'saleId', 'campaignId', 'fundingId'].some((id) => id in schema.properties),
   );

@@ -32,7 +32,7 @@ const commits = (story: PurchaseStory, member: typeof first, value: string, maxi
 };
 
 describe('a bulk purchase', () => {
-  it('limits the quantity of one member', () => {
+  it('refuses a member’s demand above 50,000,000 kg', () => {
     const story = new PurchaseStory().invite();
     expect(demands(story, first, huge)).toBe('QUANTITY_TOO_LARGE');
     expect(demands(story, first, '50000001')).toBe('QUANTITY_TOO_LARGE');
@@ -40,11 +40,11 @@ describe('a bulk purchase', () => {
     expect(demands(story, second, '50000000')).toBeUndefined();
   });
 
-  it('limits the value of a commitment at its maximum price', () => {
+  it('refuses a commitment whose value at its maximum price is too large', () => {
     expect(commits(new PurchaseStory().award(), first, '100000', '999999999')).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('limits the value of an offer at its most expensive tier', () => {
+  it('refuses an offer whose value at its most expensive tier is too large', () => {
     const story = new PurchaseStory().close().baseline();
     const tiers = [
       { from: '1', unitPrice: story.price(huge) },
@@ -54,7 +54,7 @@ describe('a bulk purchase', () => {
     expect(story.tries(commands.RecordOffer, offer).refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('limits the number of members', () => {
+  it('refuses to invite more than 2,000 enterprises', () => {
     const story = new PurchaseStory().open();
     const purchaseId = story.id;
     const invited = Array.from({ length: 2_000 }, (_, index) => ({
@@ -65,13 +65,13 @@ describe('a bulk purchase', () => {
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [first] }).refusal?.code).toBe('TOO_MANY_INVITED');
   });
 
-  it('limits the total of its invoices', () => {
+  it('refuses an invoice that makes the total of its invoices too large', () => {
     const story = new PurchaseStory().order();
     story.invoice([{ kind: 'GOODS', minor: 6e13 }]);
     expect(() => story.invoice([{ kind: 'FREIGHT', minor: 6e13 }], 'A-2')).toThrow('AMOUNT_TOO_LARGE');
   });
 
-  it('limits the quantity of a quote', () => {
+  it('refuses a price quote for a quantity that is too large', () => {
     const story = new PurchaseStory().award();
     expect(quoteRefusal(story.purchase, story.kg(huge))?.code).toBe('QUANTITY_TOO_LARGE');
   });
@@ -174,7 +174,7 @@ function play(scenario: Scenario): PurchaseStory {
   return story;
 }
 
-it('no accepted input makes a later decision, deadline or fact overflow', () => {
+it('no input that a bulk purchase accepts causes a numeric overflow in a later decision, deadline or fact', () => {
   const reached = { confirmed: 0, allocated: 0 };
   fc.assert(
     fc.property(scenarios, (scenario) => {

@@ -54,7 +54,7 @@ describe('The comparison of offers', () => {
     ]);
   });
 
-  it('still has the other offers after one was awarded', () => {
+  it('still lists the other offers after one was awarded', () => {
     const story = priced();
     const chosen = offered(story, '95', 0);
     const other = offered(story, '90', 0);
@@ -64,7 +64,7 @@ describe('The comparison of offers', () => {
     expect(offers.map(({ offerId }) => offerId)).toEqual([other, chosen]);
   });
 
-  it('has no price at half or double of the quantity if that can’t be ordered', () => {
+  it('shows no price for half or double the quantity if that quantity can’t be ordered', () => {
     const story = priced();
     offered(story, '90', 0, { minimumOrder: story.kg(600) });
     const [{ atHalf, atDouble }] = compareOffers(story.purchase)!.offers as [ComparedOffer];

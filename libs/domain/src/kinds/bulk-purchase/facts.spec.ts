@@ -80,7 +80,7 @@ describe('the facts of a bulk purchase', () => {
     ]);
   });
 
-  it('record one tie between the members who bought together, however many invoices there are', () => {
+  it('record one tie of cooperation between the members who bought together, however many invoices there are', () => {
     const story = new PurchaseStory().order().deliver('600');
     for (const number of ['A-1', 'A-2']) {
       story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], number);

@@ -66,7 +66,7 @@ describe('orderPrices', () => {
   });
 });
 
-describe('for any commitments and withdrawals, the outlook', () => {
+describe('for any commitments and withdrawals, the calculated outlook of a purchase', () => {
   it('binds no member above its maximum price', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {

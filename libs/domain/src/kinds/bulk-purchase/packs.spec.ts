@@ -20,7 +20,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     ['105', '100', '125'],
     ['10', '25', '50'],
     ['124.999', '100', '125'],
-  ])('refuses a demand of %s kg and names %s and %s', (value, less, more) => {
+  ])('refuses a demand of %s kg, and suggests %s or %s kg instead', (value, less, more) => {
     const params = { pack: '25 kg', less: `${less} kg`, more: `${more} kg` };
     const refusal = asks({ quantity: { value, unit: 'kg' } });
     expect(refusal).toMatchObject({ code: 'NOT_WHOLE_PACKS', field: 'quantity' });
@@ -29,7 +29,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     );
   });
 
-  it('refuses a part of a bag also on a signed paper, and as a flexible maximum', () => {
+  it('refuses a quantity that is not whole bags, even on a signed paper or as a flexible maximum', () => {
     const quantity = { value: '30', unit: 'kg' };
     expect(asks({ quantity, evidence: paper }, coordinator)?.code).toBe('NOT_WHOLE_PACKS');
     expect(asks({ flexibleMaximum: { value: '60', unit: 'kg' } })?.field).toBe('flexibleMaximum');
@@ -62,7 +62,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     ['275', ['50', '25', '200']],
     ['290', ['50', '25', '215']],
     ['10', ['0', '0', '10']],
-  ])('shares %s kg of 300 kg in whole bags', (came, expected) => {
+  ])('divides a delivery of %s kg of the ordered 300 kg among the members in whole bags', (came, expected) => {
     const story = inBags().order().deliver(came);
     story.does(commands.DeclareDeliveryComplete, {});
     const shares = [first, second, third].map((id) => story.purchase.accepted!.get(id)!.value);
@@ -70,7 +70,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(Decimal.sum(...shares).toFixed()).toBe(came);
   });
 
-  it('can result from changed terms, and renewed demands must then be whole bags', () => {
+  it('refuses a renewed demand that is not whole bags if the bag size came with a change of terms', () => {
     const story = new PurchaseStory().demand(['110', '200']);
     const terms = { ...story.terms, packSize: '25' };
     story.does(commands.ChangeTerms, { termsVersion: 1, terms });
@@ -107,7 +107,7 @@ describe('an offer in bags of 25 kg', () => {
     expect(calculatePackSize(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
   });
 
-  it('is not ordered for 105 kg to which members committed under an earlier award', () => {
+  it('can’t be ordered while commitments from an earlier award add up to 105 kg, which is not whole bags', () => {
     const story = new PurchaseStory({ terms }).close(['30', '40', '35']).baseline();
     const tiers = [{ from: '1', unitPrice: story.price('96') }];
     const expiresAt = story.terms.commitmentsCloseAt;

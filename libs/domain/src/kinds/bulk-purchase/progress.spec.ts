@@ -24,7 +24,7 @@ const five = () => new PurchaseStory({ members: 5 }).invite();
 const threeDemand = (story = five()) => story.demand(['200', '200', '250']);
 
 describe('The published progress of a purchase towards its threshold', () => {
-  it('is published a day after three firms took part, and not before', () => {
+  it('first appears a day after three firms have taken part, and not before', () => {
     const story = threeDemand();
     expect([toldAfter(0.9, story), toldAfter(0.1, story)]).toEqual([0, 200]);
   });
@@ -36,7 +36,7 @@ describe('The published progress of a purchase towards its threshold', () => {
     expect(toldAfter(1, story)).toBe(0);
   });
 
-  it('does not change for one firm alone once it is published', () => {
+  it('stays unchanged if only one firm changes its demand, and is updated once three firms have acted', () => {
     const story = threeDemand();
     expect(toldAfter(1, story)).toBe(200);
     const revised = { enterpriseId: memberId(1), quantity: story.kg(5000), termsVersion: 1 };
@@ -75,7 +75,7 @@ describe('The published progress of a purchase towards its threshold', () => {
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('has steps whose thresholds are raised by a secret amount of up to 5 %', () => {
+  it('reaches each step only above a secret margin of up to 5 %', () => {
     const reached = (pool: number, secret: string) =>
       calculateProgressStep(new Decimal(pool), new Decimal(1000), secret as EventId);
     expect(['00000000', 'ffffffff'].map((secret) => reached(500, secret))).toEqual([50, 25]);

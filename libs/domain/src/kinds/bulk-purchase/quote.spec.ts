@@ -15,7 +15,7 @@ describe('the price quote for a member', () => {
     expect(quote(story.purchase, first, story.kg(100), open)).toBeUndefined();
   });
 
-  it('includes the goods at the pool’s tier and every charge', () => {
+  it('includes every charge, and the goods at the price tier of all members’ combined quantity', () => {
     const story = new PurchaseStory(freight).award();
     expect(quote(story.purchase, first, story.kg(100), open)).toMatchObject({
       awarded: true,
@@ -71,12 +71,12 @@ describe('the price quote for a member', () => {
     });
   });
 
-  it('replaces the enterprise’s own commitment with the quantity asked for', () => {
+  it('counts the requested quantity in place of the member’s existing commitment in the combined quantity', () => {
     const story = new PurchaseStory().commit();
     expect(quote(story.purchase, third, story.kg(700), open)?.pool).toEqual(story.kg(1000));
   });
 
-  it('equals the cost of commitments to the same quantities', () => {
+  it('equals the estimated cost of the member’s commitment to the same quantity', () => {
     const story = new PurchaseStory({ ...freight, rules: { disclosure: 'OPEN' } }).commit();
     const expected = quote(story.purchase, third, story.kg(300), open)!.present.total;
     expect(story.purchase.commitments.get(third)!.estimatedCost).toEqual(expected);
@@ -88,7 +88,7 @@ describe('the price quote for a member', () => {
     expect(quote(story.purchase, first, story.kg(100), open)).toMatchObject({ offerId, awarded: false });
   });
 
-  it('assumes the threshold if quantities are confidential and no progress is published', () => {
+  it('assumes the purchase’s minimum quantity if quantities are confidential and no progress is published', () => {
     const story = new PurchaseStory(freight).award();
     const banded = (change: () => void) => {
       change();
@@ -103,7 +103,7 @@ describe('the price quote for a member', () => {
     expect(banded(() => story.commitmentOf(third, '250'))!.present).toEqual(before.present);
   });
 
-  it('uses only the published progress, whatever one member changes or asks', () => {
+  it('does not reveal confidential quantities: it uses only the published progress, whatever one member changes or asks', () => {
     const story = new PurchaseStory({ ...freight, members: 5 }).award().wait(1);
     story.world.tick(story.stream);
     const asked = (own: number) => {
@@ -135,7 +135,7 @@ describe('the price quote for a member', () => {
     expect(calculatePurchaseOutlook(story.purchase).released.size).toBe(0);
   });
 
-  it('names a unit price with which a commitment is never released, whatever the rounding', () => {
+  it('names a unit price that is high enough as a commitment’s maximum price, whatever the rounding', () => {
     const scenarios = fc.record({
       currency: fc.constantFrom('XOF', 'ETB', 'TND'),
       wants: fc.array(fc.integer({ min: 1, max: 5_000_000 }), { minLength: 2, maxLength: 5 }),

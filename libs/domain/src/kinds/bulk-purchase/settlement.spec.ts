@@ -32,7 +32,7 @@ describe('the settlement process of a purchase', () => {
     }
   });
 
-  it('posts no charge for a share of zero', () => {
+  it('posts no charge to a member whose share of the cost is zero', () => {
     const story = settled();
     story.invoice([{ kind: 'FREIGHT', minor: 1 }], 'F-1');
     story.tries(AbsorbExcessCost, { asLoss: true }, secondTreasurer);

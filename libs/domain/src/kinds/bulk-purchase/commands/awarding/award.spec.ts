@@ -61,7 +61,7 @@ describe('the baseline price of a purchase', () => {
     expect(story.tries(commands.VerifyBaseline, { baselineId }).refusal?.code).toBe('SAME_PERSON');
   });
 
-  it('can’t be verified while another one with the same basis is verified', () => {
+  it('can’t be verified while another baseline with the same basis is verified', () => {
     const story = new PurchaseStory().close().baseline();
     expect(() => story.baseline()).toThrow('BASIS_TAKEN');
     const baselineId = story.purchase.baselines.findKey(({ status }) => status === 'VERIFIED')!;
@@ -154,7 +154,7 @@ describe('a supplier’s offer', () => {
   });
 });
 
-describe('a direct award', () => {
+describe('a direct award of a purchase to a supplier’s offer', () => {
   const reason = 'The only supplier with enough seed.';
   const proposed = (story = new PurchaseStory()) => {
     const offerId = story.close().baseline().offer();
@@ -162,7 +162,7 @@ describe('a direct award', () => {
     return { story, offerId };
   };
 
-  it('binds once another person approved it', () => {
+  it('becomes binding once another person has approved it', () => {
     const { story } = proposed();
     expect(derivePurchasePhase(story.state)).toBe('AWARDED');
     expect(story.tries(commands.ApproveAward, {}).refusal?.code).toBe('SAME_PERSON');

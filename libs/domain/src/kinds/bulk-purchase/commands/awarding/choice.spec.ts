@@ -20,7 +20,7 @@ function offered(story: PurchaseStory, price: string, freight: number, validDays
 const reason = 'It delivers a week earlier.';
 
 describe('The choice of an offer', () => {
-  it('needs a reason if another offer costs less with freight, and none for the best', () => {
+  it('needs a reason if another offer costs less with freight, but not if the cheapest is chosen', () => {
     const story = priced();
     const lowestPrice = offered(story, '590', 600 * 350_00);
     const best = offered(story, '630', 600 * 10_00);

@@ -24,7 +24,7 @@ import {
 
 const prices = (story: PurchaseStory, amount: string) => [{ from: '0', unitPrice: story.price(amount) }];
 
-describe('correcting a baseline', () => {
+describe('correcting the baseline price of a purchase', () => {
   const declaration = (story: PurchaseStory, amount: string) => ({
     basis: 'STANDALONE' as const,
     schedule: prices(story, amount),
@@ -40,7 +40,7 @@ describe('correcting a baseline', () => {
   const frozenPrice = ({ purchase }: PurchaseStory) =>
     purchase.commitments.get(memberId(1))?.baselines[0]?.unitPrice.amount;
 
-  it('replaces a verified one once another person has verified the correction, also in commitments', () => {
+  it('replaces the verified price, also in existing commitments, once another person has verified the correction', () => {
     const story = new PurchaseStory().charge();
     const baselineId = idIn(correct(story, '120'), 'baselineId');
     expect(frozenPrice(story)).toBe('100');
@@ -53,7 +53,7 @@ describe('correcting a baseline', () => {
     expect(correct(new PurchaseStory().award(), '120').events[0]?.data).toHaveProperty('isAfterOffer', true);
   });
 
-  it('leaves one correction waiting, however often it is corrected', () => {
+  it('leaves only the latest correction awaiting verification if it is done several times', () => {
     const story = new PurchaseStory().award();
     const [originalId] = story.purchase.baselines.keys();
     correct(story, '130', idIn(correct(story, '120'), 'baselineId'));
@@ -61,7 +61,7 @@ describe('correcting a baseline', () => {
     expect([...story.purchase.baselines.keys()].sort()).toEqual([originalId, baselineId].sort());
   });
 
-  it('keeps the verified one if the correction is rejected', () => {
+  it('keeps the verified price if the correction is rejected', () => {
     const story = new PurchaseStory().award();
     const { baselines } = story.purchase;
     story.does(RejectBaseline, { baselineId: idIn(correct(story, '120'), 'baselineId'), reason: 'No.' }, verifier);
@@ -77,7 +77,7 @@ describe('correcting a baseline', () => {
   });
 });
 
-describe('correcting an offer', () => {
+describe('correcting a supplier’s offer', () => {
   function correct(story: PurchaseStory, amount: string, actor = coordinator) {
     const corrects = story.purchase.offers.findKey(({ expired }) => !expired) ?? '';
     const expiresAt = later(morning, days(20));
@@ -102,7 +102,7 @@ describe('correcting an offer', () => {
     expect([...story.purchase.offers.filter(({ expired }) => !expired).keys()]).toEqual([offerId]);
   });
 
-  it('has the award approved again, and keeps the commitments', () => {
+  it('makes the award need a new approval, and keeps the members’ commitments', () => {
     const story = new PurchaseStory().commit();
     correct(story, '80');
     expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('NO_AWARD');
@@ -111,7 +111,7 @@ describe('correcting an offer', () => {
     expect(story.purchase.confirmation?.landedCost).toEqual(story.money(48_000_00));
   });
 
-  it('lets members withdraw while the award waits again', () => {
+  it('lets members withdraw their commitments while the award awaits its new approval', () => {
     const story = new PurchaseStory().commit();
     const enterpriseId = memberId(1);
     correct(story, '80');
@@ -119,7 +119,7 @@ describe('correcting an offer', () => {
     expect(story.purchase.commitments.has(enterpriseId)).toBe(false);
   });
 
-  it('does not let a cluster development agent end an award', () => {
+  it('is refused to a cluster development agent if the offer is awarded', () => {
     expect(correct(new PurchaseStory().commit(), '80', cda).refusal?.code).toBe('NOT_PERMITTED');
   });
 
