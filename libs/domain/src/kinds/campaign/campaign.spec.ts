@@ -36,7 +36,7 @@ function settled(story: CampaignStory): CampaignStory {
 }
 
 describe('A campaign', () => {
-  it('needs the reason again if it was called off and is ended a second time', () => {
+  it('that was called off can’t be ended again without a reason', () => {
     const story = atTheFair();
     story.ends('The fair was cancelled.');
     expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });

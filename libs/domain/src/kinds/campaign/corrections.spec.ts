@@ -50,7 +50,7 @@ describe('A corrected cost of a campaign', () => {
     expect([story.agrees(waiting).refusal?.code, story.owes(supplierId)]).toEqual(['COST_VOIDED', -1_900_00]);
   });
 
-  it('changes what members bear and save after the end, as if it had been right at once', () => {
+  it('recalculates members’ costs and savings after the campaign has ended, as if it had been right at first', () => {
     const mended = funded();
     const right = funded();
     const wrong = mended.spends(2_100);
@@ -71,7 +71,7 @@ describe('A corrected cost of a campaign', () => {
   });
 });
 
-it('A price alone that is corrected after spending is marked, and changes the savings of an ended campaign', () => {
+it('Correcting a budget line’s price for acting alone after spending is flagged, and changes an ended campaign’s savings', () => {
   const story = funded();
   story.spends(1_200);
   story.ends();
@@ -99,7 +99,7 @@ describe('A budget line with costs', () => {
     expect([spentOn(story.campaign, 'Booths'), story.campaign.ended]).toEqual([1_200_00, ended]);
   });
 
-  it('can’t take the name of another line, or one that the budget lacks', () => {
+  it('can’t be renamed to the name of another line, or to a name that is not in the new budget', () => {
     const story = funded();
     story.spends(1_200);
     const refused = ['Posters', 'Tents'].map((name) => renames(story, 'Stands', name).refusal?.field);
@@ -107,7 +107,7 @@ describe('A budget line with costs', () => {
   });
 });
 
-it('A campaign that is called off ends its open funding and its waiting budget', () => {
+it('Calling off a campaign ends its open funding and drops a budget that waits for approval', () => {
   const story = new CampaignStory().budgets(900);
   story.does(OpenFunding, { target: etb(900), closesAt: daysAfter(story.world.now, 10) });
   story.does(Pledge, { enterpriseId: memberId(1), amount: etb(300) }, delegateOf(memberId(1)));

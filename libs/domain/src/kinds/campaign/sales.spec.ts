@@ -26,7 +26,7 @@ describe('A withdrawn correction of verified sales', () => {
     ]);
   });
 
-  it('restores nothing that the member had withdrawn', () => {
+  it('does not restore an earlier report that the member had withdrawn', () => {
     const story = correctedAndWithdrawn(0, 800);
     expect(story.tries(VerifyCampaignSales, report(500), verifier).refusal?.code).toBe('NOT_FOUND');
   });

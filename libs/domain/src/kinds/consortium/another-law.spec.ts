@@ -17,14 +17,14 @@ describe('The law of a proposed consortium', () => {
     { rule: 'NOTICE_DAYS', value: '15', clause: 'art. 4' },
   ];
 
-  it('is changed together with the rules that it limits, and founders sign again', () => {
+  it('can be changed together with the statutes’ rules, after which the founders must sign again', () => {
     const { story, drafts } = signed();
     expect([drafts('ohada_scoops'), drafts('ohada_scoops', rules)]).toEqual(['LOOSER_THAN_LAW', undefined]);
     expect(story.consortium.law).toContainEqual({ rule: 'FEWEST_MEMBERS', value: '5', clause: 'art. 204' });
     expect(listFounders(story.consortium)).toEqual([]);
   });
 
-  it('is removed, and choosing the same again keeps the signatures', () => {
+  it('can be set to none, and setting it to none again keeps the founders’ signatures', () => {
     const { story, drafts } = signed();
     drafts('none');
     story.signs(memberId(2), 1, { statutesVersion: story.consortium.version });
@@ -34,7 +34,7 @@ describe('The law of a proposed consortium', () => {
     expect(before).not.toEqual([]);
   });
 
-  it('must exist, and stays after the founding', () => {
+  it('can’t be an unknown rule pack, and can’t be changed after the founding', () => {
     const draft = { statutesVersion: 1, rulePackId: 'none', rules: [] };
     const founded = new ConsortiumStory({ until: 'FOUNDED' }).tries(DraftStatutes, draft);
     expect([signed().drafts('rules_unknown'), founded.refusal?.code]).toEqual(['NOT_FOUND', 'FOUNDED_ALREADY']);

@@ -114,12 +114,12 @@ describe('Capital that founders pay to the consortium itself', () => {
     expect([story.owes(first), story.owes(theCompany)]).toEqual([0, 0]);
   });
 
-  it('is their credit if the consortium is not registered in time', () => {
+  it('is owed back to the founders if the consortium is not registered in time', () => {
     const story = founded().wait(181);
     expect([first, second].map((party) => ownBooks(story, party))).toEqual([-20_000_00, 0]);
   });
 
-  it('is recorded by the association’s officers only where the consortium has no two of its own', () => {
+  it('can be recorded by the association’s officers only if the consortium lacks two officers who can record it', () => {
     const story = founded().registers().knows(officer).knows(delegateOf(second));
     story.decides(
       { subject: 'ELECT', personId: officer, office: 'CHAIR' },

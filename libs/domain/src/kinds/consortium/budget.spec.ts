@@ -50,8 +50,8 @@ const refusalFor = (story: ConsortiumStory, on: string, total: number) =>
   spendingRefusal({ owner: { stream: story.stream, state: story.consortium, revision: 0 } }, { on, total: etb(total) })
     ?.code;
 
-describe('A budget', () => {
-  it('is one sum for all expenses, including those that wait', () => {
+describe('A consortium’s budget', () => {
+  it('is one limit for all expenses together, including those that wait for confirmation', () => {
     const story = withBudget(1_000);
     const waiting = enters(story, 600);
     expect([left(story), enters(story, 401).refusal?.code]).toEqual([400, 'NOT_APPROVED_BY_OWNER']);
@@ -60,7 +60,7 @@ describe('A budget', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('gets back what is rejected, reversed or withdrawn', () => {
+  it('regains the amount of an expense that is rejected, reversed or withdrawn', () => {
     const story = withBudget(1_000);
     const itemId = idIn(enters(story, 600), 'itemId');
     story.world.ask(RejectItem, { ...ofBook(story), itemId, reason: 'Wrong.' }, coordinator);
@@ -72,7 +72,7 @@ describe('A budget', () => {
     expect(left(story)).toBe(1_000);
   });
 
-  it('lets an expense be corrected with what it used', () => {
+  it('counts only the new amount of a corrected expense, not the amount that it replaces', () => {
     const story = withBudget(1_000);
     confirms(story, enters(story, 900, { replaces: confirms(story, enters(story, 800)) }));
     expect([left(story), listExcesses(story.consortium)]).toEqual([100, []]);
@@ -84,20 +84,23 @@ describe('A budget', () => {
     ['sharedAsset', 'asset', 'asset'],
     ['jointSale', 'sale', undefined],
     ['campaign', 'campaign', 'cost'],
-  ])('is used up by the bills of a %s, which can still be paid after its end', (kind, prefix, against) => {
-    const story = withBudget(1_000);
-    const [id = '', other = ''] = ['one', 'other'].map((name) => `${prefix}_${name}_${story.id}`);
-    const bill = { party: { kind: 'SUPPLIER', id: supplierId }, itemId: 'bill_1', amount: etb(-700) } as const;
-    story.posts({ ...bill, action: { kind, id }, ...(against && { against }) });
-    const refused = 'NOT_APPROVED_BY_OWNER';
-    expect([refusalFor(story, other, 300), refusalFor(story, other, 301)]).toEqual([undefined, refused]);
-    expect([refusalFor(story, id, 1_000), refusalFor(story, id, 1_001)]).toEqual([undefined, refused]);
-    story.wait(300);
-    expect([refusalFor(story, id, 700), refusalFor(story, other, 1)]).toEqual([undefined, refused]);
-    expect(left(withBudget(500, story))).toBe(500);
-  });
+  ])(
+    'is used up by the bills of a %s, which can still be paid after the budget has expired',
+    (kind, prefix, against) => {
+      const story = withBudget(1_000);
+      const [id = '', other = ''] = ['one', 'other'].map((name) => `${prefix}_${name}_${story.id}`);
+      const bill = { party: { kind: 'SUPPLIER', id: supplierId }, itemId: 'bill_1', amount: etb(-700) } as const;
+      story.posts({ ...bill, action: { kind, id }, ...(against && { against }) });
+      const refused = 'NOT_APPROVED_BY_OWNER';
+      expect([refusalFor(story, other, 300), refusalFor(story, other, 301)]).toEqual([undefined, refused]);
+      expect([refusalFor(story, id, 1_000), refusalFor(story, id, 1_001)]).toEqual([undefined, refused]);
+      story.wait(300);
+      expect([refusalFor(story, id, 700), refusalFor(story, other, 1)]).toEqual([undefined, refused]);
+      expect(left(withBudget(500, story))).toBe(500);
+    },
+  );
 
-  it('leaves officers what the statutes allow them once it is used up', () => {
+  it('still lets officers spend up to their limit in the statutes once it is used up', () => {
     const story = withBudget(1_000, new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '50' }) }).seats());
     expect([1_001, 1_000, 51, 50].map((amount) => !enters(story, amount).refusal)).toEqual([false, true, false, true]);
   });
@@ -113,7 +116,7 @@ describe('An expense above the officers’ limit that the bank has already debit
   const statuses = ({ consortium }: ConsortiumStory) => listExcesses(consortium).map(({ status }) => status);
   const question = { subject: 'RESOLUTION', text: 'Open on Sundays?' } as const;
 
-  it('is recorded only with the statement, and only if it went through the bank', () => {
+  it('can be recorded only with the bank statement as evidence, and not as paid in cash or as unpaid', () => {
     const story = new ConsortiumStory().seats();
     const tried = [{}, { evidence: paper, through: 'CASH' }, { evidence: paper, isUnpaid: true }];
     for (const more of tried) expect(enters(story, 5, more).refusal?.code).toBe('NOT_APPROVED_BY_OWNER');
@@ -136,7 +139,7 @@ describe('An expense above the officers’ limit that the bank has already debit
     expect(story.decides(question)).toEqual(['PASSED']);
   });
 
-  it('stays marked when the expense is corrected', () => {
+  it('is still listed as above the limit after its amount is corrected', () => {
     const story = withBudget(100);
     const replaces = confirms(story, enters(story, 130, { evidence: paper }));
     confirms(story, enters(story, 120, { evidence: paper, replaces }));
@@ -172,7 +175,7 @@ it('A meeting approves the costs of a campaign only if it is in the consortium�
   expect([refusalFor(story, own, 700), refusalFor(story, own, 701)]).toEqual([undefined, 'NOT_APPROVED_BY_OWNER']);
 });
 
-it('A motion with a purpose names one payee', () => {
+it('A motion to spend money is refused unless it names exactly one payee', () => {
   const story = new ConsortiumStory().seats();
   const motion = { subject: 'SPEND', amount: etb(10), purpose: 'Advice' } as const;
   const agendas = [{}, { payee: 'A lawyer', supplierId }, { payee: 'A lawyer' }].map((more) => [

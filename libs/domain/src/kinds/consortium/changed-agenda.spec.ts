@@ -33,7 +33,7 @@ function called(agenda: readonly Motion[] = [spending(5_000), question]) {
   };
 }
 
-it('A lower amount and a withdrawal need no notice, and keep the proxies', () => {
+it('Lowering a motion’s amount or withdrawing an agenda item needs no notice period, and keeps the proxies', () => {
   const { story, meetingId, meeting, motions, corrects, withdraws } = called();
   story.wait(6);
   expect([corrects(spending(500)), withdraws(`${meetingId}_02`)]).toEqual([undefined, undefined]);
@@ -55,14 +55,14 @@ describe.each<[string, Motion[], Change]>([
     ({ corrects }) => corrects({ subject: 'APPROVE_ACCOUNTS', amount: etb(5) }),
   ],
 ])('%s', (_title, agenda, change) => {
-  it('ends the proxies, also those on paper', () => {
+  it('cancels the proxies that were given for the meeting, including those on paper', () => {
     const held = called(agenda);
     const proxy = { meetingId: held.meetingId, enterpriseId: memberId(3), holderId: memberId(4), evidence: paper };
     held.story.does(consortia.GiveProxy, proxy);
     expect([change(held), held.meeting()?.proxies.size, held.story.consortium.words.size]).toEqual([undefined, 0, 0]);
   });
 
-  it('needs the notice period, which a later day gives', () => {
+  it('is refused without the full notice period, unless the meeting is moved to a later day', () => {
     const held = called(agenda);
     const startsAt = later(held.story.wait(2).world.now, days(8));
     expect(change(held)).toBe('AGENDA_NEEDS_NOTICE');
@@ -77,7 +77,7 @@ it('An agenda can’t be changed once the meeting has begun', () => {
   expect([corrects(spending(5)), withdraws(), adds(spending(5))]).toEqual(Array(3).fill('MEETING_BEGAN'));
 });
 
-it('A second call takes no new item', () => {
+it('No agenda item can be added to the second call of a meeting', () => {
   const { story, meetingId: secondCallOf } = called();
   const meetingId = idIn(story.wait(9).calls([], { secondCallOf }), 'meetingId');
   expect(story.tries(consortia.AddAgendaItems, { meetingId, agenda: [spending(5)] }).refusal?.code).toBe(
@@ -91,7 +91,7 @@ it('A new motion is checked like one of the original agenda, and can’t be list
   expect(codes).toEqual(['AMOUNT_NOT_POSITIVE', 'ON_AGENDA_ALREADY', 'EXCESS_ITEM_STAYS']);
 });
 
-it('The accounts can’t be taken off the agenda while a payout rests on them', () => {
+it('The accounts can’t be taken off a meeting’s agenda while a payout on that agenda depends on them', () => {
   const { withdraws } = called([
     { subject: 'APPROVE_ACCOUNTS', amount: etb(200_000) },
     { subject: 'PAY_OUT', amount: etb(100) },

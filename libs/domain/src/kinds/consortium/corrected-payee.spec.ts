@@ -21,15 +21,18 @@ const debts = ({ world, id }: ConsortiumStory) =>
   });
 
 describe('The payee of the founders’ capital', () => {
-  it.each([true, false])('is corrected with their bills, and their shares stay (directly: %s)', (isPaidDirectly) => {
-    const story = founded(!isPaidDirectly);
-    story.does(CorrectFoundersPayee, { isPaidDirectly });
-    expect(debts(story)).toEqual(isPaidDirectly ? [0, 500] : [500, 0]);
-    expect(story.consortium.shares.toObject()).toEqual(founded(isPaidDirectly).consortium.shares.toObject());
-    expect(story.tries(CorrectFoundersPayee, { isPaidDirectly }).refusal?.code).toBe('SAME_PAYEE');
-  });
+  it.each([true, false])(
+    'can be corrected, which moves the founders’ debts to the new payee and keeps their shares (paid directly: %s)',
+    (isPaidDirectly) => {
+      const story = founded(!isPaidDirectly);
+      story.does(CorrectFoundersPayee, { isPaidDirectly });
+      expect(debts(story)).toEqual(isPaidDirectly ? [0, 500] : [500, 0]);
+      expect(story.consortium.shares.toObject()).toEqual(founded(isPaidDirectly).consortium.shares.toObject());
+      expect(story.tries(CorrectFoundersPayee, { isPaidDirectly }).refusal?.code).toBe('SAME_PAYEE');
+    },
+  );
 
-  it('stays once a founder has paid', () => {
+  it('can’t be corrected once a founder has paid', () => {
     const story = founded(false);
     story.pay(memberId(1), 100);
     expect(story.tries(CorrectFoundersPayee, { isPaidDirectly: true }).refusal?.code).toBe('FOUNDERS_HAVE_PAID');

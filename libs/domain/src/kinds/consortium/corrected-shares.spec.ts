@@ -53,27 +53,27 @@ describe('A founder’s shares', () => {
     },
   );
 
-  it.each([5, 60])('leave no request waiting once they are corrected to %d', (shares) => {
+  it.each([5, 60])('leave nothing waiting for confirmation once they are corrected to %d', (shares) => {
     const story = founded();
     corrects(story, shares);
     expect(story.consortium.words.size).toBe(0);
   });
 
-  it('can be raised and lowered again, and cost nothing once the consortium is given up', () => {
+  it('can be corrected up and down, and the founder owes nothing for them if the registration deadline is missed', () => {
     const story = founded();
     for (const shares of [5, 8, 4]) corrects(story, shares);
     expect([story.consortium.shares.get(first), story.owes(first)]).toEqual([4, 400_00]);
     expect(story.wait(181).owes(first)).toBe(0);
   });
 
-  it('leave what was paid too much with the member, and not with the registered consortium', () => {
+  it('that are corrected downwards after payment make the excess owed to the founder, not to the consortium', () => {
     const story = founded();
     story.pay(first, 2_000_00);
     corrects(story.registers(), 5);
     expect([story.owes(first), story.owes(theCompany)]).toEqual([-1_500_00, -500_00]);
   });
 
-  it('give their right votes in a meeting that is under way', () => {
+  it('that are corrected during a meeting change the founder’s votes in that meeting', () => {
     const story = founded();
     for (const member of [first, second]) story.pay(member, 500_00);
     story.begins(story.calls([{ subject: 'RESOLUTION', text: 'Open on Sundays?' }]));
@@ -83,7 +83,7 @@ describe('A founder’s shares', () => {
     expect(votes()).toBe(5);
   });
 
-  it('can’t be corrected once approved accounts rest on them', () => {
+  it('can’t be corrected once accounts that include them are approved', () => {
     const story = new ConsortiumStory();
     expect(records(story, 1).refusal?.code).toBe('SAME_SHARES');
     story.decides({ subject: 'APPROVE_ACCOUNTS', amount: etb(80_000) });

@@ -52,7 +52,7 @@ describe('An election with several candidates', () => {
     };
     const undecided = [undefined, undefined, undefined];
 
-    it('decides once the counts of all are confirmed, and never on a count that is rejected', () => {
+    it('is decided only once every candidate’s count is confirmed, and ignores a rejected count', () => {
       const { story, items, reports, outcomes } = begun();
       const first = reports(0, 3);
       story.does(ConfirmVotes, first, secondTreasurer);

@@ -16,14 +16,14 @@ const first = memberId(1);
 const hour = 3_600_000;
 
 describe('A proposed consortium', () => {
-  it('is called off, which ends the signatures that wait on paper', () => {
+  it('can be called off, which drops the paper signatures that wait for confirmation', () => {
     const story = new ConsortiumStory({ until: 'PROPOSED' });
     story.does(consortia.SignStatutes, { enterpriseId: first, shares: 1, statutesVersion: 1, evidence: paper });
     story.does(consortia.CallOffConsortium, { reason: 'Proposed twice.' });
     expect([story.consortium.words.size, story.signs(first).refusal?.code]).toEqual([0, 'CONSORTIUM_OVER']);
   });
 
-  it('gets more time, until its founders are bound', () => {
+  it('can have its registration deadline moved later, but not once it is founded', () => {
     const story = new ConsortiumStory({ until: 'PROPOSED' });
     const moved = { registrationDueAt: later(story.world.now, days(200)) };
     story.does(consortia.MoveRegistrationDate, moved);
@@ -33,7 +33,7 @@ describe('A proposed consortium', () => {
     expect(founded.tries(consortia.CallOffConsortium, { reason: 'Too late.' }).refusal?.code).toBe('FOUNDERS_BOUND');
   });
 
-  it('takes a corrected signature', () => {
+  it('lets a founder correct the number of shares that it signed for', () => {
     const story = new ConsortiumStory({ until: 'PROPOSED' });
     story.signs(first, 10);
     story.signs(first, 1, { corrects: true });
@@ -41,13 +41,13 @@ describe('A proposed consortium', () => {
   });
 });
 
-it('A registration number is corrected', () => {
+it('CorrectRegistration replaces the registration number of a consortium', () => {
   const story = new ConsortiumStory();
   story.does(consortia.CorrectRegistration, { registrationNumber: 'MT-17' });
   expect(story.consortium.registrationNumber).toBe('MT-17');
 });
 
-it('A seller withdraws its agreement to transfer shares', () => {
+it('A transfer of shares can’t be put to a meeting once the seller has withdrawn its agreement', () => {
   const story = new ConsortiumStory();
   const buyerId = memberId(2);
   story.signs(buyerId, 1, { sellerId: first });
@@ -81,14 +81,14 @@ describe('A meeting that is moved', () => {
     expect(moves(0, { endsAt }).refusal?.code).toBe('SHORT_NOTICE');
   });
 
-  it('gets another place or a later hour at short notice, and records nothing if nothing changes', () => {
+  it('can get another place or a later hour without the notice period, and records no event if nothing changes', () => {
     const { story, meetingId, moves } = called();
     expect(moves(0).events).toEqual([]);
     moves(hour, { title: 'General meeting, town hall' });
     expect(story.consortium.meetings.get(meetingId)?.title).toBe('General meeting, town hall');
   });
 
-  it('keeps its proxies, begins at the new time, and stays where it is from then on', () => {
+  it('keeps its proxies, begins at the new time, and can’t be moved once it has begun', () => {
     const { story, meetingId, moves } = called();
     story.does(consortia.GiveProxy, { meetingId, enterpriseId: first, holderId: memberId(2) }, delegateOf(first));
     moves(days(7));
@@ -113,7 +113,7 @@ describe('A guaranteed debt that was recorded too low', () => {
     return { story, guaranteeId, corrects };
   }
 
-  it('is corrected by two people, up to the debt before', () => {
+  it('can be corrected by two people, but not to more than the previously recorded debt', () => {
     const { story, guaranteeId, corrects } = recordedAsRepaid();
     expect(corrects(9_001).refusal?.code).toBe('DEBT_ROSE');
     corrects(8_000);
@@ -121,7 +121,7 @@ describe('A guaranteed debt that was recorded too low', () => {
     expect(story.consortium.guarantees.get(guaranteeId)).toMatchObject({ debt: etb(8_000), supplierId });
   });
 
-  it('stays within the limit of all guarantees', () => {
+  it('can’t be corrected upwards if all guarantees together would exceed their limit', () => {
     const { story, corrects } = recordedAsRepaid();
     story.decides(guarantee(75_000));
     expect(corrects(8_000).refusal?.code).toBe('GUARANTEES_TOO_HIGH');

@@ -15,7 +15,7 @@ function withBooks(birr: number, story = new ConsortiumStory()): ConsortiumStory
   return story;
 }
 
-describe('A payout', () => {
+describe('A payout of a consortium’s surplus', () => {
   it('is due a week after the meeting', () => {
     const story = withBooks(84_000);
     story.decides(accounts(84_000), pays(4_000));
@@ -31,7 +31,7 @@ describe('A payout', () => {
     expect(story.members.map((member) => story.owes(member))).toEqual([-1_000_00, -1_000_00, -1_000_00, -1_000_00]);
   });
 
-  it('is limited by the books, whatever accounts were approved', () => {
+  it('can’t exceed the surplus in the books, even if the approved accounts show more', () => {
     const story = withBooks(84_000);
     expect(story.calls([accounts(840_000), pays(4_001)]).refusal?.code).toBe('ABOVE_SURPLUS');
     story.decides(accounts(840_000));
@@ -54,7 +54,7 @@ describe('A payout', () => {
     expect(story.ends(items[0]!)).toEqual(['PASSED', 'MOOT']);
   });
 
-  it('waits for the accounts if its count is confirmed first', () => {
+  it('passes after the accounts of the same meeting, even if its votes were confirmed before theirs', () => {
     const story = withBooks(84_000).elects();
     const items = story.begins(story.calls([accounts(84_000), pays(4_000)], { byTellers: true }));
     for (const itemId of items.toReversed()) {
@@ -65,7 +65,7 @@ describe('A payout', () => {
     expect(story.ends(items[0]!)).toEqual(['PASSED', 'PASSED']);
   });
 
-  it('is limited by the books also when the consortium is dissolved', () => {
+  it('can’t exceed what the books show, even when the consortium is dissolved', () => {
     const story = withBooks(84_000);
     expect(story.decides({ subject: 'DISSOLVE' }, accounts(84_001))).toEqual(['PASSED', 'MOOT']);
     expect(story.decides(accounts(84_000))).toEqual(['PASSED']);

@@ -37,14 +37,14 @@ describe('A consortium’s order round', () => {
     expect(round.tries(PlaceRoundOrder, {}).refusal).toBeUndefined();
   });
 
-  it('takes no invoice that raises its cost above the limit', () => {
+  it('refuses an invoice that raises its cost above the officers’ spending limit', () => {
     const round = closedRound(withLimit('132')).ordered().received();
     const invoicedAt = (birr: number) =>
       round.invoice({ lines: [{ article: 'MILK', unitPrice: price(String(birr)) }], total: etb(12 * birr) });
     expect([invoicedAt(12).refusal?.code, invoicedAt(11).refusal]).toEqual([refused, undefined]);
   });
 
-  it('takes no invoice for unlisted goods above the limit', () => {
+  it('refuses an invoice for unlisted goods above the officers’ spending limit', () => {
     const round = closedRound(withLimit('132')).ordered().received();
     takeExtra(round, memberId(1), { ...honey, source: 'DELIVERY', quantity: '2' });
     expect(round.invoice().refusal?.code).toBe(refused);

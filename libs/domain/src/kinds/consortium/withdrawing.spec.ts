@@ -25,7 +25,7 @@ function owesInOwnBook(story: ConsortiumStory, party: string): number {
   return account.status === 'OPEN' ? netDebt(account) / 100 : 0;
 }
 
-describe('A creditor’s claim that is withdrawn', () => {
+describe('Withdrawing a creditor’s claim on a guarantee', () => {
   function guaranteed(creditor: object = { supplierId }) {
     const story = new ConsortiumStory({ rules: rulesWith({ GUARANTEES_UP_TO: '5', RESERVED_SURPLUS: '1' }) }).seats();
     story.world.tell(enterpriseStream(testAssociation, theCompany), memberAdmitted(theCompany));
@@ -49,17 +49,20 @@ describe('A creditor’s claim that is withdrawn', () => {
     return { story, claims, withdraws, standing };
   }
 
-  it.each([{ supplierId }, {}])('leaves shares, accounts and bills as they were, with the creditor %o', (creditor) => {
-    const { story, claims, withdraws, standing } = guaranteed(creditor);
-    const before = standing();
-    claims(30_000);
-    expect(standing()).not.toEqual(before);
-    expect(withdraws()).toBeUndefined();
-    expect(story.types()).toContain('ChangeApproved');
-    expect(standing()).toEqual(before);
-  });
+  it.each([{ supplierId }, {}])(
+    'restores shares, accounts and bills to what they were before the claim, with the creditor %o',
+    (creditor) => {
+      const { story, claims, withdraws, standing } = guaranteed(creditor);
+      const before = standing();
+      claims(30_000);
+      expect(standing()).not.toEqual(before);
+      expect(withdraws()).toBeUndefined();
+      expect(story.types()).toContain('ChangeApproved');
+      expect(standing()).toEqual(before);
+    },
+  );
 
-  it('makes room for the right claim', () => {
+  it('and recording the right claim gives the same figures as if only the right claim had been made', () => {
     const mistaken = guaranteed();
     const right = guaranteed();
     mistaken.claims(30_000);
@@ -68,7 +71,7 @@ describe('A creditor’s claim that is withdrawn', () => {
     expect(mistaken.standing()).toEqual(right.standing());
   });
 
-  it('owes the member what it has repaid', () => {
+  it('makes the consortium owe back what the member had already repaid on that claim', () => {
     const { story, claims, withdraws, standing } = guaranteed();
     const { accounts } = standing();
     claims(30_000);
@@ -77,7 +80,7 @@ describe('A creditor’s claim that is withdrawn', () => {
     expect([standing().accounts, owesInOwnBook(story, first)]).toEqual([accounts, -1_000]);
   });
 
-  it('must be the last one, and later than the last accounts', () => {
+  it('is refused if a later claim exists, or if accounts were approved since the claim', () => {
     const { story, claims, withdraws } = guaranteed();
     claims(30_000);
     claims(30_000, second);
@@ -100,13 +103,20 @@ describe('A wrong decision of an officer', () => {
   const spending = { subject: 'SPEND', supplierId, amount: etb(800) } as const;
   const loan = { ...spending, subject: 'BORROW', dueAt: '2030-01-01T00:00:00.000Z' } as consortia.Motion;
 
-  it.each([spending, loan])('is withdrawn with its bill, once and by an officer ($subject)', (motion) => {
-    const { story, withdraws } = decided(motion);
-    expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(800);
-    expect([withdraws(coordinator), withdraws(), withdraws()]).toEqual(['NOT_PERMITTED', undefined, 'DECISION_STANDS']);
-    expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(0);
-    expect(story.types()).not.toContain('LoanReceived');
-  });
+  it.each([spending, loan])(
+    'can be withdrawn only once and only by an officer, which cancels the debt that it created ($subject)',
+    (motion) => {
+      const { story, withdraws } = decided(motion);
+      expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(800);
+      expect([withdraws(coordinator), withdraws(), withdraws()]).toEqual([
+        'NOT_PERMITTED',
+        undefined,
+        'DECISION_STANDS',
+      ]);
+      expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(0);
+      expect(story.types()).not.toContain('LoanReceived');
+    },
+  );
 
   it('can’t be withdrawn once a meeting has approved the accounts with its expense', () => {
     const { story, withdraws } = decided(spending);
@@ -114,7 +124,7 @@ describe('A wrong decision of an officer', () => {
     expect(withdraws()).toBe('DECISION_STANDS');
   });
 
-  it('is undone by recording the debt as zero, if it guaranteed a debt', () => {
+  it('to guarantee a debt is undone by recording that debt as zero', () => {
     const { story } = decided({ ...spending, subject: 'GUARANTEE', enterpriseId: first, part: '1' });
     const [guaranteeId = ''] = story.consortium.guarantees.keys();
     story.does(consortia.RecordGuaranteedDebt, { guaranteeId, debt: etb(0), evidence: paper }, officer);

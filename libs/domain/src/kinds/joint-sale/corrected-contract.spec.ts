@@ -45,17 +45,20 @@ function billed(story = new SaleStory(), result: object = {}): SaleStory {
 
 const isResultDue = (story: SaleStory) => listSaleSteps(story.sale, story.world.now).includes('recordSaleLotResult');
 
-describe('A corrected contract', () => {
+describe('A corrected contract of a joint sale', () => {
   it.each([
     ['2.9', 280_00],
     ['2', 190_00],
-  ])('bills an accepted lot at %s once it is approved, and keeps the deduction', (unitPrice, owed) => {
-    const story = billed(new SaleStory(), { deduction: etb(10) });
-    corrects(story, unitPrice);
-    expect(story.owes(exporter)).toBe(250_00);
-    approves(story);
-    expect([story.owes(exporter), isResultDue(story)]).toEqual([owed, false]);
-  });
+  ])(
+    'bills the buyer again for an accepted lot at the price %s once it is approved, and keeps the buyer’s deduction',
+    (unitPrice, owed) => {
+      const story = billed(new SaleStory(), { deduction: etb(10) });
+      corrects(story, unitPrice);
+      expect(story.owes(exporter)).toBe(250_00);
+      approves(story);
+      expect([story.owes(exporter), isResultDue(story)]).toEqual([owed, false]);
+    },
+  );
 
   it('is approved although the offer has expired since', () => {
     const story = billed().wait(15);
@@ -74,7 +77,7 @@ describe('A corrected contract', () => {
     expect(shown).toContainEqual(['advances', etb(130), etb(150)]);
   });
 
-  it('has the differences shared after the sale was complete', () => {
+  it('reopens a completed sale, so that the price difference is shared among the members', () => {
     const story = billed();
     story.buyerPays().ends().shares();
     corrects(story, '2.9');
@@ -93,7 +96,7 @@ describe('A corrected contract', () => {
     expect([story.phase, story.sale.shared?.isFinal]).toEqual(['PAID', true]);
   });
 
-  it('opens deliveries again if its price binds another member', () => {
+  it('reopens deliveries if the new price reaches another member’s minimum price', () => {
     const story = new SaleStory();
     story.promises(2, 50, { leastPrice: price('2.8') });
     billed(story).does(CloseSaleDeliveries, {});
@@ -102,7 +105,7 @@ describe('A corrected contract', () => {
     expect(story.phase).toBe('COLLECTING');
   });
 
-  it('is compared with what traders paid when the contract was approved', () => {
+  it('is compared with the traders’ prices from when the original contract was approved', () => {
     const story = billed().wait(2).gate('2.4');
     const { contracted } = story.sale.gatePricesThen;
     corrects(story, '2.9');
@@ -111,7 +114,7 @@ describe('A corrected contract', () => {
     expect(story.sale.gatePricesThen).toEqual({ contracted });
   });
 
-  it('takes back an advance that the wrong price had raised, although members keep their advances', () => {
+  it('takes back the part of an advance that came from the wrong price, even if the terms let members keep advances', () => {
     const story = billed(new SaleStory({ terms: { advance: '0.5', overpaid: 'KEPT' } }));
     corrects(story, '0.26');
     approves(story);
@@ -120,7 +123,7 @@ describe('A corrected contract', () => {
     expect([story.owes(first), story.owes(exporter)]).toEqual([-26_00, 0]);
   });
 
-  it('leaves a lot to a third person if its proposer sent it and its approver records no results', () => {
+  it('does not bill a lot again until a third person records its result, if neither proposer nor approver may record it', () => {
     const story = new SaleStory().contracts(100);
     const lot = { reference: '17', deliveries: [{ deliveryId: story.delivers(1, 100) }] };
     const result = {
@@ -136,7 +139,7 @@ describe('A corrected contract', () => {
     expect([story.owes(exporter), isResultDue(story)]).toEqual([290_00, false]);
   });
 
-  it('asks for the result again if the deduction exceeds the corrected price', () => {
+  it('needs a lot’s result to be recorded again if the buyer’s deduction exceeds the lot’s corrected value', () => {
     const story = billed(new SaleStory(), { deduction: etb(100) });
     corrects(story, '0.26');
     approves(story);
@@ -152,7 +155,7 @@ describe('A corrected contract', () => {
     expect([story.owes(exporter), story.owes(buyerId)]).toEqual([0, 260_00]);
   });
 
-  it('leaves the lots alone that were billed by an earlier contract with other prices', () => {
+  it('does not change the bills for lots that were sold under an earlier contract with other prices', () => {
     const story = billed();
     story.offers('3');
     story.proposes();

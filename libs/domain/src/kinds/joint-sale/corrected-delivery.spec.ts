@@ -20,7 +20,7 @@ function sent() {
 const listLots = ({ sale }: SaleStory) =>
   [...sale.lots.values()].map(({ grade, deliveries }) => [grade, ...deliveries.map(({ quantity }) => quantity.value)]);
 
-describe('A corrected delivery', () => {
+describe('A corrected delivery to a joint sale', () => {
   it('changes its lot and its advance, also after the advance was paid and deliveries were closed', () => {
     const { story, wrong } = sent();
     story.pay(first, 156_00, { direction: 'OUT' });
@@ -29,7 +29,7 @@ describe('A corrected delivery', () => {
     expect([listLots(story), story.owes(first)]).toEqual([[['ordinary', '100', '50']], 78_00]);
   });
 
-  it('opens the bill again that its wrong advance was set off against', () => {
+  it('reopens a member’s bill that had been settled with the advance for the wrong quantity', () => {
     const story = new SaleStory({ terms: { advance: '0.6' } }).contracts(100);
     const bill = { party: { kind: 'MEMBER', id: first }, itemId: 'bill_1', amount: etb(200) } as const;
     story.does(PostObligation, { ...bill, action: { kind: 'dues', id: 'batch_1' } }, systemActor);
@@ -37,7 +37,7 @@ describe('A corrected delivery', () => {
     expect(openItems(story.account(first)).map(({ itemId, open }) => [itemId, open])).toEqual([['bill_1', 122_00]]);
   });
 
-  it('leaves a debt that the sale waits for, if its wrong advance was paid out', () => {
+  it('makes the member owe the sale the excess of an advance that was already paid out', () => {
     const { story, wrong } = sent();
     story.pay(first, 156_00, { direction: 'OUT' });
     story.delivers(1, 50, { corrects: wrong });
@@ -46,7 +46,7 @@ describe('A corrected delivery', () => {
     ]);
   });
 
-  it('keeps a second weight', () => {
+  it('does not change the quantity in its lot if that was weighed a second time', () => {
     const { story, wrong, lotId } = sent();
     story.does(
       SendSaleLot,
@@ -80,7 +80,7 @@ describe('A corrected delivery', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('is not moved by somebody who acts for its member', () => {
+  it('can’t be moved to another member by a person who acts for the member that it was recorded for', () => {
     const { story, wrong } = sent();
     story.grant(delegateOf(first), 'INSPECTOR');
     const weighing = story.weighs(3, 100, { corrects: wrong }).events.at(-1)?.data;
@@ -88,7 +88,7 @@ describe('A corrected delivery', () => {
     expect(story.weighsBy(delegateOf(first), moved).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is not moved with the confirmation of an officer whose own firm gains it', () => {
+  it('can’t have its move to another member confirmed by an officer who acts for that member', () => {
     const { story, wrong } = sent();
     story.grant(delegateOf(third), 'TREASURER');
     const { refusal } = story.confirms(story.weighs(3, 100, { corrects: wrong }), delegateOf(third));
@@ -96,7 +96,7 @@ describe('A corrected delivery', () => {
     expect([refusal?.code, refusal && isRefusalOfPerson(refusal)]).toEqual(['OFFICER_NEEDED', true]);
   });
 
-  it('gets a larger part of a judged lot only with the confirmation of an officer', () => {
+  it('needs an officer’s confirmation if it raises the quantity in a lot that the buyer has judged', () => {
     const { story, wrong, lotId } = sent();
     story.judges(lotId, 200);
     const raised = story.weighs(1, 300, { corrects: wrong });
@@ -104,7 +104,7 @@ describe('A corrected delivery', () => {
     expect(story.confirms(raised, treasurer).refusal).toBeUndefined();
   });
 
-  it('must fit what the buyer accepted', () => {
+  it('is refused if it changes the grade of a judged lot, or lowers the lot below what the buyer accepted', () => {
     const { story, wrong, lotId } = sent();
     story.judges(lotId, 200);
     expect(story.weighs(1, 50, { corrects: wrong }).refusal?.code).toBe('BELOW_ACCEPTED');
@@ -115,7 +115,7 @@ describe('A corrected delivery', () => {
   });
 });
 
-it('A lot that the buyer has judged gets another waybill number, and keeps its result', () => {
+it('The waybill number of a lot can be changed after the buyer has judged it, and the buyer’s result stays', () => {
   const { story, wrong, other, lotId } = sent();
   story.judges(lotId, 200);
   const resent = (...ids: string[]) =>

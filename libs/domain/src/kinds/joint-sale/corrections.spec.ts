@@ -61,14 +61,14 @@ describe('A promise under a contract', () => {
   });
 });
 
-it('A paper that changes no promise no longer waits once it is confirmed', () => {
+it('An empty promise on paper can be confirmed, which records no promise and leaves nothing waiting', () => {
   const story = new SaleStory();
   story.confirms(story.does(PromiseToSell, { enterpriseId: first, promised: [], evidence: paper }));
   expect([story.sale.words.size, story.sale.promises.size]).toEqual([0, 0]);
 });
 
-describe('A corrected offer', () => {
-  it('takes the place of the contract that waits', () => {
+describe('A buyer’s corrected offer', () => {
+  it('replaces a proposed contract that still waits for approval', () => {
     const story = new SaleStory().gate();
     story.promises(1, 100);
     story.offers('26');
@@ -91,7 +91,7 @@ describe('A corrected offer', () => {
   });
 });
 
-describe('A contract whose last day has passed', () => {
+describe('A sale’s contract whose last day for deliveries has passed', () => {
   function corrects(story: SaleStory, unitPrice: string) {
     const { buyerId, deliveryDueAt, expiresAt } = getOrThrow(story.sale.offers, exporter);
     const prices = [{ grade: 'ordinary', unitPrice: price(unitPrice) }];
@@ -99,7 +99,7 @@ describe('A contract whose last day has passed', () => {
     return story.tries(RecordSaleOffer, offer);
   }
 
-  it('gets its right price from two people, and the deliveries stay closed', () => {
+  it('can have its price corrected by two people, and deliveries stay closed', () => {
     const story = new SaleStory().contracts(100).ends();
     const contractId = idIn(corrects(story, '2.9'), 'contractId');
     expect(story.sale.contract?.prices[0]?.unitPrice).toEqual(price('2.6'));
@@ -107,7 +107,7 @@ describe('A contract whose last day has passed', () => {
     expect([story.sale.contract?.prices[0]?.unitPrice, story.sale.ended]).toEqual([price('2.9'), true]);
   });
 
-  it('needs a new last day if the right price binds a further member', () => {
+  it('can’t be corrected to a price that binds another member without a new last day', () => {
     const story = new SaleStory().gate();
     story.promises(1, 100);
     story.promises(2, 100, { leastPrice: price('2.8') });
@@ -117,7 +117,7 @@ describe('A contract whose last day has passed', () => {
   });
 });
 
-describe('Corrected gate prices', () => {
+describe('Corrected gate prices (what traders pay members who sell alone)', () => {
   const corrects = (story: SaleStory) => {
     const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
     const dates = { wrongNotedAt: story.world.now, notedAt: later(story.world.now, -days(1)) };
@@ -125,17 +125,17 @@ describe('Corrected gate prices', () => {
     return story.sale.gatePrices.map(({ isCorrectedAfterOffer }) => isCorrectedAfterOffer);
   };
 
-  it('replace the wrong ones, without a mark before the first offer', () => {
+  it('replace the wrong prices, and are not flagged if no buyer has made an offer yet', () => {
     expect(corrects(new SaleStory().gate())).toEqual([undefined]);
   });
 
-  it('are marked after an offer, and change the expected gain', () => {
+  it('are flagged if a buyer has already made an offer, and change the expected gain', () => {
     const story = new SaleStory().contracts(100);
     expect([corrects(story), contractedGain(story)?.baselineCost]).toEqual([[true], etb(200)]);
   });
 });
 
-it('A corrected cost can be owed to another creditor', () => {
+it('Correcting a cost of a sale can change the creditor to whom it is owed', () => {
   const story = new SaleStory().contracts(100);
   const cost = { what: 'Transport', borneBy: 'ALL' as const };
   const records = (more: object) =>

@@ -44,7 +44,7 @@ describe('A promise that was entered for the wrong member', () => {
     (stage) => expect(figures(play(wrong, stage))).toEqual(figures(play(right))),
   );
 
-  it('has its gain verified anew', () => {
+  it('makes the sale’s gain unverified again when it is moved to the right member', () => {
     const story = play(wrong);
     story.does(VerifySaleGain, { shareId: story.sale.shared?.shareId ?? '' }, verifier);
     moves(story);
@@ -57,7 +57,7 @@ describe('A promise that was entered for the wrong member', () => {
     expect(moves(story).events.map(({ type }) => type)).not.toContain('SaleProceedsShared');
   });
 
-  it('is confirmed neither by whoever recorded it, nor by one of the two members', () => {
+  it('can’t have its move confirmed by the person who recorded the move, or by either of the two members', () => {
     const story = play(wrong);
     const recorded = story.does(MoveSalePromise, move);
     const people = [coordinator, delegateOf(memberId(right)), delegateOf(memberId(wrong))];
@@ -65,12 +65,12 @@ describe('A promise that was entered for the wrong member', () => {
     expect(codes).toEqual(['SAME_PERSON', 'OWN_MATTER', 'NOT_PERMITTED']);
   });
 
-  it('does not replace the promise of another member', () => {
+  it('can’t be moved to a member that has a promise of its own', () => {
     const answer = play(wrong).tries(MoveSalePromise, { ...move, enterpriseId: memberId(other) });
     expect(answer.refusal?.code).toBe('HAS_OWN_PROMISE');
   });
 
-  it('shows its approver the deliveries and the proceeds', () => {
+  it('shows the approver of its move the deliveries and the proceeds', () => {
     const shown = describeMovedPromise(move, play(wrong).sale);
     expect(shown).toMatchObject({ deliveries: [expect.anything(), expect.anything()], movedProceeds: etb(146.25) });
   });

@@ -58,7 +58,7 @@ describe('The proceeds of a sale', () => {
     expect(story.balance(clearing)).toBe(0);
   });
 
-  it('are a gain of 10,400 over selling alone, not of 15,200, since rejected goods count too', () => {
+  it('give a realised gain over selling alone that also counts the rejected goods', () => {
     const story = harvest();
     expect([gainOf(story, 'CONTRACTED'), gainOf(story, 'REALISED')]).toEqual([20_000_00, 10_400_00]);
   });
@@ -247,7 +247,7 @@ describe('The members’ gain from a joint sale', () => {
     expect(story.account(supplierId).items.some(({ bound }) => bound === true)).toBe(false);
   });
 
-  it('is contracted after costs: 135,000 for 900 kg at 1,200, with costs of 100 and 950 at the gate', () => {
+  it('is net of costs: 900 kg sold at 1,200, not 950, less 100 a kg, gain 135,000', () => {
     const story = new SaleStory({ members: 2 });
     story.promises(1, 600);
     story.promises(2, 300);

@@ -91,7 +91,7 @@ describe('A buyer’s contract', () => {
     return { story, contractId: idIn(story.proposes(), 'contractId') };
   };
 
-  it('is compared by what the offers would bring, and binds once another person has approved it', () => {
+  it('is valued by what its offer would bring, and binds the members once a second person has approved it', () => {
     const { story, contractId } = proposed();
     expect(story.sale.proposed!.estimatedValue).toEqual({ minor: 1_300_00, currency: 'ETB' });
     const approves = (actor = committee) => story.tries(ApproveSaleContract, { contractId }, actor).refusal?.code;
@@ -110,7 +110,7 @@ describe('A buyer’s contract', () => {
     expect(story.tries(NoteGatePrices, note, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('has its gate prices from an officer who sells, but only if all who could verify do', () => {
+  it('can rest on traders’ prices noted by an officer who sells, but only if every possible verifier sells too', () => {
     const story = new SaleStory();
     const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
     const note = () => story.tries(NoteGatePrices, { prices, notedAt: story.world.now, evidence: paper }, verifier);

@@ -6,8 +6,8 @@ import { listSaleSteps } from './steps';
 
 const due = ({ sale, world }: SaleStory) => compact(listSaleSteps(sale, world.now));
 
-describe('The due steps of a sale', () => {
-  it('ask for another offer once all have expired', () => {
+describe('The next steps that a joint sale lists as due', () => {
+  it('include recording another offer once all offers have expired', () => {
     const story = new SaleStory().gate();
     story.promises(1, 500);
     expect(due(story)).toEqual(['recordSaleOffer']);
@@ -16,7 +16,7 @@ describe('The due steps of a sale', () => {
     expect(due(story.wait(365))).toEqual(['recordSaleOffer']);
   });
 
-  it('do not ask again for a delivery that waits for confirmation', () => {
+  it('do not include recording a delivery that is weighed and waits for confirmation', () => {
     const story = new SaleStory().contracts(500);
     const weighed = story.weighs(1, 500);
     expect(due(story)).toEqual([]);
@@ -24,7 +24,7 @@ describe('The due steps of a sale', () => {
     expect(due(story)).toEqual(['closeSaleDeliveries', 'sendSaleLot']);
   });
 
-  it('do not ask for a lot while a delivery waits for confirmation', () => {
+  it('do not include sending a lot while a delivery waits for confirmation', () => {
     const story = new SaleStory().contracts(500, 300);
     story.delivers(1, 500);
     story.weighs(2, 300);

@@ -19,7 +19,7 @@ function approves({ world }: SaleStory, { events }: Answer, actor = committee) {
 }
 
 describe('The terms of a sale', () => {
-  it('get another target from one person, also under a contract', () => {
+  it('can have their target quantity corrected by one person, even under a contract', () => {
     const story = new SaleStory().contracts(100);
     corrects(story, { target: kg(200) });
     expect(story.sale.terms.target).toEqual(kg(200));
@@ -43,7 +43,7 @@ describe('The terms of a sale', () => {
     expect(corrects(story.gate(), { target: kg(20) }).refusal?.code).toBe('UNIT_IN_USE');
   });
 
-  it('keep a grade that was promised, and need a gate price for a new one', () => {
+  it('can’t drop a grade that was promised, and a new grade needs a gate price before a contract is proposed', () => {
     const story = new SaleStory().gate();
     story.promises(1, 100);
     story.offers();
@@ -52,7 +52,7 @@ describe('The terms of a sale', () => {
     expect(story.proposes().refusal?.code).toBe('NO_GATE_PRICE');
   });
 
-  it('take two people under a contract, and a renamed grade keeps its promises and deliveries', () => {
+  it('need a second person to rename a grade under a contract, and the grade keeps its promises and deliveries', () => {
     const story = new SaleStory().contracts(100);
     const deliveryId = story.delivers(1, 60);
     expect(corrects(story, { grades: [same('ordinary')] }).refusal?.code).toBe('GRADES_AGREED');
@@ -66,7 +66,7 @@ describe('The terms of a sale', () => {
     expect(story.owes(exporter)).toBe(260_00);
   });
 
-  it('take two people for the required quality under a contract', () => {
+  it('need a second person to change the required quality under a contract', () => {
     const story = new SaleStory().contracts(100);
     const proposed = story.world.ask(CorrectEntry, { id: story.id, specification: 'Dried' }, coordinator);
     expect(story.sale.item.specification).toBeUndefined();
@@ -87,10 +87,10 @@ test('A corrected offer with an earlier deadline binds only members that agree',
   expect(story.ends().facts('obligationDischarged').at(-1)?.outcome).toBe('NEUTRAL');
 });
 
-describe('The terms of sharing', () => {
+describe('The terms for sharing a sale’s proceeds', () => {
   const others = { advancesFrom: 'RESERVE', overpaid: 'KEPT', rejectsBorneBy: 'GRADE', countedWeight: 'SECOND' };
 
-  it('take two people under a contract, and stay if a later correction leaves them out', () => {
+  it('need a second person to change under a contract, and are kept by a later correction that omits them', () => {
     const story = new SaleStory().contracts(100);
     const waiting = corrects(story, others);
     expect(story.sale.terms.overpaid).toBe('OWED');
@@ -99,7 +99,7 @@ describe('The terms of sharing', () => {
     expect(story.sale.terms).toMatchObject({ ...others, target: kg(200) });
   });
 
-  it('stay once goods are handed over, except who pays the advances', () => {
+  it('can’t be changed once goods are handed over, except for who pays the advances', () => {
     const story = new SaleStory().contracts(100);
     story.delivers(1, 100);
     const refused = Object.entries(others).map(([term, value]) => corrects(story, { [term]: value }).refusal?.field);

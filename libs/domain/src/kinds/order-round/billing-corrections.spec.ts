@@ -20,7 +20,7 @@ it.each([
   ['90', '50'],
   ['50', '100'],
 ])(
-  'Shared lines stay whole when the price is corrected from %s to %s, and fall with what a member takes',
+  'Members keep a whole shared discount when a price is corrected from %s to %s, and get less of it if they take less',
   (wrong, right) => {
     const story = rice();
     const at = (amount: string) => ({
@@ -36,7 +36,7 @@ it.each([
   },
 );
 
-it('It takes another person to bill a receipt that was lowered after an approved invoice', () => {
+it('A treasurer who lowered a round’s receipt after its invoice was approved can’t bill the round, but another can', () => {
   const story = rice();
   const paper = story.invoice({ freeLines: free(100, 'ASSOCIATION'), total: etb(1100) });
   story.does(rounds.ApproveRoundInvoice, { invoiceId: idIn(paper, 'invoiceId') }, secondTreasurer);

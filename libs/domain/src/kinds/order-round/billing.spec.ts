@@ -99,7 +99,7 @@ describe('billing a round', () => {
     expect(ownAccounts(story).slice(1)).toEqual([30_00, expect.any(Number), 0]);
   });
 
-  it('lets weighed goods exceed the receipt by 5 %, and counted goods not at all', () => {
+  it('allows handing out up to 5 % more weighed goods than were received, but no more counted goods than were received', () => {
     const story = received().received({ FLOUR: 7, CHEESE: 10 });
     story.invoice();
     expect(billing(story.handedOut(ama, { CHEESE: 10.501 }))).toBe('MORE_THAN_RECEIVED');
@@ -147,7 +147,7 @@ describe('the supplier’s invoice for a round', () => {
   const groundsOf = (story: RoundStory, input: Parameters<RoundStory['invoice']>[0] = {}) =>
     story.invoice(input).events[0]?.data['grounds'];
 
-  it('needs approval above the tolerance, with another rate of tax, or from whoever recorded the receipt', () => {
+  it('needs approval if it exceeds the tolerance, has another tax rate, or is entered by whoever recorded the receipt', () => {
     expect(groundsOf(received(), { lines: flourAt('92'), total: etb(791.4) })).toEqual([]);
     expect(groundsOf(received(), { lines: flourAt('92.1'), total: etb(792.17) })).toEqual(['ABOVE_AGREED']);
     expect(groundsOf(received(), { lines: [{ article: 'SALT', taxRate: '0.1' }], total: etb(781) })).toEqual([

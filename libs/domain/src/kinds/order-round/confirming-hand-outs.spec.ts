@@ -30,7 +30,7 @@ describe('Hand-outs and empties that a treasurer recorded', () => {
     expect([billing(story, coordinator), billing(story)]).toEqual(['SAME_PERSON', undefined]);
   });
 
-  it('are not confirmed by that treasurer, nor after they were changed', () => {
+  it('can’t be confirmed by the treasurer who recorded them, or if they have changed since they were shown', () => {
     const story = recordedByBoth();
     expect(story.tries(ConfirmRoundHandOuts, { entries }, treasurer).refusal?.code).toBe('SAME_PERSON');
     story.handedOut(first, { MILK: 1 }, treasurer);

@@ -68,33 +68,33 @@ describe('A basket that is corrected after the order', () => {
     [{ RICE: 2 }, { RICE: 20 }],
     [{ OIL: 6 }, { RICE: 6 }],
     [{ RICE: 6 }, { OIL: [4, 6] }],
-  ])('gives the same figures after a wrong %j as if %j had been ordered at first', (mistake, right) => {
+  ])('from %j to %j gives the same figures as if it had been right at first', (mistake, right) => {
     const mended = corrects(ordered(mistake), right).received().billed();
     expect(figures(mended)).toEqual(figures(ordered(right).received().billed()));
   });
 
-  it('gives the same figures as a right order if the right quantity has arrived meanwhile', () => {
+  it('gives the same figures as a basket that was right at first, if only the right quantity was delivered', () => {
     const mended = corrects(ordered({ RICE: 20 }).received({ RICE: 5 }), { RICE: 2 }).billed();
     expect(figures(mended)).toEqual(figures(ordered({ RICE: 2 }).received().billed()));
   });
 
-  it('keeps goods ordered that have arrived, as leftovers', () => {
+  it('to a lower quantity leaves the excess goods that have arrived as leftovers, at the association’s cost', () => {
     const story = corrects(ordered({ RICE: 20 }).received(), { RICE: 2 }).billed();
     expect(figures(story)).toMatchObject({ debts: [18, 27], borne: etb(162) });
   });
 
-  it('does not count goods as arrived that it adds to the order', () => {
+  it('does not bill goods that it adds after the delivery, since they have not arrived', () => {
     const story = corrects(ordered({ RICE: 2 }).received(), { RICE: 2, OIL: 6 }).billed();
     expect(figures(story).debts).toEqual([24, 36]);
   });
 
-  it('still gets a case that was rounded up', () => {
+  it('keeps an article rounded up to a full case if the order had rounded it up', () => {
     const story = closed({ OIL: 8 });
     story.does(PlaceRoundOrder, { roundUp: ['OIL'] });
     expect(corrects(story, { OIL: 2 }).round.order?.lines.get('OIL')).toMatchObject({ quantity: '6', rest: '4' });
   });
 
-  it('needs a hand-out first once the goods are billed, and changes nobody’s goods then', () => {
+  it('can’t go below the goods that were billed, until a hand-out records that the member took less', () => {
     const story = ordered({ RICE: 20 }).received({ RICE: 5 }).billed();
     expect(refusalOf(story, { RICE: 2 })).toBe('BASKET_BELOW_GOODS');
     corrects(story.handedOut(wrong, { RICE: 2 }), { RICE: 2 });
@@ -104,7 +104,7 @@ describe('A basket that is corrected after the order', () => {
     ]);
   });
 
-  it('is neither recorded by its member, nor confirmed by whoever recorded it', () => {
+  it('can’t be corrected by the member itself, or confirmed by the person who recorded the correction', () => {
     const story = ordered({ RICE: 20 });
     expect(story.tries(CorrectBasket, correction({ RICE: 2 }), delegateOf(wrong)).refusal?.code).toBe('NOT_PERMITTED');
     const recorded = record(story, { RICE: 2 });
@@ -112,7 +112,7 @@ describe('A basket that is corrected after the order', () => {
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(['SAME_PERSON', 'OWN_MATTER']);
   });
 
-  it('is refused before the order, without lines, unchanged, and above the ceiling', () => {
+  it('is refused if the round is not ordered yet, or if the new basket is empty, unchanged or above the ceiling', () => {
     const story = ordered({ RICE: 2 }, { ceiling: etb(100) });
     expect([
       refusalOf(closed({ RICE: 2 }), { RICE: 3 }),

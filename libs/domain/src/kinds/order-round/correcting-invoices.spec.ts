@@ -15,7 +15,7 @@ describe('correcting the invoice of a round', () => {
     total: etb(10 * amount),
   });
 
-  it('replaces it under the same number after the billing, and names each member’s difference', () => {
+  it('after the billing replaces the invoice under the same number, and shows how each member’s bill will change', () => {
     const story = received();
     const corrects = idIn(story.invoice(atPrice(9)), 'invoiceId');
     const { events } = story.billed().invoice({ corrects });
@@ -25,13 +25,13 @@ describe('correcting the invoice of a round', () => {
     ]);
   });
 
-  it('replaces one that waits for approval', () => {
+  it('replaces an invoice that still waits for approval', () => {
     const story = received();
     story.invoice({ corrects: idIn(story.invoice(atPrice(100)), 'invoiceId') });
     expect(story.round.invoices.map(({ owed, approval }) => [owed.total, approval])).toEqual([[etb(100), undefined]]);
   });
 
-  it('needs a second person if the wrong one was approved', () => {
+  it('needs a second person if the wrong invoice had been approved', () => {
     const story = received();
     const corrects = idIn(story.invoice(atPrice(100)), 'invoiceId');
     story.does(ApproveRoundInvoice, { invoiceId: corrects }, secondTreasurer);

@@ -39,12 +39,12 @@ describe('A basket that was entered for the wrong member', () => {
     expect(debts(bills(invoiced(moves(closed()))))).toEqual([50, 0, 100]);
   });
 
-  it('takes its goods and its hand-out along before the billing', () => {
+  it('is billed to the right member by the handed-out quantity if it is moved before the billing', () => {
     const story = invoiced(closed()).handedOut(wrong, { MILK: 6 });
     expect(debts(bills(moves(story)))).toEqual([52, 0, 78]);
   });
 
-  it('is credited and billed at once after the billing, with its freight, and can be moved back', () => {
+  it('is credited to the wrong member and billed to the right one if it is moved after the billing', () => {
     const story = bills(invoiced(closed()));
     expect(debts(moves(story))).toEqual([50, 0, 100]);
     expect(
@@ -55,13 +55,13 @@ describe('A basket that was entered for the wrong member', () => {
     expect(debts(moves(story, right, wrong))).toEqual([50, 100, 0]);
   });
 
-  it('is billed with the other changes that wait', () => {
+  it('is billed to the right member only at the next billing if other changes wait to be billed', () => {
     const story = moves(bills(invoiced(closed())).handedOut(first, { MILK: 3 }));
     expect(debts(story)).toEqual([50, 100, 0]);
     expect(debts(bills(story))).toEqual([40, 0, 100]);
   });
 
-  it('does not move to a member with a basket of its own', () => {
+  it('can’t be moved to a member that has a basket of its own', () => {
     const move = { fromEnterpriseId: wrong, enterpriseId: first, evidence: paper };
     expect(closed().tries(MoveRoundBasket, move).refusal?.code).toBe('HAS_OWN_BASKET');
   });

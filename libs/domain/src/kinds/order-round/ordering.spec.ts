@@ -169,7 +169,7 @@ describe('the order of a round', () => {
     expect([ama, bekele, chaltu, ama].map(aDayAfter)).toEqual([0, 0, 0, 50]);
   });
 
-  it('shares a shortage again with each receipt, until the first hand-out fixes the plan', () => {
+  it('shares a short delivery among members anew with each receipt, until the first hand-out is recorded', () => {
     const story = open().closedWith({ SOAP: 15 }, { SOAP: 5 }).ordered();
     expect(allotted(story.received({ SOAP: 8 }))).toEqual([6, 2, 0]);
     expect(allotted(story.received({ SOAP: 23 }))).toEqual([15, 5, 0]);

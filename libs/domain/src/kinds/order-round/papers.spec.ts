@@ -56,7 +56,7 @@ function expectSettled(story: RoundStory, borne = 0): void {
   expect([story.round.billing!.borne, story.balance(/^action/), story.world.startOver()]).toEqual([etb(borne), 0, []]);
 }
 
-describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
+describe.each(['0', '0.1'])('Deposits on bottles, with a sales tax of %s,', (salesTax) => {
   const bottles = () =>
     ordered(
       [article('MILK', '2', { taxRate: '0.1', deposit: price('0.25') })],
@@ -76,7 +76,7 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
     expectSettled(story);
   });
 
-  it('come back for empties, and the supplier credits them', () => {
+  it('are credited to members who return empties, and to the association by the supplier', () => {
     const story = bottles().billed();
     expect([returns(story, ama, '10'), returns(story, chaltu, '4')]).toEqual([undefined, 'MORE_EMPTIES_THAN_TAKEN']);
     expect(owed(story.billed(), story.members)).toEqual([26.9, 14.7, 0]);
@@ -86,7 +86,7 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
     expectSettled(story);
   });
 
-  it('are not paid back by the person who recorded the empties', () => {
+  it('can’t be paid back by the person who recorded the empties', () => {
     const story = bottles().billed();
     story.grant(treasurer, 'INSPECTOR');
     story.does(
@@ -98,7 +98,7 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
   });
 });
 
-describe('Another supplier’s invoice', () => {
+describe('An invoice for a round from another supplier, such as a driver,', () => {
   it.each([{ freight: etb(30) }, { freeLines: free('Transport', etb(30)) }])(
     'charges the agreed freight without needing approval: %j',
     (lines) => {
@@ -116,7 +116,7 @@ describe('Another supplier’s invoice', () => {
     },
   );
 
-  it('needs approval beyond the tolerance also before the goods are invoiced, and can be voided after later papers', () => {
+  it('needs approval if it exceeds the agreed cost, even if it comes before the invoice for the goods', () => {
     const story = rice();
     const driver = addDriver(story);
     const paper = story.invoice({
@@ -134,7 +134,7 @@ describe('Another supplier’s invoice', () => {
     expectSettled(story);
   });
 
-  it('can’t get past the second person behind a discount that is voided afterwards', () => {
+  it('prevents voiding an earlier discount without which it would have needed approval', () => {
     const story = rice();
     const discount = story.invoice({ freeLines: free('Bonus', etb(-100)), total: etb(20) });
     const charge = { supplierId: addDriver(story), freeLines: free('Transport', etb(100), 'ASSOCIATION') };
@@ -143,7 +143,7 @@ describe('Another supplier’s invoice', () => {
     expect(refusals).toEqual(['RELIED_ON', undefined, undefined]);
   });
 
-  it('leaves no freight to be assumed on the supplier’s later papers', () => {
+  it('uses up the agreed freight, so that a later credit note of the main supplier needs no approval', () => {
     const story = rice({ freight: etb(30) });
     story.invoice({ freight: etb(0), total: etb(120) });
     story.invoice({ supplierId: addDriver(story), freeLines: free('Transport', etb(30)), total: etb(30) });
@@ -151,20 +151,20 @@ describe('Another supplier’s invoice', () => {
   });
 });
 
-describe('Free lines', () => {
+describe('Free lines on a supplier’s invoice (discounts and surcharges)', () => {
   const discounted = () => {
     const story = ordered([article('RICE', '100')], [{ RICE: 6 }, { RICE: 4 }]).received();
     story.invoice({ freeLines: free('Less 3 %', etb(-30)), total: etb(970) });
     return story.billed();
   };
 
-  it('share a discount by the value of the goods', () => {
+  it('share a discount among members by the value of their goods', () => {
     const story = discounted();
     expect(owed(story)).toEqual([582, 388]);
     expectSettled(story);
   });
 
-  it('leave the others’ bills alone when a member takes less, and can be taken back by a credit note', () => {
+  it('do not change other members’ bills when one member takes less, and can be reversed by a credit note', () => {
     const story = discounted().handedOut(ama, { RICE: 1 }).billed();
     expect([owed(story), story.round.billing!.members.length]).toEqual([[97, 388], 1]);
     const credits = story.round.invoices[0]!.owed.invoiceId;
@@ -174,7 +174,7 @@ describe('Free lines', () => {
     expectSettled(story);
   });
 
-  it('cost no member more than its basket’s limit, and neither does a higher rate of tax', () => {
+  it('never raise a member’s bill above its basket’s limit, and neither does a higher rate of tax', () => {
     const story = rice({ freight: etb(15) });
     approve(story, story.invoice({ freeLines: free('Pallet', etb(12)), total: etb(147) }));
     expect(owed(story.billed())).toEqual([95, 49]);
@@ -185,7 +185,7 @@ describe('Free lines', () => {
     expectSettled(taxed, 12);
   });
 
-  it('need a second person if members would get more than their goods cost', () => {
+  it('need a second person if a discount to members exceeds the cost of their goods', () => {
     const story = rice();
     const papers = [-100, -100].map((amount, at) =>
       story.invoice({ number: `N${at}`, freeLines: free('Bonus', etb(amount)), total: etb(at ? 100 : 20) }),
@@ -193,7 +193,7 @@ describe('Free lines', () => {
     expect(papers.map(groundsOf)).toEqual([[], ['DISCOUNT_ABOVE_GOODS']]);
   });
 
-  it('count towards the tolerance and the ceiling, and a discount that the association keeps hides none', () => {
+  it('count towards the tolerance and the ceiling, even if a discount that the association keeps offsets them', () => {
     const story = rice({ ceiling: etb(121) });
     const paper = story.invoice({ freeLines: free('Boxes', etb(2)), total: etb(122) });
     const counted = () =>
@@ -209,35 +209,38 @@ describe('Free lines', () => {
   });
 });
 
-describe('Goods that come late', () => {
+describe('Goods that arrive late in a round', () => {
   const flourBilled = () =>
     ordered([article('FLOUR', '60'), article('YEAST', '10')], [{ FLOUR: 1 }, { YEAST: 4 }])
       .received({ YEAST: 0 })
       .billed();
 
-  it.each([true, false])('go to those who ordered them (billed before their invoice: %s)', (isBilledFirst) => {
-    const story = flourBilled();
-    story.world.now = later(story.world.now, days(7));
-    story.received();
-    if (isBilledFirst) expect([owed(story.billed()), story.round.billing!.borne]).toEqual([[60, 40], etb(0)]);
-    expect(groundsOf(story.invoice({ number: 'Second', total: etb(40) }))).toEqual([]);
-    expect(owed(story.billed(), [ama, bekele, supplierId])).toEqual([60, 40, -100]);
-    expectSettled(story);
-  });
+  it.each([true, false])(
+    'are billed to the members who ordered them (billed before their invoice: %s)',
+    (isBilledFirst) => {
+      const story = flourBilled();
+      story.world.now = later(story.world.now, days(7));
+      story.received();
+      if (isBilledFirst) expect([owed(story.billed()), story.round.billing!.borne]).toEqual([[60, 40], etb(0)]);
+      expect(groundsOf(story.invoice({ number: 'Second', total: etb(40) }))).toEqual([]);
+      expect(owed(story.billed(), [ama, bekele, supplierId])).toEqual([60, 40, -100]);
+      expectSettled(story);
+    },
+  );
 
-  it('are no gain for the association if they come between a hand-out and the first billing', () => {
+  it('are billed at cost to the members who ordered them if they come between a hand-out and the first billing', () => {
     const story = ordered([article('RICE', '10')], [{ RICE: 8 }, { RICE: 4 }]).received({ RICE: 6 });
     story.handedOut(ama, { RICE: 4 }).invoice();
     expect([owed(story.received().billed()), story.round.billing!.borne]).toEqual([[80, 40], etb(0)]);
   });
 
-  it('get the discount of their own invoice', () => {
+  it('are billed with the discount that is on their own invoice', () => {
     const story = flourBilled().received();
     story.invoice({ number: 'Second', freeLines: free('Late', etb(-4)), total: etb(36) });
     expect(owed(story.billed())).toEqual([60, 36]);
   });
 
-  it('await their invoice again if it is voided', () => {
+  it('are billed at the agreed price if their invoice is voided', () => {
     const story = flourBilled().received();
     voids(story, story.invoice({ number: 'Second', total: etb(40) }));
     expect([owed(story.billed()), story.round.billing!.borne]).toEqual([[60, 40], etb(0)]);
@@ -260,7 +263,7 @@ describe('Goods that come late', () => {
 });
 
 describe('One invoice for two rounds', () => {
-  it('comes after both were billed at the agreed prices, and is owed once', () => {
+  it('can be recorded in parts after both rounds were billed, and is owed to the supplier only once', () => {
     const story = new RoundStory().agreed([article('RICE', '6')]);
     for (const quantity of [5, 7])
       story
@@ -280,7 +283,7 @@ describe('One invoice for two rounds', () => {
     expect([story.round.billing!.members, story.balance('loss'), story.balance(/^action/)]).toEqual([[], 0, 0]);
   });
 
-  it('does not let one person record the receipt and bill', () => {
+  it('can’t be anticipated with isBeforeInvoice by a treasurer who recorded the round’s receipt', () => {
     const story = rice();
     story.grant(treasurer, 'INSPECTOR');
     story.received({}, treasurer);

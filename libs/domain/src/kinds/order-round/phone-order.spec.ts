@@ -35,14 +35,17 @@ function phoned(): PhoneStory {
 }
 
 describe('An order by phone', () => {
-  it.each([delegate, treasurer])('binds once %s confirms it, but not by the officer who entered it', (person) => {
-    const story = phoned();
-    expect([story.confirms(coordinator).refusal?.code, story.quantity]).toEqual(['SAME_PERSON', undefined]);
-    story.confirms(person);
-    expect(story.quantity).toBe('3');
-  });
+  it.each([delegate, treasurer])(
+    'becomes binding once %s confirms it, and can’t be confirmed by the officer who entered it',
+    (person) => {
+      const story = phoned();
+      expect([story.confirms(coordinator).refusal?.code, story.quantity]).toEqual(['SAME_PERSON', undefined]);
+      story.confirms(person);
+      expect(story.quantity).toBe('3');
+    },
+  );
 
-  it('binds a day after the first message to the member', () => {
+  it('becomes binding without confirmation one day after the member was first told of it', () => {
     const story = phoned();
     story.waits(days(1));
     story.told();
@@ -53,7 +56,7 @@ describe('An order by phone', () => {
     expect([story.quantity, story.round.words.size]).toEqual(['3', 0]);
   });
 
-  it('holds up the order if the message went to nobody who acts for the member', () => {
+  it('blocks the round’s order if the message about it reached nobody who acts for the member', () => {
     const story = phoned();
     story.told(delegateOf(memberId(2)));
     story.waits(days(5));
@@ -67,13 +70,16 @@ describe('An order by phone', () => {
     ],
     ['fills its own basket', (story) => story.fill(enterpriseId, { SOAP: 1 }), '1'],
     ['phones again', (story) => story.phones(9)],
-  ])('does not bind by its message if the member then %s', (_what, answer, quantity = undefined) => {
-    const story = phoned();
-    story.told();
-    answer(story);
-    story.waits(days(2));
-    expect(story.quantity).toBe(quantity);
-  });
+  ])(
+    'does not become binding a day after the message about it if the member %s',
+    (_what, answer, quantity = undefined) => {
+      const story = phoned();
+      story.told();
+      answer(story);
+      story.waits(days(2));
+      expect(story.quantity).toBe(quantity);
+    },
+  );
 
   it.each<[string, (story: PhoneStory) => unknown]>([
     ['basket', (story) => story.fill(enterpriseId, { SOAP: 1 })],

@@ -17,14 +17,14 @@ function withTwoPlaces() {
 
 const idsIn = ({ round }: RoundStory) => (round.places ?? []).map(({ placeId }) => placeId);
 
-describe('The places to collect', () => {
-  it('replace the only place, to which the supplier still delivers', () => {
+describe('The pick-up places of a round', () => {
+  it('replace the round’s single pick-up place, and leave the supplier’s delivery address unchanged', () => {
     const { round } = withTwoPlaces().story;
     expect(round).toMatchObject({ places: [hall, school], deliveryAddress: 'The mill yard' });
     expect(round.pickUp).toBeUndefined();
   });
 
-  it('pass to the next round', () => {
+  it('are copied to the next round', () => {
     const { story } = withTwoPlaces();
     const { places } = story.round;
     expect(story.opened().round.places).toEqual(places);
@@ -38,7 +38,7 @@ describe('The places to collect', () => {
     expect(idsIn(story)).toEqual([hallId, schoolId]);
   });
 
-  it('become the only place if one is left', () => {
+  it('turn back into a single pick-up place if all but one are removed', () => {
     const { story, hallId, enterpriseId } = withTwoPlaces();
     story.does(SetRoundPlaces, { places: [{ placeId: hallId, ...hall }] });
     expect([story.round.pickUp, story.round.places]).toEqual(['Hall, Friday, 16 to 18', undefined]);
@@ -61,8 +61,8 @@ describe('The places to collect', () => {
   });
 });
 
-describe('A member’s place', () => {
-  it('is chosen by the member until the goods arrive, and entered by an officer also later', () => {
+describe('A member’s pick-up place', () => {
+  it('can be chosen by the member until the goods arrive, and by an officer even after that', () => {
     const { story, schoolId: placeId, enterpriseId } = withTwoPlaces();
     const choose = () => story.tries(ChooseRoundPlace, { enterpriseId, placeId }, delegateOf(enterpriseId));
     story.closedWith({ FLOUR: 1 }).ordered();
@@ -72,7 +72,7 @@ describe('A member’s place', () => {
     expect(story.does(AssignRoundPlace, { enterpriseId, placeId }).events).toHaveLength(1);
   });
 
-  it('is one of the round’s places, and no other member sets it', () => {
+  it('must be one of the round’s places, and can’t be set by another member', () => {
     const { story, hallId: placeId, enterpriseId, rival } = withTwoPlaces();
     const answers = [
       story.tries(ChooseRoundPlace, { enterpriseId, placeId: 'place_1' }, delegateOf(enterpriseId)),

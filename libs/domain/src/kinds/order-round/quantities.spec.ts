@@ -22,7 +22,7 @@ function planOf(goods: rounds.Article, wanted: readonly number[], arrived: numbe
   return story.members.map((member) => Number(rounds.plannedFor(round, member, goods.code)));
 }
 
-describe('the plan for weighed goods', () => {
+describe('the plan for sharing weighed goods among members', () => {
   it.each([
     ['1', [1], 0.98, [0.98]],
     ['1', [6, 3], 8.94, [5.96, 2.98]],
@@ -53,7 +53,7 @@ describe('the plan for weighed goods', () => {
     fc.assert(fc.property(orders, fc.nat(130), holds), { seed: 65, numRuns: 30 });
   });
 
-  it('stays as it was once the round is billed', () => {
+  it('does not change if the receipt is corrected after the billing', () => {
     const story = delivered().billed().received({ LEEK: 1.9 });
     expect(rounds.plannedFor(story.round, ama, 'LEEK')).toBe('1');
   });
@@ -77,14 +77,14 @@ const takes = (enterpriseId: EnterpriseId, taken: Quantities) => ({
 const unsigned = (story: RoundStory, member: EnterpriseId, taken: Quantities, more = {}) =>
   story.tries(rounds.RecordRoundHandOut, { members: [takes(member, taken)], ...more }).refusal?.code;
 
-describe('a slip', () => {
+describe('a slip that a member signs for taking more than it ordered', () => {
   it('is not needed for 10 % more of weighed goods, however many entries it takes', () => {
     const story = delivered();
     const answers = [{ LEEK: 1.1 }, { LEEK: 1.101 }, { SALT: 3 }].map((taken) => unsigned(story, ama, taken));
     expect(answers).toEqual([undefined, 'SLIP_NEEDED', 'SLIP_NEEDED']);
   });
 
-  it('is needed once a member’s excess in the round reaches the limit, over all articles and billings', () => {
+  it('is needed once the value of a member’s excess in the round reaches the limit, over all articles and billings', () => {
     const story = delivered({ slipFrom: etb(6) });
     expect([unsigned(story, ama, { SALT: 3 }), unsigned(story, bekele, { SALT: 3 })]).toEqual([undefined, undefined]);
     story.billed();
@@ -106,7 +106,7 @@ describe('a slip', () => {
   });
 });
 
-describe('an excess that a member did not sign for', () => {
+describe('goods beyond its order that a member did not sign for', () => {
   /** What counts against Ama when its bills have lapsed after this payment, in minor units. */
   function brokenAfter(story: RoundStory, paid: number) {
     if (paid > 0) story.pay(ama, paid);
@@ -130,7 +130,7 @@ describe('an excess that a member did not sign for', () => {
     [15_00, 5_00],
     [0, 20_00],
   ])(
-    'is owed, but only the unpaid order of 2000 counts against the member: paying %d leaves %d as broken',
+    'are owed, but only the unpaid order of 2000 counts as a broken obligation: paying %d leaves %d broken',
     (paid, broken) => {
       const atOnce = withExcess();
       const afterwards = withExcess(delivered({ slipFrom: etb(20) }).billed());
@@ -141,7 +141,7 @@ describe('an excess that a member did not sign for', () => {
     },
   );
 
-  it('counts like the order if the member signed for it', () => {
+  it('count as a broken obligation if they stay unpaid, once the member has signed for them', () => {
     expect(brokenAfter(delivered().handedOut(ama, { SALT: 4 }).billed(), 20_00)).toEqual({
       unpaid: 10_00,
       missed: 10_00,
@@ -149,7 +149,7 @@ describe('an excess that a member did not sign for', () => {
   });
 });
 
-describe('leftovers', () => {
+describe('leftover goods of a round', () => {
   it('go to a member without a basket after the billing, and change nobody else’s bill', () => {
     const story = delivered({ freight: etb(10) }).billed();
     expect([unsigned(story, chaltu, { SALT: 2 }), story.round.billing!.borne]).toEqual(['SLIP_NEEDED', etb(30)]);
@@ -158,7 +158,7 @@ describe('leftovers', () => {
     expect([story.round.billing!.borne, story.world.startOver()]).toEqual([etb(20), []]);
   });
 
-  it('are added to what a member takes, as far as they are left', () => {
+  it('can be added to what a member takes, but not beyond what was received', () => {
     const story = delivered({ slipFrom: etb(100) });
     const answers = [4, 3, 2].map((SALT) => unsigned(story, ama, { SALT }, { isAdded: true }));
     expect(answers).toEqual([undefined, 'MORE_THAN_RECEIVED', undefined]);
@@ -210,7 +210,7 @@ it.each([0, 4])('Late goods don’t go to a member that took only %d of the good
 });
 
 it.each([0, 4])(
-  'A second lot of late goods also skips a member that took only %d of the goods that were there for it',
+  'Goods from a second late delivery don’t go to a member that took only %d of the goods that were there for it',
   (takes) => {
     const story = new RoundStory({ members: 3 }).agreed([article('RICE', '10')]).opened();
     story.closedWith({ RICE: 30 }, { RICE: 20 }, { RICE: 10 }).ordered().received({ RICE: 54 });

@@ -35,11 +35,11 @@ describe('A basket that its member never ordered', () => {
     expect([debts(story), story.round.billing?.borne.minor]).toEqual([[40, 0], 80_00]);
   });
 
-  it('leaves its goods to the others if the delivery is short', () => {
+  it('has its goods shared among the other members if it is taken out and the delivery is short', () => {
     expect(debts(takesOut(ordered()).received({ MILK: 6 }).billed())).toEqual([40, 0]);
   });
 
-  it('leaves leftovers that any member can take', () => {
+  it('turns into leftovers that any member can take once it is taken out', () => {
     const story = takesOut(ordered()).received();
     const members = [first, wrong].map((enterpriseId) => ({
       enterpriseId,
@@ -49,7 +49,7 @@ describe('A basket that its member never ordered', () => {
     expect(debts(story.billed())).toEqual([50, 10]);
   });
 
-  it('shows whoever confirms who pays for its goods and for the freight', () => {
+  it('shows the person who confirms its removal who will pay for its goods and for the freight', () => {
     const story = new RoundStory().agreed([article('MILK', '10')], { freight: etb(12) }).opened();
     expect(describeEmptiedBasket(story.round, wrong)).toEqual({ command: 'ORDERS_NOTHING' });
     story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered();
@@ -58,27 +58,27 @@ describe('A basket that its member never ordered', () => {
     expect(debts(takesOut(story).received().billed())).toEqual([52, 0]);
   });
 
-  it('shows that the association pays its part of the freight once members were billed', () => {
+  it('shows, if it is taken out after the billing, that the association pays its part of the freight', () => {
     const story = new RoundStory().agreed([article('MILK', '10')], { freight: etb(12) }).opened();
     story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed().handedOut(wrong, { MILK: 0 });
     expect(describeEmptiedBasket(story.round, wrong)).toMatchObject({ freightOfOrder: 'PART_BORNE_BY_ASSOCIATION' });
     expect(debts(takesOut(story).billed())).toEqual([44, 0]);
   });
 
-  it('stays until a second person confirms', () => {
+  it('stays in the round until a second person confirms its removal', () => {
     const story = ordered();
     expect(story.tries(confirmPaper, proposes(story), coordinator).refusal?.code).toBe('SAME_PERSON');
     expect(story.round.baskets.get(wrong)?.lines).toHaveLength(1);
   });
 
-  it('is neither taken out by its member, nor changed otherwise', () => {
+  it('can’t be taken out by the member itself, or changed in another way', () => {
     const story = ordered();
     const smaller = { ...emptied, lines: [{ article: 'MILK', quantity: '1' }] };
     const answers = [story.tries(SetBasket, emptied, delegateOf(wrong)), story.tries(SetBasket, smaller)];
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(['BASKETS_CLOSED', 'BASKETS_CLOSED']);
   });
 
-  it('is taken out after the delivery only with a hand-out of nothing, and is then credited', () => {
+  it('can be taken out after the delivery only once an empty hand-out is recorded, and is then credited', () => {
     const story = ordered().received().billed();
     expect(story.tries(SetBasket, emptied).refusal?.code).toBe('BASKET_HAS_GOODS');
     takesOut(story.handedOut(wrong, { MILK: 0 })).billed();

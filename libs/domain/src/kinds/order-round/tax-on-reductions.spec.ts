@@ -59,7 +59,7 @@ describe('A driver’s bill that is typed as a free line before the supplier’s
   });
 });
 
-describe('The relief on a bill that exceeds its basket’s limit', () => {
+describe('The reduction of a member’s bill to its basket’s limit', () => {
   function invoicedAtOtherRate(salesTax: string) {
     const story = received([article('TEA', '50', { taxRate: '0.07' })], [{ TEA: 1 }], {}, salesTax);
     approve(story, story.invoice({ lines: [{ article: 'TEA', taxRate: '0.19' }], total: etb(59.5) }));
@@ -72,11 +72,11 @@ describe('The relief on a bill that exceeds its basket’s limit', () => {
     expect([story.round.billing?.borne, story.balance('tax'), story.balance(/^action/)]).toEqual([etb(5.04), 96, 0]);
   });
 
-  it('is one amount where invoices state no tax', () => {
+  it('is a single amount if invoices state no tax', () => {
     expect(documentsIn(invoicedAtOtherRate('0'))).toMatchObject([{ taxes: [], total: etb(53.5) }]);
   });
 
-  it('is no saving where it only takes back tax that was passed on', () => {
+  it('does not count as a saving if it only takes back tax that was passed on to the member', () => {
     const tea = article('TEA', '50', { priceAlone: price('60') });
     const story = received([tea], [{ TEA: 1 }], {}, '0');
     approve(story, story.invoice({ lines: [{ article: 'TEA', taxRate: '0.2' }], total: etb(60) }));
@@ -130,7 +130,7 @@ describe('A mediator’s credit note', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('is shared among the rates of the invoice, and undone at the same rates', () => {
+  it('is split among the tax rates of the invoice, and is reversed at the same rates', () => {
     const story = received(list, [{ OIL: 1, BOX: 1 }]).billed();
     const decide = dispute(story);
     decide(115);
@@ -143,7 +143,7 @@ describe('A mediator’s credit note', () => {
     expect(['tax', 'loss'].map((name) => story.balance(name))).toEqual([0, 0]);
   });
 
-  it('has the rate of a later invoice, if that one is disputed', () => {
+  it('uses the tax rate of a later invoice if that invoice is the disputed one', () => {
     const story = received(list, [{ OIL: 1 }, { BOX: 1 }]).billed();
     story.handedOut(bekele, { BOX: 0 }).handedOut(ama, { BOX: 1 }).billed();
     dispute(story)(60);
@@ -156,7 +156,7 @@ describe('A mediator’s credit note', () => {
     expect([documentsIn(story).at(-1)?.taxes, story.balance('loss')]).toEqual([[], 55_00]);
   });
 
-  it('states the tax of a bulk purchase too', () => {
+  it('states the tax if it credits a bill for a bulk purchase', () => {
     const terms = { buyerOfRecord: 'ASSOCIATION_AS_PRINCIPAL' as const };
     const story = new PurchaseStory({ wants: ['100', '200'], terms, rules: { salesTax: '0.1' } }).commit();
     story.order().deliver('300');

@@ -40,7 +40,7 @@ describe('An approved invoice of a round', () => {
     expect([owed(), story.billed().owes(memberId(1)), story.world.startOver()]).toEqual([72, 72_00, []]);
   });
 
-  it('stands as before if its correction is withdrawn', () => {
+  it('is owed unchanged if its correction is withdrawn', () => {
     const { story, invoiceId, invoiceAt, owed } = billed();
     const { invoices } = story.round;
     const bill = story.owes(memberId(1));
@@ -51,7 +51,7 @@ describe('An approved invoice of a round', () => {
     expect([owed(), story.round.invoices, story.billed().owes(memberId(1))]).toEqual([160, invoices, bill]);
   });
 
-  it('shows its price beside that of a credit note', () => {
+  it('has its price shown beside the price on a credit note for it', () => {
     const { story, invoiceId, invoiceAt, approve } = billed();
     approve(invoiceAt(5, { credits: invoiceId, number: 'C-1', total: etb(120) }));
     const line = approvalsIn(story.world)

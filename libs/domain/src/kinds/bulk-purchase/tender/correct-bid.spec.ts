@@ -39,7 +39,7 @@ describe('A confirmed bid on paper', () => {
     expect(validPrices(story)).toEqual(['80']);
   });
 
-  it('is corrected after the opening only with the same paper, and loses its award', () => {
+  it('can be corrected after the opening only with the same paper as evidence, which cancels its award', () => {
     const { story, corrects, opens } = mistyped();
     opens();
     story.does(commands.AwardDirectly, { offerId: corrects });
@@ -49,7 +49,7 @@ describe('A confirmed bid on paper', () => {
     expect([validPrices(story), story.purchase.award]).toEqual([['80'], undefined]);
   });
 
-  it('stays if the goods were ordered while its correction waited', () => {
+  it('can’t have its correction confirmed once the goods are ordered', () => {
     const { story, corrects, opens } = mistyped();
     opens();
     story.does(commands.AwardDirectly, { offerId: corrects });

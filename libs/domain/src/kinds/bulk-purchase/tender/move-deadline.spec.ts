@@ -78,7 +78,7 @@ describe('moving the deadline for bids', () => {
     expect(listSuppliersToRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
   });
 
-  it('asks nobody to send links again, but counts suppliers as told if links are sent again', () => {
+  it('does not require sending the bidding links again, but suppliers count as told of it if they are sent again', () => {
     const story = tendered();
     const sendLinks = () => [coordinator, committee].map((officer) => story.does(RecordLinksSent, {}, officer));
     sendLinks();

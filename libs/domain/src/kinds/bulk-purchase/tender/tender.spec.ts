@@ -218,7 +218,7 @@ describe('A bid on paper', () => {
     ]);
   });
 
-  it('does not spare two people the opening of the sealed bids, even if every supplier bid on paper', () => {
+  it('does not remove the need for two people to open the bids, even if every supplier bid on paper', () => {
     const { story, suppliers } = tendered();
     const sealed = bidOf(story, suppliers[0]!, '70');
     story.wait(closesIn);

@@ -77,7 +77,7 @@ describe('a supply agreement', () => {
     expect(opening(story).events[0]!.data).toMatchObject({ reference: 'MILL-1', version: 1, basis: 'STANDALONE' });
   });
 
-  it('keeps its approved version when a newer one is replaced or rejected', () => {
+  it('keeps its approved version in force when a newer proposal is replaced or rejected', () => {
     const story = new RoundStory().agreed([salt]);
     story.does(rounds.ProposeSupplyTerms, story.proposal([article('SALT', '6')]));
     story.does(rounds.ProposeSupplyTerms, story.proposal([article('SALT', '7')]));

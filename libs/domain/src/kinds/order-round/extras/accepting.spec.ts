@@ -47,7 +47,7 @@ describe.each([
     expect(billing(story.handedOut(bekele, { CHEESE: 0 }))).toBeUndefined();
   });
 
-  it('is accepted only as it was shown', () => {
+  it('can be accepted only with the figures that were shown to the accepting officer', () => {
     const story = invoiced();
     record(story);
     const accepts = keysToAccept(story);
@@ -55,7 +55,7 @@ describe.each([
     expect(billing(story, { accepts })).toBe('FIGURES_CHANGED');
   });
 
-  it('is not accepted by its recorder, who can bill once another officer has', () => {
+  it('can’t be accepted by the officer who recorded it, who can bill it once another officer has accepted it', () => {
     const story = invoiced();
     record(story, treasurer);
     confirmHandOuts(story);
@@ -66,7 +66,7 @@ describe.each([
     expect(billing(story)).toBeUndefined();
   });
 
-  it('is accepted by both officers if both changed it', () => {
+  it('must be accepted by both officers if both changed it', () => {
     const story = invoiced();
     record(story);
     record(story, treasurer, 1);
@@ -83,7 +83,7 @@ it('Members pay for the weight that they took, and the association gains the dif
   expect([story.owes(ama), story.round.billing?.borne.minor]).toEqual([5_20, -1_20]);
 });
 
-it('Accepting a price that an officer lowered for her own firm records that firm', () => {
+it('When an officer lowered a price for her own firm, the acceptance of that price names the firm', () => {
   const story = invoiced();
   story.world.tell(enterpriseStream(testAssociation, bekele), delegateAppointed(coordinator, { enterpriseId: bekele }));
   takeExtra(story, bekele, honey);

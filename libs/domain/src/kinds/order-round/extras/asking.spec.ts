@@ -19,8 +19,8 @@ function billedTo(story: RoundStory, member = bekele) {
   return { total: sums?.total ?? 0, unsigned };
 }
 
-describe('Goods without a slip', () => {
-  it('are refused from slipFrom on, and billed as unsigned below it', () => {
+describe('Goods that a member takes without signing a slip', () => {
+  it('are refused if their value reaches the limit slipFrom, and are billed as unsigned below it', () => {
     expect(withoutSlip(received()).refusal).toMatchObject({ code: 'SLIP_NEEDED', field: 'evidence' });
     const story = received(20);
     withoutSlip(story, { asksMember: true });
@@ -30,17 +30,20 @@ describe('Goods without a slip', () => {
   it.each([
     [true, 22_00],
     [false, 0],
-  ])('are billed only if the member says yes, and hold up no other bill (answer: %s)', (isAccepted, total) => {
-    const story = received();
-    withoutSlip(story, { asksMember: true });
-    withoutSlip(story, { asksMember: true });
-    expect([billedTo(story).total, story.owes(ama)]).toEqual([0, 20_00]);
-    expect(answerTaking(story, bekele, isAccepted).refusal).toBeUndefined();
-    expect(billedTo(story)).toEqual({ total, unsigned: 0 });
-    expect(answerTaking(story, bekele, true).refusal?.code).toBe('NOTHING_ASKED');
-  });
+  ])(
+    'are billed only if the member confirms them, and do not delay other members’ bills (confirmed: %s)',
+    (isAccepted, total) => {
+      const story = received();
+      withoutSlip(story, { asksMember: true });
+      withoutSlip(story, { asksMember: true });
+      expect([billedTo(story).total, story.owes(ama)]).toEqual([0, 20_00]);
+      expect(answerTaking(story, bekele, isAccepted).refusal).toBeUndefined();
+      expect(billedTo(story)).toEqual({ total, unsigned: 0 });
+      expect(answerTaking(story, bekele, true).refusal?.code).toBe('NOTHING_ASKED');
+    },
+  );
 
-  it('wait for the member also if they are listed goods beyond its basket', () => {
+  it('are not billed until the member confirms them, if they are listed goods beyond its basket', () => {
     const story = received();
     const members = [{ enterpriseId: ama, lines: [{ article: 'RICE', quantity: '5' }] }];
     story.does(rounds.RecordRoundHandOut, { members, asksMember: true });
@@ -49,7 +52,7 @@ describe('Goods without a slip', () => {
     expect(billedTo(story, ama)).toEqual({ total: 50_00, unsigned: 0 });
   });
 
-  it('are confirmed only by their member, and only at the sum that it saw', () => {
+  it('can be confirmed only by that member, and only for the sum that it was shown', () => {
     const story = received();
     withoutSlip(story, { asksMember: true });
     const answer = { enterpriseId: bekele, isAccepted: true, total: etb(11) };
@@ -61,7 +64,7 @@ describe('Goods without a slip', () => {
   it.each([
     ['withdraws them', (story: RoundStory) => story.does(rounds.WithdrawRoundTaking, { enterpriseId: bekele })],
     ['records them with a slip', (story: RoundStory) => story.handedOut(bekele, { [lastExtraCode(story)]: 1 })],
-  ])('wait no longer once an officer %s', (_how, mend) => {
+  ])('no longer wait for the member’s confirmation once an officer %s', (_how, mend) => {
     const story = received();
     withoutSlip(story, { asksMember: true });
     mend(story);
@@ -73,14 +76,14 @@ describe.each([
   ['price', { unitPrice: price('12') }, 13_20],
   ['rate of tax', { taxRate: '0.2' }, 12_00],
   ['deposit', { deposit: price('1') }, 12_00],
-])('Signed goods whose %s is raised', (_what, raise, total) => {
+])('Goods that a member signed for, and whose %s is raised afterwards,', (_what, raise, total) => {
   function raised(story: RoundStory, more: object = {}) {
     takeExtra(story, bekele, honey);
     story.does(rounds.RecordRoundExtra, { ...honey, ...raise, corrects: lastExtraCode(story), ...more });
     return story;
   }
 
-  it('are billed only after the member’s yes, or with a new slip', () => {
+  it('are billed only once the member confirms the change or signs a new slip', () => {
     const story = raised(received());
     expect(billedTo(story).total).toBe(0);
     answerTaking(story, bekele, true);
@@ -88,7 +91,7 @@ describe.each([
     expect(billedTo(raised(received(), { evidence: story.paper }))).toEqual({ total, unsigned: 0 });
   });
 
-  it('are billed as unsigned if they are worth less than slipFrom', () => {
+  it('are billed as unsigned if they are worth less than the limit slipFrom', () => {
     expect(billedTo(raised(received(20)))).toEqual({ total, unsigned: total });
   });
 });

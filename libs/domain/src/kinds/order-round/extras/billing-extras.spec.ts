@@ -17,7 +17,7 @@ function received(arrived = 10) {
 
 const sumsOf = ({ round }: RoundStory, member = ama) => round.bills.get(member)?.sums;
 
-describe('Goods from the shelf', () => {
+describe('Goods from the association’s own shelf', () => {
   it('are billed with fee and tax, and change no freight and no saving', () => {
     const plain = received().billed();
     const story = received();
@@ -31,7 +31,7 @@ describe('Goods from the shelf', () => {
     expect([story.round.extras?.size, story.round.billing?.borne]).toEqual([1, etb(-30)]);
   });
 
-  it('leave a shortage to be shared, and can be neither received nor invoiced', () => {
+  it('do not affect how a short delivery is shared, and can’t be on the supplier’s receipt or invoice', () => {
     const story = received();
     takeExtra(story, chala, honey);
     expect(rounds.plannedFor(story.received({ MILK: 5 }).round, ama, 'MILK')).toBe('3');
@@ -50,8 +50,8 @@ describe('Goods from the shelf', () => {
   });
 });
 
-describe('What the supplier delivered beside the list', () => {
-  it('is received and invoiced as agreed, and shares the freight', () => {
+describe('Goods that the supplier delivered although they are not on the price list', () => {
+  it('are invoiced at the recorded price without needing approval, and bear a part of the freight', () => {
     const story = received(0);
     takeExtra(story, ama, { ...honey, source: 'DELIVERY', quantity: '3', received: '4' });
     takeExtra(story, ama, { ...crate, source: 'DELIVERY' });
@@ -63,7 +63,7 @@ describe('What the supplier delivered beside the list', () => {
     expect(story.round.billing?.borne).toEqual(etb(10));
   });
 
-  it('is not invoiced alone by the person who entered it', () => {
+  it('make the supplier’s invoice need approval if the same person recorded both the goods and the invoice', () => {
     const story = received();
     story.grant(treasurer, 'INSPECTOR');
     takeExtra(story, ama, { ...honey, source: 'DELIVERY' }, treasurer);
@@ -71,7 +71,7 @@ describe('What the supplier delivered beside the list', () => {
   });
 });
 
-it('Leftovers at a lower price count against what arrived, and their bottles come back as the listed ones', () => {
+it('Leftovers sold at a lower price count as taken from the listed article, and their empties earn its deposit back', () => {
   const story = received(12).billed();
   takeExtra(story, chala, { source: 'LEFTOVERS', basedOn: 'MILK', unitPrice: price('5'), quantity: '2' });
   expect(rounds.sumTakenQuantities(story.round).get('MILK')?.toFixed()).toBe('12');
@@ -81,7 +81,7 @@ it('Leftovers at a lower price count against what arrived, and their bottles com
   expect(story.round.billing).toMatchObject({ members: [{ enterpriseId: chala }] });
 });
 
-it('Leftovers of a replacement can go at a lower price too', () => {
+it('Leftovers of an unlisted article that the supplier delivered can be sold at a lower price', () => {
   const story = received();
   takeExtra(story, ama, { ...honey, source: 'DELIVERY', received: '3', quantity: '1' });
   const basedOn = lastExtraCode(story);
@@ -113,7 +113,7 @@ it('Empties come back in a later round, also after their article has left the li
 it.each([
   ['price', { unitPrice: price('5') }, 6_10],
   ['name', { name: 'Forest honey' }, 12_20],
-])('A wrong %s is corrected after the billing', (_what, right, total) => {
+])('A wrong %s of an extra article can be corrected after the billing', (_what, right, total) => {
   const story = received();
   takeExtra(story, chala, honey);
   billAccepting(story);

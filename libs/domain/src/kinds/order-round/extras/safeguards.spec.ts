@@ -34,7 +34,7 @@ it('Goods at a lower price can name their listed article by an alias', () => {
   expect(story.round.extras?.last()?.basedOn).toBe('MILK');
 });
 
-it('A treasurer can’t accept a price that she lowered before an earlier billing, while nobody took the goods', () => {
+it('A treasurer can’t accept a price that she lowered herself, even if the round was billed in between', () => {
   const story = received();
   story.invoice();
   story.does(rounds.RecordRoundExtra, { ...honey, enterpriseId: bekele, quantity: '9', asksMember: true });
@@ -48,7 +48,7 @@ it('A treasurer can’t accept a price that she lowered before an earlier billin
   expect(billAccepting(story).refusal?.code).toBe('SAME_PERSON');
 });
 
-it('A treasurer can’t make room for a dearer invoice with goods that she says were delivered', () => {
+it('An invoice needs approval if the treasurer who enters it also recorded unlisted goods as delivered', () => {
   const story = received(article('MILK', '10'), 5);
   story.does(rounds.RecordRoundExtra, { ...honey, source: 'DELIVERY', received: '50' }, treasurer);
   const { events } = story.invoice({
@@ -59,7 +59,7 @@ it('A treasurer can’t make room for a dearer invoice with goods that she says 
   expect(events.at(-1)?.data['grounds']).toEqual(['SAME_RECORDER']);
 });
 
-it('A member keeps its relief from a higher rate of tax when goods from the shelf are taken back', () => {
+it('A member still pays only the agreed tax rate on its order after it returns goods from the shelf', () => {
   const story = received(article('MILK', '10', { taxRate: '0.07' }), 5);
   takeExtra(story, ama, honey);
   billAccepting(story);

@@ -16,7 +16,7 @@ function failed(story: RoundStory) {
 const skips = (story: RoundStory) => story.tries(rounds.SkipRoundOrder, {}).refusal?.code;
 
 describe('A round that failed', () => {
-  it('goes on without an order, so that goods from the shelf are billed', () => {
+  it('can continue without an order to the supplier, so that goods from the shelf can be billed', () => {
     const story = failed(opened().closedWith());
     expect(skips(story)).toBeUndefined();
     takeExtra(story, bekele, honey);
@@ -24,7 +24,7 @@ describe('A round that failed', () => {
     expect([story.owes(bekele), story.round.status]).toEqual([11_00, 'BILLED']);
   });
 
-  it('is not held up by a paper that lapsed with it', () => {
+  it('can continue without an order although a basket on paper was never confirmed', () => {
     const story = opened();
     story.does(rounds.SetBasket, { enterpriseId: ama, lines: basketLines({ MILK: 1 }), evidence: story.paper });
     expect(skips(story.closedWith())).toBe('PAPER_BASKETS_WAIT');
@@ -45,12 +45,12 @@ describe('A basket in a round without an order', () => {
     return story;
   }
 
-  it('does not spare its member the slip for goods that it takes', () => {
+  it('does not let its member take goods without signing a slip', () => {
     const members = [{ enterpriseId: ama, lines: basketLines({ MILK: 5 }) }];
     expect(skipped().tries(rounds.RecordRoundHandOut, { members }).refusal?.code).toBe('SLIP_NEEDED');
   });
 
-  it('can’t be corrected into an order', () => {
+  it('can’t be changed with CorrectBasket, since nothing was ordered', () => {
     const story = skipped();
     const correction = { enterpriseId: ama, lines: basketLines({ MILK: 6 }), evidence: story.paper };
     expect(story.tries(rounds.CorrectBasket, correction).refusal?.code).toBe('NO_BASKET');

@@ -32,7 +32,7 @@ const bills = (story: PurchaseStory) => story.members.map((id) => story.balance(
 const mistyped = () => new PurchaseStory({ wants: ['100', '200', '400'] });
 
 describe('A commitment that is corrected', () => {
-  it('gives the order and the bills that the right quantity would have given', () => {
+  it('results in the same order and bills as if the right quantity had been entered at first', () => {
     const story = mistyped().order();
     const right = new PurchaseStory({ wants: ['100', '200', '40'] }).charge();
     corrects(story, 40);
@@ -40,7 +40,7 @@ describe('A commitment that is corrected', () => {
     expect(bills(story.charge())).toEqual(bills(right));
   });
 
-  it('shows its approver the new price, and what exceeds the maximum of others', () => {
+  it('shows its approver the new price, and the cost that exceeds other members’ maximum prices', () => {
     const story = mistyped().order(undefined, ['90']);
     corrects(story, 40);
     const changes = approvalsIn(story.world).at(-1)?.changes ?? [];
@@ -59,7 +59,7 @@ describe('A commitment that is corrected', () => {
     expect(story.members.map((id) => story.purchase.accepted?.get(id))).toEqual([kg(100), kg(200), kg(40)]);
   });
 
-  it('leaves goods that have arrived to the association, and credits the member', () => {
+  it('credits the member, and leaves the excess goods that have arrived to the association', () => {
     const story = mistyped().charge();
     corrects(story, 40);
     expect(bills(story)).toEqual([9_000, 18_000, 3_600]);
@@ -68,7 +68,7 @@ describe('A commitment that is corrected', () => {
     expect(bills(story)).toEqual([9_000, 18_000, 36_000]);
   });
 
-  it('counts in the order if commitments had closed before it', () => {
+  it('is ordered with its new quantity if it is corrected between the deadline and the order', () => {
     const story = new PurchaseStory({ wants: ['100', '200', '400'] }).commit().wait(61);
     corrects(story, 40);
     story.does(ConfirmPurchase, {});
@@ -82,7 +82,7 @@ describe('A commitment that is corrected', () => {
     expect(story.purchase.committedQuantity).toEqual(kg(700));
   });
 
-  it('is refused while the member can change it, and after a hand-out', () => {
+  it('is refused while commitments are still open, and after a hand-out was recorded', () => {
     const story = mistyped().commit();
     expect(refusalOf(story, 40)).toBe('COMMITMENTS_STILL_OPEN');
     story.charge().does(RecordHandOut, { members: [{ enterpriseId: third, quantity: kg(40) }] });

@@ -16,7 +16,7 @@ describe('a commitment with a maximum below the present price', () => {
     expect(counts(story)).toBe(true);
   });
 
-  it('counts only by the published progress, so that it does not reveal the others’ quantities', () => {
+  it('is shown as counting only by the published progress, so that it does not reveal other members’ quantities', () => {
     const story = new PurchaseStory().award();
     story.commitmentOf(first, '100', '85');
     story.commitmentOf(second, '700');

@@ -21,7 +21,7 @@ describe('moving the dates of a purchase', () => {
     expect(demandPool(story.purchase).quantity.toFixed()).toBe('350');
   });
 
-  it('lets a member withdraw that would be bound for longer', () => {
+  it('lets a committed member withdraw again if the commitment deadline is moved later', () => {
     const story = new PurchaseStory().commit().wait(61);
     const enterpriseId = memberId(1);
     const withdraws = () =>
@@ -31,13 +31,13 @@ describe('moving the dates of a purchase', () => {
     expect(withdraws().refusal).toBeUndefined();
   });
 
-  it('leaves committed members a day to withdraw', () => {
+  it('is refused if it leaves committed members less than a day to withdraw', () => {
     const story = new PurchaseStory().commit().wait(61);
     const { refusal } = story.tries(MovePurchaseDates, { commitmentsCloseAt: day(61.01) });
     expect(refusal?.code).toBe('NO_TIME_TO_WITHDRAW');
   });
 
-  it('moves the last day to pay ahead only if the deadline passes it', () => {
+  it('moves the due date of the prepayment only if the new commitment deadline is after it', () => {
     const story = new PurchaseStory({ terms: { prepayment: { share: '1', dueAt: day(63) } } }).commit();
     story.does(MovePurchaseDates, { commitmentsCloseAt: day(62) });
     expect(story.purchase.terms.prepayment?.dueAt).toBe(day(63));
@@ -45,7 +45,7 @@ describe('moving the dates of a purchase', () => {
     expect(story.purchase.terms.prepayment?.dueAt).toBe(day(71));
   });
 
-  it('moves only the day of delivery after the order', () => {
+  it('can change only the day of delivery once the order is placed', () => {
     const story = new PurchaseStory().order();
     expect(story.tries(MovePurchaseDates, { commitmentsCloseAt: day(70) }).refusal?.code).toBe('ALREADY_CONFIRMED');
     story.does(MovePurchaseDates, { deliveryAt: day(9) });
@@ -73,7 +73,7 @@ describe('moving the dates of a purchase', () => {
   });
 });
 
-describe('new terms', () => {
+describe('new terms of a purchase', () => {
   const change = (story: PurchaseStory, terms: Partial<PurchaseStory['terms']>) =>
     story.tries(ChangeTerms, { termsVersion: 1, terms: { ...story.terms, ...terms } });
 
@@ -83,13 +83,13 @@ describe('new terms', () => {
     ['more members', { minimumMembers: 3 }, 0],
     ['a payment ahead', { prepayment: { share: '0.5', dueAt: day(62) } }, 0],
     ['a longer time to order', { confirmationDays: 30 }, 0],
-  ])('keep the demands unless they are a disadvantage: %s', (_title, terms, members) => {
+  ])('keep members’ demands unless the change is to the members’ disadvantage: %s', (_title, terms, members) => {
     const story = new PurchaseStory().demand();
     expect(change(story, terms).refusal).toBeUndefined();
     expect(demandPool(story.purchase).members).toBe(members);
   });
 
-  it('can only lower the minimum after the award', () => {
+  it('can lower the minimum quantity after the award, but can’t raise it', () => {
     const story = new PurchaseStory().commit(['100', '140']);
     expect(change(story, { minimumQuantity: story.kg(400) }).refusal?.code).toBe('ALREADY_AWARDED');
     change(story, { minimumQuantity: story.kg(200) });

@@ -60,13 +60,13 @@ describe('An order that was entered for the wrong member', () => {
     expect(story.purchase.commitments.get(right)?.maximumLandedUnitPrice).toEqual(price('99'));
   });
 
-  it('takes its prepayment along', () => {
+  it('makes the right member owe the prepayment once it is moved', () => {
     const story = mistaken({ prepayment: { share: '0.5', dueAt: later(morning, days(65)) } }).commit();
     expect(debts(story)).toEqual([4_750, 9_500, 0]);
     expect(debts(moves(story))).toEqual([4_750, 0, 9_500]);
   });
 
-  it('takes its hand-out along, and can be moved back', () => {
+  it('is billed to the right member by the handed-out quantity once it is moved, and can be moved back', () => {
     const story = moves(handsOut(mistaken().charge(), 190));
     expect(debts(story)).toEqual([9_500, 0, 18_050]);
     moves(story, { ...ofOrder, fromEnterpriseId: right, enterpriseId: wrong });
@@ -80,7 +80,7 @@ describe('An order that was entered for the wrong member', () => {
     expect(debts(moves(story, { ...ofOrder, quantity: kg(50) }))).toEqual([9_500, 14_250, 4_750]);
   });
 
-  it('shows its approver both members and the new bill', () => {
+  it('shows the approver of its move both members and the new bill', () => {
     const changes = approvalsIn(moves(mistaken().charge()).world).at(-1)?.changes ?? [];
     expect(Object.fromEntries(changes.map(({ field, after }) => [field, after[0]?.value]))).toMatchObject({
       fromEnterpriseId: wrong,
@@ -91,7 +91,7 @@ describe('An order that was entered for the wrong member', () => {
     });
   });
 
-  it('needs a member without an order, its maximum price, and no more than was ordered', () => {
+  it('can’t be moved to a member that has an order, with too low a maximum price, or with more than was ordered', () => {
     const story = mistaken().commit();
     expect(refusalOf(story, { quantity: kg(50) })).toBe('ONLY_WHOLE_ORDER_MOVES');
     story.order();
@@ -122,7 +122,7 @@ describe('An order that is corrected to zero', () => {
     return story;
   }
 
-  it('leaves the order, unless it is the last one', () => {
+  it('is taken out of the purchase, but is refused if it is the last order left', () => {
     const story = removes(mistaken().order());
     expect(story.purchase.confirmation?.quantity).toEqual(kg(100));
     const last = story.tries(CorrectCommitment, { enterpriseId: first, quantity: kg(0), evidence: paper });
@@ -130,17 +130,17 @@ describe('An order that is corrected to zero', () => {
     expect(debts(story.charge())).toEqual([9_500, 0, 0]);
   });
 
-  it('can be put back, before or after the bill', () => {
+  it('can be given a quantity again, before or after the billing', () => {
     expect(debts(corrects(removes(mistaken().order()), 200).charge())).toEqual([9_500, 19_000, 0]);
     const story = corrects(removes(mistaken().charge()), 150);
     expect([debts(story), story.purchase.surplus]).toEqual([[9_500, 14_250, 0], kg(50)]);
   });
 
-  it('is not taken out twice', () => {
+  it('can’t be corrected to zero a second time', () => {
     expect(removes(mistaken().order()).tries(CorrectCommitment, correction(0)).refusal?.code).toBe('NOT_COMMITTED');
   });
 
-  it('is credited after the bill', () => {
+  it('is credited to the member if it was billed already', () => {
     expect(debts(removes(mistaken().charge()))).toEqual([9_500, 0, 0]);
   });
 });

@@ -44,7 +44,7 @@ describe('an invoice whose cost was already allocated to members', () => {
     expect(story.members.map((id) => story.openOn(id))).toEqual(before);
   });
 
-  it('has its excess cost absorbed beyond the reserve only if the rest is accepted as a loss', () => {
+  it('can have its excess cost absorbed beyond the reserve only with asLoss', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = (data: object) => story.tries(AbsorbExcessCost, data, secondTreasurer).refusal;
@@ -53,7 +53,7 @@ describe('an invoice whose cost was already allocated to members', () => {
     expect([story.balance('reserve'), story.balance('loss')]).toEqual([0, 400_00]);
   });
 
-  it('has its excess cost absorbed by the reserve after the transfer that the refusal suggests', () => {
+  it('has its excess cost paid by the reserve after a refusal’s suggested transfer tops that up', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = () => story.tries(AbsorbExcessCost, {}, secondTreasurer).refusal;

@@ -7,7 +7,7 @@ describe('correcting a delivery', () => {
   const correct = (story: PurchaseStory, value: string) =>
     story.tries(RecordDelivery, { quantity: story.kg(value), corrects: deliveryOf(story) });
 
-  it('keeps its time, and has another quantity inspected again', () => {
+  it('to another quantity keeps the time of arrival, and needs a new inspection', () => {
     const story = new PurchaseStory().order().deliver('60');
     const arrivedAt = story.world.now;
     correct(story.wait(2), '600');
@@ -15,7 +15,7 @@ describe('correcting a delivery', () => {
     expect(story.purchase.deliveries.first()?.inspection).toBeUndefined();
   });
 
-  it('keeps the inspection and the members’ parts if the quantity stays', () => {
+  it('keeps the inspection and each member’s accepted goods if the quantity is unchanged', () => {
     const story = new PurchaseStory().charge();
     expect(correct(story, '600').events).toHaveLength(1);
     expect(story.purchase.accepted?.get(memberId(1))).toEqual(story.kg(100));
@@ -29,14 +29,14 @@ describe('correcting a delivery', () => {
     expect(corrected.refusal).toBeUndefined();
   });
 
-  it('withdraws one that was entered twice, and completes the delivery again', () => {
+  it('to zero removes a delivery that was entered twice, so that the remaining one is shared among members', () => {
     const story = new PurchaseStory().order().deliver('600');
     story.does(RecordDelivery, { quantity: story.kg(20) });
     correct(story, '0');
     expect([story.purchase.deliveries.size, story.purchase.accepted?.size]).toEqual([1, 3]);
   });
 
-  it('does not let one person make accepted goods disappear', () => {
+  it('to zero is refused once its goods were accepted', () => {
     const story = new PurchaseStory().order().deliver('600');
     expect(correct(story, '0').refusal?.code).toBe('DELIVERY_ACCEPTED');
     correct(story, '1');
@@ -46,7 +46,7 @@ describe('correcting a delivery', () => {
 });
 
 describe('correcting an inspection', () => {
-  it('shares the accepted goods again', () => {
+  it('shares the newly accepted quantity among the members', () => {
     const story = new PurchaseStory().order().deliver('600', '60');
     const found = { accepted: story.kg(600), rejected: story.kg(0) };
     story.does(InspectDelivery, { deliveryId: deliveryOf(story), ...found, isCorrection: true }, inspector);
@@ -64,7 +64,7 @@ describe('correcting an invoice', () => {
     return { story, invoiceId: story.invoice([{ kind: 'GOODS', minor }], 'A-1') };
   }
 
-  it('leaves the balances of the right invoice, and keeps the due date', () => {
+  it('results in the same balances as entering the right invoice at first, and keeps the due date', () => {
     const { story, invoiceId } = invoiced(45_000_00);
     const correctionId = idIn(correct(story.wait(3), invoiceId, 54_000_00), 'invoiceId');
     const balances = (of: PurchaseStory) =>
@@ -80,7 +80,7 @@ describe('correcting an invoice', () => {
   it.each([
     ['the new value', 54_000_00, 60_000_00],
     ['the old value', 60_000_00, 54_000_00],
-  ])('waits for a second person if %s needs one', (_title, before, after) => {
+  ])('waits for a second person’s approval if %s needs approval', (_title, before, after) => {
     const { story, invoiceId } = invoiced(before);
     expect(correct(story, invoiceId, after).events.at(-1)?.data).toHaveProperty('awaitsApproval', true);
   });

@@ -11,7 +11,7 @@ function invoiced(): { story: PurchaseStory; invoiceId: string } {
 }
 
 describe('an invoice that is voided', () => {
-  it('passes its payment on to the corrected invoice, and the supplier owes the rest back', () => {
+  it('has its payment counted towards the replacing invoice, and the supplier owes back what was overpaid', () => {
     const { story, invoiceId } = invoiced();
     story.pay(supplierId, 1000_00);
     expect(voids(story, invoiceId)).toBeUndefined();
@@ -22,7 +22,7 @@ describe('an invoice that is voided', () => {
     expect([story.owes(supplierId), story.balance('bank')]).toEqual([0, -900_00]);
   });
 
-  it('lets the supplier refund the payment by naming it', () => {
+  it('lets the supplier’s refund be booked against the payment that was made for it', () => {
     const { story, invoiceId } = invoiced();
     const paid = idIn(story.pay(supplierId, 1000_00), 'itemId');
     voids(story, invoiceId);

@@ -61,13 +61,13 @@ describe('Goods that are left over', () => {
     expect(debts(gives(withLeftover(), { ...given, enterpriseId: second }))).toEqual([9_500, 14_250, 0]);
   });
 
-  it('leave a hand-out as it is', () => {
+  it('can be given to another member only as far as they were not handed out already', () => {
     const story = handsOut(withLeftover(), 160);
     expect(refusalOf(story)).toBe('MORE_THAN_LEFT_OVER');
     expect(debts(gives(story, { ...given, quantity: kg(140) }))).toEqual([15_200, 0, 13_300]);
   });
 
-  it('stay until a second person confirms, and are given only once', () => {
+  it('are given to a member only once a second person confirms, and can’t be given twice', () => {
     const story = withLeftover();
     const one = proposes(story);
     const other = proposes(story, { ...given, enterpriseId: second });
@@ -77,7 +77,7 @@ describe('Goods that are left over', () => {
     expect(story.tries(confirmPaper, other, treasurer).refusal?.code).toBe('MORE_THAN_LEFT_OVER');
   });
 
-  it('are not taken by a member itself', () => {
+  it('can’t be given to a member by that member’s own delegate', () => {
     expect(withLeftover().tries(GiveLeftoverGoods, given, delegateOf(newcomer)).refusal?.code).toBe('NOT_PERMITTED');
   });
 
@@ -89,7 +89,7 @@ describe('Goods that are left over', () => {
     expect(refusalOf(withLeftover(), changes)).toBe(code);
   });
 
-  it('exist only after the delivery, and not while a member has ordered them', () => {
+  it('can’t be given away before the delivery is complete, or if a member ordered them and has yet to collect them', () => {
     expect(refusalOf(ordered())).toBe('DELIVERY_INCOMPLETE');
     expect(refusalOf(handsOut(ordered().charge(), 40), { quantity: kg(60) })).toBe('MORE_THAN_LEFT_OVER');
   });

@@ -39,7 +39,7 @@ describe('a member’s prepayment for a purchase', () => {
     expect(story.owes(first)).toBe(-4_750_00);
   });
 
-  it('counts against the bill, and what is too much is owed back', () => {
+  it('is deducted from the member’s bill, and any excess is owed back to the member', () => {
     const all = new PurchaseStory({ terms: { prepayment: { share: '1', dueAt: payBy } } }).commit();
     for (const id of all.members) all.pay(id, all.owes(id));
     all.order().deliver('600', '500');
@@ -96,7 +96,7 @@ describe('a member’s prepayment for a purchase', () => {
     });
   });
 
-  it('closes the purchase once the rest is paid, and a payment that bounces opens it again', () => {
+  it('lets the purchase close once the remaining bills are paid, and reopens it if the prepayment bounces', () => {
     const story = half().commit();
     for (const id of story.members) story.pay(id, story.owes(id));
     story.charge();
@@ -124,7 +124,7 @@ describe('a member’s prepayment for a purchase', () => {
   });
 });
 
-it('Money is owed back if a purchase is cancelled after the inspection and the invoice were taken back', () => {
+it('Prepayments are owed back if a purchase is cancelled after its inspection and invoice were withdrawn', () => {
   const story = half().commit();
   for (const id of story.members) story.pay(id, story.owes(id));
   story.charge();

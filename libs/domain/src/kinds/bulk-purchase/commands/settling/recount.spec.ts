@@ -18,14 +18,14 @@ describe('Members’ bills', () => {
   it.each([
     [600, ['100', '200', '300']],
     [540, ['90', '180', '270']],
-  ])('follow a delivery that is corrected to %d kg after the billing', (kilograms, quantities) => {
+  ])('are recalculated if the delivery is corrected to %d kg after the billing', (kilograms, quantities) => {
     const story = billed();
     const corrected = story.does(RecordDelivery, { quantity: kg(kilograms), corrects: deliveryOf(story) });
     accepts(story, idIn(corrected, 'deliveryId'), kilograms);
     expect(billedGoods(story)).toEqual(quantities.map((quantity, place) => [quantity, 9_000 * (place + 1)]));
   });
 
-  it('follow an inspection that is withdrawn and done again', () => {
+  it('are recalculated if an inspection is withdrawn and done again', () => {
     const story = billed();
     story.does(WithdrawInspection, { deliveryId: deliveryOf(story), reason: 'Miscounted.' }, inspector);
     accepts(story, deliveryOf(story), 600);

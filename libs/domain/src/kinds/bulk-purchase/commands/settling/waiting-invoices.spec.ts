@@ -30,7 +30,7 @@ function withApprovedFreight() {
 }
 
 describe('An approved invoice', () => {
-  it('stands until its correction is approved', () => {
+  it('is still owed until its correction is approved', () => {
     const { story, invoiceId, freight, approve, owed } = withApprovedFreight();
     const correction = freight(1, 'F-1', { corrects: invoiceId });
     expect(owed()).toEqual([9_000, 9_000]);
@@ -38,7 +38,7 @@ describe('An approved invoice', () => {
     expect([owed(), story.world.startOver()]).toEqual([[1, 1], []]);
   });
 
-  it('stands if its correction is withdrawn', () => {
+  it('is still owed if its correction is withdrawn', () => {
     const { invoiceId, freight, withdraw, owed } = withApprovedFreight();
     withdraw(freight(1, 'F-1', { corrects: invoiceId }));
     expect(owed()).toEqual([9_000, 9_000]);
@@ -53,13 +53,13 @@ describe('An approved invoice', () => {
     expect([owed(), story.purchase.invoices.count(({ voided }) => !voided)]).toEqual([[3, 3], 2]);
   });
 
-  it('gets no credit note while its correction waits', () => {
+  it('can’t get a credit note while its correction waits for approval', () => {
     const { invoiceId, freight, tryFreight } = withApprovedFreight();
     freight(1, 'F-1', { corrects: invoiceId });
     expect(tryFreight(5, 'C-1', { credits: invoiceId }).refusal?.code).toBe('CORRECTION_WAITS');
   });
 
-  it('is lowered by a credit note once that is approved, and two people take the note back', () => {
+  it('is lowered by a credit note only after approval, and withdrawing that note needs a second person', () => {
     const { invoiceId, freight, approve, withdraw, owed } = withApprovedFreight();
     const note = freight(7_000, 'C-1', { credits: invoiceId });
     expect(owed()).toEqual([9_000, 9_000]);
@@ -69,8 +69,8 @@ describe('An approved invoice', () => {
   });
 });
 
-describe('A credit note for an invoice that waits', () => {
-  it('counts only with that invoice', () => {
+describe('A credit note for an invoice that waits for approval', () => {
+  it('takes effect only when the invoice is approved', () => {
     const { story, freight, approve, owed } = delivered();
     const invoiceId = freight(9_000, 'F-1');
     const note = freight(1_000, 'C-1', { credits: invoiceId });
@@ -80,7 +80,7 @@ describe('A credit note for an invoice that waits', () => {
     expect([owed(), story.world.startOver()]).toEqual([[8_000, 8_000], []]);
   });
 
-  it('is withdrawn with that invoice', () => {
+  it('is withdrawn when the invoice is withdrawn', () => {
     const { freight, withdraw, owed } = delivered();
     const invoiceId = freight(9_000, 'F-1');
     freight(1_000, 'C-1', { credits: invoiceId });
