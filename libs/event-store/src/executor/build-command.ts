@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import type { CommandRequest } from './request';
 
-/** Adds to a request its id, its times, and the party that the actor acts for. */
+/** Builds the command from a request, by adding an id, the times, and the party that the actor acts for. */
 export function buildCommand(
   definition: AnyCommandDefinition,
   request: CommandRequest,
@@ -42,9 +42,9 @@ export function buildCommand(
 }
 
 /**
- * Writes the input that a repeated command must have in common with the first one, as canonical JSON. The correlation
- * id is not part of it.
- * @param ignoredFields the fields of the request's data that may differ too
+ * Serialises a request's input as canonical JSON. A request with a used idempotency key counts as a repeat only if this
+ * text is the same as the first time. The correlation id is left out, since it may differ.
+ * @param ignoredFields the fields of the request's data that are left out too
  */
 export function serialiseInput(request: CommandRequest, ignoredFields: readonly string[] = []): string {
   const { type, association, actor, data, occurredAt } = request;

@@ -19,9 +19,10 @@ import type { Position, StreamReader } from '../port';
 import type { PendingState } from './pending-state';
 import { decideLater, type Task } from './stream-actor';
 
-/** What deciding a command gives. `Outcome` explains the fields that both have. */
+/** The result of deciding a command. `revision` and `state` are those of the stream after the command. */
 export interface Answer {
   readonly revision: number;
+  /** Whether the command was sent before. The answer then has the first revision and refusal, and no events. */
   readonly repeated: boolean;
   readonly refusal?: Refusal;
   readonly events: readonly StoredEvent[];
@@ -40,7 +41,7 @@ export class CommandTask implements Task<Answer> {
   /** The streams that a rule asked for during an earlier attempt to decide, beside the declared lookups. */
   readonly furtherStreams = new Set<StreamId>();
 
-  /** @param input the command's input as canonical JSON, from which its fingerprint is made */
+  /** @param input the command's input as canonical JSON, whose hash is recorded to recognise a repeat */
   constructor(
     private readonly definition: AnyCommandDefinition,
     readonly command: Command<JsonObject>,
@@ -50,6 +51,7 @@ export class CommandTask implements Task<Answer> {
     readonly asOf: Position | undefined,
   ) {}
 
+  /** Loads the other streams that the decision needs into `known`. It is called before each attempt to decide. */
   async prepare(log: StreamReader): Promise<void> {
     const { definition, command } = this;
     const { association, data, cause } = command;
@@ -71,6 +73,10 @@ export class CommandTask implements Task<Answer> {
     this.known = withFurther(statesByName, furtherStates);
   }
 
+  /**
+   * Decides the command and adds its events to `pending`, the batch that will be appended. With `decideLater`, the
+   * queue appends the batch so far, and then calls `prepare` and `decide` again.
+   */
   decide(pending: PendingState): Answer | typeof decideLater {
     const firstTime = pending.findEarlierCommand(this.command.id);
     if (firstTime) {
@@ -86,6 +92,7 @@ export class CommandTask implements Task<Answer> {
     if (!hasAddedAllDeadlines) return decideLater;
 
     const timedCommand = withRecordingTime(this.command, now);
+    // A rule that needs a stream which is not loaded throws `LookupsMissing`. That error is caught and returned here.
     const result = unlessLookupsAreMissing(() =>
       decideByServerClock(this.definition, timedCommand, pending.state, this.known),
     );

@@ -110,7 +110,8 @@ export class PendingState {
   }
 
   /**
-   * Adds the events of a decision, and remembers its command so that a repeat is recognised.
+   * Adds the events of a decision. It also remembers the command with a fingerprint, which is a keyed hash of the
+   * input, so that a repeat is recognised.
    * @param input the command's input as canonical JSON
    * @param known the states of the streams that the command looked up
    */
@@ -124,7 +125,7 @@ export class PendingState {
     if (events.length === 0) return;
     const drafts = events.map((event, index) => ({ event, sealed: this.seal(event, eventId(command.id, index)) }));
     const sealedData = drafts.map(({ sealed }) => sealed.data);
-    // There is no fingerprint only if a key was destroyed, but the keys have just sealed the data.
+    // The fingerprint is missing only if a key of the data was destroyed. These keys exist: they have just sealed it.
     const fingerprint = orThrow(this.eventParts.sealer.fingerprint(input, sealedData), 'the fingerprint of a command');
     const commandMetadata = buildCommandMetadata(command, decision, fingerprint);
     for (const { event, sealed } of drafts) {

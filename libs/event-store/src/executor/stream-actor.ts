@@ -29,7 +29,10 @@ export interface Task<Answer> {
   decide(pending: PendingState): Answer | typeof decideLater;
 }
 
-/** The task is decided in a later batch: more deadlines were due than fit in this one, or it has to load more. */
+/**
+ * A task returns this to be decided in a later batch. It does so if more deadlines are due than fit in the present
+ * batch, or if it has to load further streams first.
+ */
 export const decideLater = Symbol('decide later');
 
 export interface TaskResult<Answer> {
@@ -107,8 +110,8 @@ export class StreamActor {
 
   /** Reads, decides and appends a batch. If reading or deciding fails, each task is tried separately. */
   private async runBatch(batch: QueuedTask[]): Promise<void> {
-    // 1. Read what is new on this stream, and only then on those that the tasks look up. So no event relies on an older
-    // state of those streams than the events before it, which other servers may have written.
+    // 1. Read the new events of this stream first, and then the streams that the tasks look up. Other servers may have
+    // written to this stream. With this order, our events never rely on older lookups than their events did.
     try {
       const log = await chooseReader(this.store, findRequiredPosition(batch));
       await this.folded.refresh(log);
@@ -134,7 +137,7 @@ export class StreamActor {
     // 3. Append all events at once, and answer.
     try {
       const appended = pending.events.length > 0 ? await this.append(pending) : undefined;
-      for (const { queued, answer } of decidedTasks) queued.resolve({ answer, appended });
+      for (const { queued: queuedTask, answer } of decidedTasks) queuedTask.resolve({ answer, appended });
     } catch (error) {
       return this.handleFailedAppend(batch, error);
     }
@@ -173,7 +176,8 @@ export class StreamActor {
   /**
    * Handles an append whose event ids the log already had. The stored events are folded instead of the pending ones,
    * since the bytes in the log count.
-   * @throws EventIdTaken if they come from another input: a command that the stream has forgotten had the same key
+   * @throws EventIdTaken if the stored events come from a command with another input. That command had the same
+   * idempotency key, but is too old for the stream to remember it.
    */
   private async acceptDuplicate(events: readonly StoredEvent[], lastRevision: number): Promise<void> {
     const fingerprints = new Map(events.map(({ eventId, metadata }) => [eventId, metadata.commandFingerprint]));
@@ -200,35 +204,35 @@ export class StreamActor {
   /** Reads what the other writer has appended, and puts the tasks that still have time at the front of the queue. */
   private async queueAgainAfterConflict(batch: QueuedTask[]): Promise<void> {
     const now = Date.now();
-    const stillWaiting: QueuedTask[] = [];
-    for (const queued of batch) {
-      if (queued.giveUpAt > now) stillWaiting.push(queued);
-      else queued.reject(new Contended(this.stream));
+    const tasksToRetry: QueuedTask[] = [];
+    for (const queuedTask of batch) {
+      if (queuedTask.giveUpAt > now) tasksToRetry.push(queuedTask);
+      else queuedTask.reject(new Contended(this.stream));
     }
-    if (stillWaiting.length === 0) return;
+    if (tasksToRetry.length === 0) return;
     try {
       await this.folded.readNewEvents();
     } catch (error) {
-      return rejectAll(stillWaiting, error);
+      return rejectAll(tasksToRetry, error);
     }
-    // The log has grown beyond `asOf`. Without it, the next batch asks for the end of the log again.
-    this.queue.unshift(...stillWaiting.map((queued) => ({ ...queued, asOf: undefined })));
+    // The log has grown beyond `asOf`. So `asOf` is cleared, and the next batch asks for the end of the log again.
+    this.queue.unshift(...tasksToRetry.map((queuedTask) => ({ ...queuedTask, asOf: undefined })));
   }
 
   /** Tries each task of a failed batch separately, so that the fault of one does not affect the others. */
   private async runSeparately(batch: QueuedTask[], error: unknown): Promise<void> {
     if (batch.length === 1) return rejectAll(batch, error);
-    for (const queued of batch) await this.runBatch([queued]);
+    for (const queuedTask of batch) await this.runBatch([queuedTask]);
   }
 }
 
 /** Decides the tasks of a batch, up to the first that has to be decided later. */
 function decideInOrder(batch: readonly QueuedTask[], pending: PendingState): DecidedTask[] {
   const decidedTasks: DecidedTask[] = [];
-  for (const queued of batch) {
-    const answer = queued.task.decide(pending);
+  for (const queuedTask of batch) {
+    const answer = queuedTask.task.decide(pending);
     if (answer === decideLater) break;
-    decidedTasks.push({ queued, answer });
+    decidedTasks.push({ queued: queuedTask, answer });
   }
   return decidedTasks;
 }

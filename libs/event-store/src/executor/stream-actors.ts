@@ -8,18 +8,18 @@ import type { StreamActor } from './stream-actor';
  * would miss the events that the first appends.
  */
 export class StreamActors {
-  private readonly idle: StateCache<StreamActor>;
-  private readonly working = new Map<StreamId, StreamActor>();
+  private readonly idleActors: StateCache<StreamActor>;
+  private readonly workingActors = new Map<StreamId, StreamActor>();
 
   constructor(
     private readonly createActor: (stream: StreamId, onIdle: () => void) => StreamActor,
     maxBytes?: number,
   ) {
-    this.idle = new StateCache(maxBytes);
+    this.idleActors = new StateCache(maxBytes);
   }
 
   getOrCreate(stream: StreamId): StreamActor {
-    const existingActor = this.working.get(stream) ?? this.idle.get(stream);
+    const existingActor = this.workingActors.get(stream) ?? this.idleActors.get(stream);
     if (existingActor) return existingActor;
     const actor = this.createActor(stream, () => this.release(stream));
     this.cacheAsIdle(actor);
@@ -29,25 +29,25 @@ export class StreamActors {
   /** Returns the stream's actor, and keeps it until its queue is empty again. Submit tasks only to such an actor. */
   reserveForWork(stream: StreamId): StreamActor {
     const actor = this.getOrCreate(stream);
-    this.working.set(stream, actor);
-    this.idle.delete(stream);
+    this.workingActors.set(stream, actor);
+    this.idleActors.delete(stream);
     return actor;
   }
 
   /** Call this after an idle actor has read events, since its state may take more memory then. */
   updateWeight(actor: StreamActor): void {
-    if (this.idle.get(actor.stream) === actor) this.cacheAsIdle(actor);
+    if (this.idleActors.get(actor.stream) === actor) this.cacheAsIdle(actor);
   }
 
   private cacheAsIdle(actor: StreamActor): void {
-    this.idle.set(actor.stream, actor, actor.folded.weight);
+    this.idleActors.set(actor.stream, actor, actor.folded.weight);
   }
 
   /** Moves an actor whose queue is empty to the cache, which may drop it. */
   private release(stream: StreamId): void {
-    const actor = this.working.get(stream);
+    const actor = this.workingActors.get(stream);
     if (!actor) return;
-    this.working.delete(stream);
+    this.workingActors.delete(stream);
     this.cacheAsIdle(actor);
   }
 }

@@ -19,7 +19,7 @@ const schema = `
   ) STRICT;
   PRAGMA user_version = ${format};`;
 
-/** The fields of `StoredSnapshot`, which explains them, with the stream and a checksum. */
+/** One row of the table: a `StoredSnapshot` with `state` and `refusals` as JSON text, its stream, and a checksum. */
 interface Row {
   readonly stream: StreamId;
   readonly version: number;
@@ -38,7 +38,10 @@ class SnapshotsDamaged extends NamedError {
   }
 }
 
-/** Reads and writes the file of snapshots. Its users decide what to do when it is damaged. */
+/**
+ * Reads and writes the SQLite file that holds the latest snapshot, or saved state, of each long stream. The callers
+ * decide what to do when the file is damaged.
+ */
 export class SnapshotFile {
   private readonly select: Statement<[StreamId], Row>;
   private readonly replace: Statement<[Row]>;

@@ -67,8 +67,8 @@ export const openSqliteSnapshots = (path: string, onFault: OnSnapshotFault): Sna
   new SqliteSnapshots(path, onFault);
 
 /**
- * Reads snapshots that another thread writes. It never changes the file, even if it is damaged: its writer takes care
- * of that.
+ * Reads snapshots that another thread writes. The reader never changes the file. If the file is damaged, the writing
+ * thread replaces it.
  */
 class SqliteSnapshotReader implements SnapshotReader {
   private file: SnapshotFile | undefined;

@@ -19,12 +19,13 @@ export interface BackupOptions {
   readonly to: string;
   /** Called before the log is read, but only if there is a log and no other backup is in `to`. */
   readonly onBegin?: () => Promise<void>;
+  /** Reports the progress, in copied pages of the SQLite file. */
   readonly onPages?: OnPages;
 }
 
 /**
  * Copies the embedded log, as it is at the time of the call, to a directory of its own. The backup is complete or not
- * there at all. Sealed data stays sealed, since the keys are stored elsewhere.
+ * there at all. Encrypted fields stay encrypted, since the keys are stored elsewhere.
  * @throws LogMissing, LogDamaged, UnknownLogFormat, BackupExists
  */
 export async function backUpLog({ directory, to, onBegin, onPages }: BackupOptions): Promise<LogSummary> {
@@ -32,15 +33,15 @@ export async function backUpLog({ directory, to, onBegin, onPages }: BackupOptio
   if (existsSync(logPath(to))) throw new BackupExists(to);
   mkdirSync(to, { recursive: true, mode: 0o700 });
   await onBegin?.();
-  const partial = `${logPath(to)}.partial`;
+  const partialPath = `${logPath(to)}.partial`;
   const { db } = openForReading(directory);
   try {
-    await takeSnapshot(db, partial, onPages);
-    renameSync(partial, logPath(to));
+    await takeSnapshot(db, partialPath, onPages);
+    renameSync(partialPath, logPath(to));
     syncDirectory(to);
   } finally {
     db.close();
-    rmSync(partial, { force: true });
+    rmSync(partialPath, { force: true });
   }
   return summarise(logPath(to));
 }

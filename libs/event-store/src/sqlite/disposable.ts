@@ -11,8 +11,8 @@ export function removeDatabase(path: string): void {
 export const isDamage = (error: unknown): boolean => /^SQLITE_(NOTADB|CORRUPT)/.test(codeOf(error));
 
 /**
- * Opens a file whose content can be made again. A damaged file is deleted and created anew, and its owner starts from
- * nothing.
+ * Opens a database whose content can be computed again, and returns what `prepare` makes of it. A damaged file is
+ * deleted, and `prepare` is then called again with an empty database.
  */
 export function openDisposable<Opened>(path: string, prepare: (db: Database) => Opened): Opened {
   const openAndPrepare = (): Opened => {

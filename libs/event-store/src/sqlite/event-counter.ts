@@ -4,21 +4,24 @@ import { LRUCache } from 'lru-cache';
 import { sumBy } from 'es-toolkit';
 import type { Position } from '../port';
 
-/** The usual distance between two positions on EventStoreDB. It is used until the copy has an event to go by. */
+/** The usual size of an event on EventStoreDB. Estimates use it while the file has no events to take an average of. */
 const usualBytes = 1_500;
 
-/** Counts the events between positions. On EventStoreDB, positions count bytes, so that their difference says little. */
+/**
+ * Counts the events between two positions in a log's file. Subtracting the positions is not enough: in the local copy
+ * of a log on EventStoreDB, positions count bytes and not events.
+ */
 export class EventCounter {
   private readonly selectHead: Statement<[], number>;
-  private readonly sizes: Statement<[], [association: string, size: number]>;
-  private readonly positionOf: Statement<[string, number], number>;
+  private readonly selectSizes: Statement<[], [association: string, size: number]>;
+  private readonly selectPosition: Statement<[string, number], number>;
   /** The number of events up to a position, for the positions that were asked for last. */
-  private readonly counted = new LRUCache<number, number>({ max: 100 });
+  private readonly countsByPosition = new LRUCache<number, number>({ max: 100 });
 
   constructor(db: Database) {
     this.selectHead = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
-    this.sizes = db.prepare<[], [string, number]>('SELECT association, size FROM associations').raw();
-    this.positionOf = db
+    this.selectSizes = db.prepare<[], [string, number]>('SELECT association, size FROM associations').raw();
+    this.selectPosition = db
       .prepare<[string, number], number>('SELECT position FROM events WHERE association = ? AND sequence = ?')
       .pluck();
   }
@@ -32,18 +35,18 @@ export class EventCounter {
     const from = Number(after);
     const to = Number(upTo);
     const head = orThrow(this.selectHead.get(), 'the end of the log');
-    const inFile = this.countUpTo(Math.min(to, head)) - this.countUpTo(Math.min(from, head));
-    if (to <= head) return inFile;
+    const eventsInFile = this.countUpTo(Math.min(to, head)) - this.countUpTo(Math.min(from, head));
+    if (to <= head) return eventsInFile;
     const bytesPerEvent = head === 0 ? usualBytes : head / this.countUpTo(head);
     const bytesBeyondFile = to - Math.max(from, head);
-    return inFile + Math.max(1, Math.round(bytesBeyondFile / bytesPerEvent));
+    return eventsInFile + Math.max(1, Math.round(bytesBeyondFile / bytesPerEvent));
   }
 
   private countUpTo(position: number): number {
     const count =
-      this.counted.get(position) ??
-      sumBy(this.sizes.all(), ([association, size]) => this.sequenceAt(position, association, size));
-    this.counted.set(position, count);
+      this.countsByPosition.get(position) ??
+      sumBy(this.selectSizes.all(), ([association, size]) => this.sequenceAt(position, association, size));
+    this.countsByPosition.set(position, count);
     return count;
   }
 
@@ -54,17 +57,17 @@ export class EventCounter {
   private sequenceAt(position: number, association: string, size: number): number {
     const isReached = (sequence: number): boolean => {
       // A damaged file may lack the event.
-      const eventPosition = this.positionOf.get(association, sequence);
+      const eventPosition = this.selectPosition.get(association, sequence);
       return eventPosition !== undefined && eventPosition <= position;
     };
     if (isReached(size)) return size;
-    let reached = 0;
-    let notReached = size;
-    while (notReached - reached > 1) {
-      const middle = Math.floor((reached + notReached) / 2);
-      if (isReached(middle)) reached = middle;
-      else notReached = middle;
+    let lastReachedSequence = 0;
+    let firstUnreachedSequence = size;
+    while (firstUnreachedSequence - lastReachedSequence > 1) {
+      const middle = Math.floor((lastReachedSequence + firstUnreachedSequence) / 2);
+      if (isReached(middle)) lastReachedSequence = middle;
+      else firstUnreachedSequence = middle;
     }
-    return reached;
+    return lastReachedSequence;
   }
 }

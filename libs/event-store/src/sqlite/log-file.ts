@@ -16,6 +16,8 @@ import { codeOf, isTransient } from '../transient-fault';
 import type { LogIdentity } from '../port';
 import { isDamage } from './disposable';
 
+// Creates, locks and opens the SQLite file that holds the event log, or the local copy of a log on EventStoreDB.
+
 /**
  * Stored in SQLite's `user_version`; 0 means a new file. Raise it with every change of the tables or of their content:
  * docs/reference/log-format.md lists the formats.
@@ -62,8 +64,8 @@ const buildSchema = ({ isCopy }: { readonly isCopy: boolean }) => `
 export const logPath = (directory: string): string => join(directory, 'log.db');
 
 /**
- * Keeps all other processes out until it is closed or the process ends; the operating system releases the lock then.
- * The lock is a database of its own, so that this process can still read the log.
+ * Locks the log's directory against all other processes, and returns the lock. The lock lasts until the caller closes
+ * it or the process ends. The lock is a separate database, so that this process can still read the log.
  * @throws LogLocked
  */
 export function holdLock(directory: string): Database {
@@ -111,7 +113,7 @@ export function requireLog(directory: string): void {
   openForReading(directory).db.close();
 }
 
-/** Opens a file that can't be made again. On macOS, a plain fsync would leave its commits in the disk's cache. */
+/** Opens a database whose commits must survive a power cut. On macOS, a plain fsync leaves them in the disk's cache. */
 export function openDurably(path: string): Database {
   const db = openDatabase(path);
   db.pragma('fullfsync = ON');
@@ -137,7 +139,7 @@ function switchToWal(db: Database, directory: string): unknown {
   }
 }
 
-/** @throws LogMissing, LogDamaged, UnknownLogFormat */
+/** Opens a read-only connection, and reads the log's identity. @throws LogMissing, LogDamaged, UnknownLogFormat */
 export function openForReading(directory: string): { db: Database; identity: LogIdentity } {
   if (!existsSync(logPath(directory))) throw new LogMissing(directory);
   const db = openDatabase(logPath(directory), { readonly: true, fileMustExist: true });
@@ -183,8 +185,9 @@ function readIdentity(db: Database, directory: string): LogIdentity {
 }
 
 /**
- * Development versions gave the number 1 to other forms too. In these, the text of an event is a JSON object instead of
- * an array, or its sealed fields have no `fieldKeyId`. The first event of a server's log always has a sealed field.
+ * Whether a development version wrote the log in an incompatible form that also has the format number 1. In such a log,
+ * the text of an event is a JSON object instead of an array, or the encrypted fields have no `fieldKeyId`. Looking at
+ * the first event is enough, since the first event that a server writes always has an encrypted field.
  */
 function isUnreleased(db: Database): boolean {
   const firstBody = db.prepare<[], string>('SELECT body FROM events ORDER BY position LIMIT 1').pluck().get();

@@ -80,6 +80,7 @@ export class LogReader implements SequenceReader {
     return this.read(() => this.selectIdAt.get(position));
   }
 
+  /** Reads up to `limit` events of all associations after a position. */
   batch(after: Position, limit: number): FeedBatch {
     const events = this.read(() => this.selectAfter.all(after, limit).map(toSequencedEvent));
     const through = events.at(-1)?.position ?? after;
@@ -90,7 +91,10 @@ export class LogReader implements SequenceReader {
     this.db.close();
   }
 
-  /** Faults that may pass stay as they are, so that the caller tries again. @throws LogDamaged */
+  /**
+   * Runs a read, and turns an error that means damage into `LogDamaged`. A temporary fault is thrown unchanged, so that
+   * the caller tries again.
+   */
   private read<Result>(work: () => Result): Result {
     try {
       return work();

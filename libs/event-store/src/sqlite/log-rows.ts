@@ -14,12 +14,13 @@ export interface LogRow {
   readonly stream: StreamId;
   readonly revision: number;
   readonly eventId: EventId;
+  /** The hash of `body`, which is the event's leaf in its association's hash tree. */
   readonly leaf: Buffer;
-  /** See `leafBody`. */
+  /** The whole event as canonical JSON. */
   readonly body: string;
 }
 
-/** The number of an association's events, and the root of their tree. */
+/** The number of an association's events, and the root of their hash tree. */
 export interface LogTree {
   readonly association: AssociationId;
   readonly size: number;
@@ -27,9 +28,9 @@ export interface LogTree {
 }
 
 /**
- * Says what is wrong with a stored event: its text differs from what was recorded beside it; undefined if nothing is
- * wrong.
- * @param leaf the hash of its text, if the caller knows it
+ * Checks that a stored event's text agrees with the hash and the other columns of its row.
+ * @param leaf the hash of the text, if the caller has computed it already
+ * @returns a description of the fault, or undefined if the row is sound
  */
 export function findFaultInRow(association: AssociationId, row: LogRow, leaf = hashLeaf(row.body)): string | undefined {
   const { stream, revision, eventId, body } = row;
@@ -45,16 +46,19 @@ export function findFaultInRow(association: AssociationId, row: LogRow, leaf = h
 
 /** Reads all events of a file, one association after another. */
 export class EventRows {
-  private readonly page: Statement<[AssociationId, number, number, number], LogRow>;
+  private readonly selectPage: Statement<[AssociationId, number, number, number], LogRow>;
 
   constructor(protected readonly db: Database) {
-    this.page = db.prepare(
+    this.selectPage = db.prepare(
       `SELECT sequence, stream, revision, event_id AS eventId, leaf, body FROM events
        WHERE association = ? AND sequence BETWEEN ? AND ? ORDER BY sequence LIMIT ?`,
     );
   }
 
-  /** Lists the hash trees of all associations by name. The installation's own comes first, since others rely on it. */
+  /**
+   * Lists the hash trees of all associations, sorted by name. The tree of 'platform' comes first. It holds the events
+   * of the installation itself, on which the events of associations rely.
+   */
   trees(): LogTree[] {
     return this.db
       .prepare<[], { association: AssociationId; size: number; frontier: Buffer }>(
@@ -71,7 +75,7 @@ export class EventRows {
   /** Reads an association's events between two sequence numbers, inclusive. Writers can work between two pages. */
   *rows(association: AssociationId, from = 1, to = Number.MAX_SAFE_INTEGER): Generator<LogRow> {
     for (let next = from; next <= to;) {
-      const page = this.page.all(association, next, to, pageSize);
+      const page = this.selectPage.all(association, next, to, pageSize);
       yield* page;
       if (page.length < pageSize) return;
       next = orThrow(page.at(-1), 'the last row of a full page').sequence + 1;
@@ -83,8 +87,8 @@ export class EventRows {
 export class LogRows extends EventRows {
   readonly identity: LogIdentity;
   readonly faultIn = findFaultInRow;
-  private size: Statement<[string], number> | undefined;
-  private bodies: Statement<[string, string], Pick<LogRow, 'sequence' | 'body'>> | undefined;
+  private selectSize: Statement<[string], number> | undefined;
+  private selectBodies: Statement<[string, string], Pick<LogRow, 'sequence' | 'body'>> | undefined;
   private counter: EventCounter | undefined;
 
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
@@ -104,9 +108,9 @@ export class LogRows extends EventRows {
 
   /** The first and the last event of a stream, as the log has their text; undefined if it has none. */
   endsOf(stream: string): readonly [first: string, last: string] | undefined {
-    const [first, last] = ['ASC', 'DESC'].map((order) =>
+    const [first, last] = ['ASC', 'DESC'].map((direction) =>
       this.db
-        .prepare<[string], string>(`SELECT body FROM events WHERE stream = ? ORDER BY revision ${order} LIMIT 1`)
+        .prepare<[string], string>(`SELECT body FROM events WHERE stream = ? ORDER BY revision ${direction} LIMIT 1`)
         .pluck()
         .get(stream),
     );
@@ -115,25 +119,29 @@ export class LogRows extends EventRows {
 
   /** The number of an association's events. */
   sizeOf(association: AssociationId): number {
-    this.size ??= this.db.prepare<[string], number>('SELECT size FROM associations WHERE association = ?').pluck();
-    return this.size.get(association) ?? 0;
+    this.selectSize ??= this.db
+      .prepare<[string], number>('SELECT size FROM associations WHERE association = ?')
+      .pluck();
+    return this.selectSize.get(association) ?? 0;
   }
 
-  /** The number of events after one position and up to another. Those that this file does not have yet are estimated. */
+  /**
+   * The number of events after one position and up to another. Those that this file does not have yet are estimated.
+   */
   eventsBetween(after: Position, upTo: Position): number {
     this.counter ??= new EventCounter(this.db);
     return this.counter.between(after, upTo);
   }
 
-  /** The events with these numbers, in no particular order. */
+  /** The events with these sequence numbers, in no particular order. */
   numbered(association: AssociationId, sequences: readonly number[]): Pick<LogRow, 'sequence' | 'body'>[] {
-    this.bodies ??= this.db.prepare(
+    this.selectBodies ??= this.db.prepare(
       'SELECT sequence, body FROM events WHERE association = ? AND sequence IN (SELECT value FROM json_each(?))',
     );
-    return this.bodies.all(association, JSON.stringify(sequences));
+    return this.selectBodies.all(association, JSON.stringify(sequences));
   }
 
-  /** The events of a short stream. */
+  /** Reads all events of a stream at once, so it suits only short streams. */
   inStream(stream: StreamId): Pick<LogRow, 'sequence' | 'body'>[] {
     return this.db
       .prepare<[string], LogRow>('SELECT sequence, body FROM events WHERE stream = ? ORDER BY revision')

@@ -16,6 +16,7 @@ export type Outcome =
 /** The hash trees of the associations that a group of appends writes to, as they are after the appends so far. */
 type Trees = Map<AssociationId, Frontier>;
 
+/** Where a stored event is in the log. */
 interface Place {
   readonly position: number;
   readonly stream: StreamId;
@@ -69,21 +70,23 @@ export class LogWriter {
   }
 
   private writeOne(append: RecordedAppend, trees: Trees): Outcome {
-    const actual = orThrow(this.lastRevision.get(append.stream), 'the revision of a stream');
-    if (actual !== append.expected) return this.findDuplicate(append) ?? { is: 'conflict', actual };
+    const actualRevision = orThrow(this.lastRevision.get(append.stream), 'the revision of a stream');
+    if (actualRevision !== append.expected)
+      return this.findDuplicate(append) ?? { is: 'conflict', actual: actualRevision };
     const tree = trees.get(append.association) ?? this.storedTrees.of(append.association);
     try {
-      const { position, tree: grown } = this.inSavepoint(append, tree);
-      trees.set(append.association, grown);
-      return { is: 'written', revision: actual + append.bodies.length, position };
+      const { position, tree: grownTree } = this.inSavepoint(append, tree);
+      trees.set(append.association, grownTree);
+      return { is: 'written', revision: actualRevision + append.bodies.length, position };
     } catch (error) {
-      // The revision was checked, and the sequence numbers are our own. So the value that exists already must be an
-      // event id.
+      // Revisions, sequence numbers and event ids must be unique. This method has ensured the first two, so a violation
+      // means that an event id exists already.
       if (isSqliteError(error, 'SQLITE_CONSTRAINT_UNIQUE')) return this.findDuplicate(append) ?? { is: 'idTaken' };
       throw error;
     }
   }
 
+  /** Inserts the events of one append. Returns the last event's position, and the hash tree with the new events. */
   private insertAll(append: RecordedAppend, tree: Frontier): { position: number; tree: Frontier } {
     const { association, stream, expected, eventIds, bodies } = append;
     let position = 0;

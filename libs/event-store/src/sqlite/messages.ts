@@ -1,12 +1,16 @@
 import type { RecordedAppend } from '../record';
 import type { Outcome } from './log-writer';
 
-/** Messages between the store and its writer thread. Appends are answered in the order in which they were sent. */
+/** What the SQLite store sends to its writer thread: appends to write, or the order to close the file. */
 export type ToWriter = readonly RecordedAppend[] | 'close';
 
-/** An empty list means that the disk accepted a test write. */
+/**
+ * What the writer thread answers: one outcome for each append, in the order in which the appends were sent. At its
+ * start the thread sends an empty list, which means that the disk accepted a test write.
+ */
 export type FromWriter = readonly Outcome[];
 
+/** The data that the writer thread starts with. */
 export interface WriterStart {
   readonly directory: string;
   readonly logId: string;

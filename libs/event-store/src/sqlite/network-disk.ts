@@ -19,14 +19,14 @@ const networkDisks: ReadonlyMap<number, string> = new Map([
 ]);
 
 /**
- * Checks that a log in this directory is on a disk of this machine. SQLite's write-ahead log needs memory and locks that
- * all its users share, and can't detect that a network disk lacks them. The directory need not exist yet.
+ * Checks that a log in this directory is on a disk of this machine. SQLite's write-ahead log needs memory and locks
+ * that all its users share, and can't detect that a network disk lacks them. The directory need not exist yet.
  * @throws LogOnNetworkDisk
  */
 export function requireLocalDisk(directory: string): void {
-  let existing = resolve(directory);
-  while (!existsSync(existing)) existing = dirname(existing);
-  // On 32-bit systems the number may be negative.
-  const kind = networkDisks.get(statfsSync(existing).type >>> 0);
-  if (kind) throw new LogOnNetworkDisk(directory, kind);
+  let nearestExistingPath = resolve(directory);
+  while (!existsSync(nearestExistingPath)) nearestExistingPath = dirname(nearestExistingPath);
+  // On 32-bit systems the type may be negative, and `>>> 0` makes it unsigned.
+  const fileSystemName = networkDisks.get(statfsSync(nearestExistingPath).type >>> 0);
+  if (fileSystemName) throw new LogOnNetworkDisk(directory, fileSystemName);
 }

@@ -36,9 +36,9 @@ export interface RestoredLog extends LogSummary {
 }
 
 /**
- * Puts a backup in the place of the log, in a new restore epoch, and records this in every association. The epoch shows
- * everything that holds earlier positions (consistency tokens, read models, checkpoints) that they are invalid. If the
- * restore is interrupted, the previous log stays.
+ * Replaces the log with a backup. The restored log gets a new restore epoch, a number that grows with each restore.
+ * Consistency tokens, read models and checkpoints hold positions, and the new epoch tells them that those are invalid.
+ * Every association gets an event about the restore. If the restore is interrupted, the previous log stays.
  * @throws LogOnNetworkDisk, LogMissing (no backup), LogLocked, LogInTheWay, LogDamaged, UnknownLogFormat
  */
 export async function restoreLog({ backup, directory, replace, onPages }: RestoreOptions): Promise<RestoredLog> {
@@ -102,7 +102,7 @@ function findIdentity(directory: string): LogIdentity | undefined {
 }
 
 /**
- * An epoch that no log of these events has had. Counting is not enough: after the loss of a disk, nobody knows how
+ * Returns an epoch that this log has never had. Adding one is not enough: after the loss of a disk, nobody knows how
  * often the same backup was restored. So the number is taken from the current time.
  */
 const nextEpoch = (backup: LogIdentity, existing: LogIdentity | undefined): number =>
@@ -125,8 +125,10 @@ function keepAside(directory: string, epoch: number): string {
 }
 
 /**
+ * Moves a leftover write-ahead log out of the way.
+ *
  * If a server was killed and somebody then moved its `log.db` away, the write-ahead log is still there. SQLite would
- * replay it into the restored log. It has the last events of the log that was moved, so it is kept.
+ * replay it into the restored log. It is renamed and not deleted, since it has the last events of the moved log.
  */
 function keepWriteAheadLogAside(directory: string, epoch: number): void {
   const path = `${logPath(directory)}-wal`;

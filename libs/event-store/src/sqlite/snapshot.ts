@@ -39,7 +39,7 @@ export async function copyDatabase(from: string, to: string, onPages?: OnPages):
 }
 
 /**
- * Copies the file's pages within one read transaction. Without it, SQLite would start the copy again at each commit.
+ * Copies the file's pages within one read transaction. Otherwise SQLite would restart the copy at each commit.
  */
 async function copyPages(from: Database, path: string, onPages?: OnPages): Promise<void> {
   rmSync(path, { force: true });
@@ -56,7 +56,7 @@ async function copyPages(from: Database, path: string, onPages?: OnPages): Promi
   } finally {
     from.exec('COMMIT');
   }
-  // This mode keeps everything in one file, so that nothing beside it can get lost.
+  // This journal mode has no write-ahead log, so the copy is one file that is complete by itself.
   change(path, (copy) => copy.pragma('journal_mode = DELETE'));
 }
 

@@ -18,8 +18,8 @@ import { requireLocalDisk } from './network-disk';
 export interface SqliteLogOptions {
   readonly directory: string;
   /**
-   * The clock of a new log; it can't be changed later. Without it no log is created, and an existing one is opened as
-   * it is.
+   * The kind of clock that the log uses: real time, or a clock that is set by hand. It can't be changed after the log
+   * was created. Without this option no log is created, and an existing log is opened whatever its clock.
    */
   readonly clock?: ClockKind | undefined;
   /** Whether a log must exist, so that a missing one is not replaced by a new one. */
@@ -41,21 +41,21 @@ class SqliteEventStore implements EventStore, SequenceReader {
   readonly identity: LogIdentity;
   private readonly reader: LogReader;
   private writer!: Worker;
-  private exited!: Promise<void>;
+  private writerExited!: Promise<void>;
   private restartTimer: NodeJS.Timeout | undefined;
   private lastStatus: LogStatus = { state: 'running', progressAt: Date.now(), failedAttempts: 0 };
   /** Appends that wait for their answer, in the order in which they were sent. */
-  private waiting: WaitingAppend[] = [];
+  private waitingAppends: WaitingAppend[] = [];
   private waitingBytes = 0;
   /**
    * Appends that are sent to the writer in one message, when the current turn of the event loop ends. Smaller messages
    * would keep both threads busy, but on a slow disk two small groups take twice as long as one large group.
    */
   private outbox: RecordedAppend[] = [];
-  /** The end of the log while no append waits. Nobody else writes to the log, so it stays until the next append. */
+  /** Caches the end of the log while no append waits. Nobody else writes, so it is valid until the next append. */
   private headAtRest: Position | undefined;
   /** While the log is closing, this is called when the last waiting append has its answer. */
-  private emptied: (() => void) | undefined;
+  private onLastAnswer: (() => void) | undefined;
   private closed: Promise<void> | undefined;
 
   constructor(
@@ -70,13 +70,14 @@ class SqliteEventStore implements EventStore, SequenceReader {
   async append(append: Append): Promise<AppendResult> {
     if (this.closed) throw new LogStopped('it was closed');
     if (this.lastStatus.error !== undefined) throw new LogUnreachable(this.lastStatus.error);
-    if (this.waiting.length >= this.options.queueLimit || this.waitingBytes >= queueBytes) throw new Overloaded();
-    const recorded = record(append);
+    if (this.waitingAppends.length >= this.options.queueLimit || this.waitingBytes >= queueBytes)
+      throw new Overloaded();
+    const recordedAppend = record(append);
     this.headAtRest = undefined;
     return new Promise((resolve, reject) => {
-      this.waiting.push({ append: recorded, resolve, reject });
-      this.waitingBytes += recorded.bytes;
-      this.outbox.push(recorded);
+      this.waitingAppends.push({ append: recordedAppend, resolve, reject });
+      this.waitingBytes += recordedAppend.bytes;
+      this.outbox.push(recordedAppend);
       // The first append in the outbox schedules the sending of all that follow it in this turn.
       if (this.outbox.length === 1) setImmediate(() => this.send());
     });
@@ -91,7 +92,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
   }
 
   async head(): Promise<Position> {
-    if (this.waiting.length > 0) return this.reader.head();
+    if (this.waitingAppends.length > 0) return this.reader.head();
     this.headAtRest ??= this.reader.head();
     return this.headAtRest;
   }
@@ -107,10 +108,10 @@ class SqliteEventStore implements EventStore, SequenceReader {
   }
 
   private async shutDown(): Promise<void> {
-    if (this.waiting.length > 0) await new Promise<void>((resolve) => (this.emptied = resolve));
+    if (this.waitingAppends.length > 0) await new Promise<void>((resolve) => (this.onLastAnswer = resolve));
     clearTimeout(this.restartTimer);
     this.post('close');
-    await this.exited;
+    await this.writerExited;
     this.reader.close();
     this.lock.close();
   }
@@ -121,7 +122,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
     let cause = new Error('it ended');
     writer.on('message', (outcomes: FromWriter) => this.answer(outcomes));
     writer.on('error', (error) => (cause = error));
-    this.exited = new Promise((done) => {
+    this.writerExited = new Promise((done) => {
       writer.on('exit', () => {
         this.onWriterExit(cause);
         done();
@@ -132,11 +133,11 @@ class SqliteEventStore implements EventStore, SequenceReader {
 
   /**
    * Handles the end of the writer thread. Nobody knows which of the waiting appends it had written, so all of them fail
-   * as unknown, and a new thread is started.
+   * with `OutcomeUnknown`, and a new thread is started.
    */
   private onWriterExit(cause: Error): void {
     this.outbox = [];
-    for (const { append, reject } of this.removeFirst(this.waiting.length))
+    for (const { append, reject } of this.removeFirst(this.waitingAppends.length))
       reject(new OutcomeUnknown(append.stream, cause));
     if (this.closed) return;
     const failedAttempts = this.lastStatus.failedAttempts + 1;
@@ -161,17 +162,18 @@ class SqliteEventStore implements EventStore, SequenceReader {
     this.writer.postMessage(message);
   }
 
+  /** Answers the oldest waiting appends with the writer's outcomes. Any message shows that the writer works again. */
   private answer(outcomes: FromWriter): void {
     if (this.lastStatus.error !== undefined)
       this.updateStatus({ state: 'running', progressAt: Date.now(), failedAttempts: 0 });
-    for (const [index, waiting] of this.removeFirst(outcomes.length).entries())
-      answerAppend(waiting, orThrow(outcomes[index], 'the outcome of an append'));
+    for (const [index, waitingAppend] of this.removeFirst(outcomes.length).entries())
+      answerAppend(waitingAppend, orThrow(outcomes[index], 'the outcome of an append'));
   }
 
   private removeFirst(count: number): WaitingAppend[] {
-    const takenAppends = this.waiting.splice(0, count);
+    const takenAppends = this.waitingAppends.splice(0, count);
     for (const { append } of takenAppends) this.waitingBytes -= append.bytes;
-    if (this.waiting.length === 0) this.emptied?.();
+    if (this.waitingAppends.length === 0) this.onLastAnswer?.();
     return takenAppends;
   }
 }

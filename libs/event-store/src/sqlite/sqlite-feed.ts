@@ -6,13 +6,17 @@ import type { EventFeed, FeedBatch, LogIdentity, Position, SequencedEvent, Seque
 import { LogReader } from './log-reader';
 import { commitChannel } from './messages';
 
-/** The longest wait for a commit signal in milliseconds, in case one gets lost or another process commits. */
+/**
+ * The writer thread announces each commit on a broadcast channel. After this many milliseconds without an announcement,
+ * the feed reads anyway: an announcement may get lost, and those of another process never arrive.
+ */
 const patience = 1_000;
 
 class SqliteFeed implements EventFeed, SequenceReader {
   readonly identity: LogIdentity;
   private readonly reader: LogReader;
   private readonly commits: BroadcastChannel;
+  /** Wakes the subscriptions that wait for the next commit. */
   private readonly bell = new ChangeSignal();
   private readonly closing = new AbortController();
 

@@ -2,7 +2,10 @@ import type { AssociationId } from '@jointly/kernel';
 import { emptyFrontier, packRoots, unpackRoots, type Frontier } from '@jointly/merkle';
 import type { Database, Statement } from '@jointly/sqlite';
 
-/** The hash tree of each association, as a log's file stores it. */
+/**
+ * Reads and writes each association's hash tree in a log's file. Only a tree's "frontier" is stored: its size and the
+ * roots of its complete subtrees. That is enough to add further events and to compute the root.
+ */
 export class StoredTrees {
   private readonly select: Statement<[AssociationId], { size: number; frontier: Buffer }>;
   private readonly replace: Statement<[AssociationId, number, Buffer]>;

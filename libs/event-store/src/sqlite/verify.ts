@@ -13,10 +13,10 @@ type OnEvents = (done: number, total: number) => void;
 const progressEvery = 10_000;
 
 /**
- * Reads every event of a log and compares it with what was recorded when it was written: its leaf, its place in its
- * stream and in its association's sequence, and the association's tree. This finds accidental damage. Somebody who can
- * write the file can change all of it consistently; only a root hash that was kept elsewhere reveals that.
- * @param path names the original when the events are in a copy
+ * Reads every event of a log and compares it with what was recorded when it was written: its hash, its place in its
+ * stream and in its association's sequence, and the association's hash tree. This finds accidental damage. Somebody who
+ * can write the file can change all of it consistently; only a root hash that was kept elsewhere reveals that.
+ * @param path the file that error messages name. If `db` is a fresh copy, pass the path of the original.
  * @returns the number of events
  * @throws LogDamaged with the first event that differs
  */
@@ -48,8 +48,8 @@ function verifyTree(
   let tree = emptyFrontier;
   for (const row of rows.rows(association)) {
     const expectedRevision = (revisions.get(row.stream) ?? -1) + 1;
-    const why = findFaultInRow(association, row) ?? findMisplacement(row, tree.size + 1, expectedRevision);
-    if (why) throw new LogDamaged(path, `event ${row.sequence} of ${association}, ${row.eventId}: ${why}`);
+    const fault = findFaultInRow(association, row) ?? findMisplacement(row, tree.size + 1, expectedRevision);
+    if (fault) throw new LogDamaged(path, `event ${row.sequence} of ${association}, ${row.eventId}: ${fault}`);
     tree = withLeaf(tree, row.leaf);
     revisions.set(row.stream, row.revision);
     onEventRead();

@@ -30,8 +30,8 @@ withPlainErrors(() => {
 answer([]);
 
 /**
- * Tests the disk with the size of the largest append. With a smaller one, this thread would report success on a nearly
- * full disk and fail again at the next large append.
+ * Tests the disk by writing a file as large as the largest append. After a smaller test, this thread would report
+ * success on a nearly full disk, and fail again at the next large append.
  */
 function requireRoom(): void {
   const path = join(directory, 'room');

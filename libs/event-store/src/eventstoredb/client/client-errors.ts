@@ -1,4 +1,4 @@
-// What the errors of the client's package mean.
+// Interprets the errors that EventStoreDB's client package throws.
 import { ErrorType, type NotLeaderError } from '@eventstore/db-client';
 import { missingRights } from '../errors';
 
@@ -17,7 +17,7 @@ const codeOf = (error: unknown): unknown => (error as { code?: unknown } | undef
  */
 export const isDenial = (error: unknown): boolean => codeOf(error) === permissionDenied;
 
-/** Whether the server would answer the same again. */
+/** Whether repeating the call is useless, because the server would answer with the same error. */
 export function isFinal(error: unknown): boolean {
   const { STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT } = ErrorType;
   const finalTypes: readonly unknown[] = [STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT];
@@ -31,12 +31,12 @@ export function leaderNamedBy(error: unknown): string | undefined {
   return `${address}:${port}`;
 }
 
-const wrongLogin =
+const wrongLoginAdvice =
   'it refuses the user or the password in JOINTLY_EVENT_STORE_URL. Check both, and write a % in them as %25.';
 
-/** What an operator is told of an error. Some errors have only a type. */
+/** Returns the text that an operator reads about an error. Some errors have a type but no message. */
 export function describe(error: Error & { type?: string }): string {
   if (isDenial(error)) return missingRights;
-  if (codeOf(error) === unauthenticated) return wrongLogin;
+  if (codeOf(error) === unauthenticated) return wrongLoginAdvice;
   return [error.type, error.message].filter((part) => part).join(': ') || String(error);
 }

@@ -1,6 +1,8 @@
 import { orThrow, withEncodedLogin } from '@jointly/kernel/without-schemas';
 import { InvalidEventStoreUrl } from '../errors';
 
+// Checks and parses the address of an EventStoreDB server, such as esdb://user:password@host:2113?tlsCAFile=ca.crt.
+
 const numericOptions = [
   'maxDiscoverAttempts',
   'discoveryInterval',
@@ -19,7 +21,9 @@ const allowedOptions = new Set([
 
 const defaultGossipTimeoutSeconds = 5;
 
-/** Options that the client accepts but that would lose data, or that it ignores without a word. */
+/**
+ * The options that we refuse, each with its message. They would lose data, or the client would silently ignore them.
+ */
 const refusedOptions: Readonly<Record<string, string>> = {
   tlsVerifyCert: 'the client does not honour tlsVerifyCert; name the certificate authority with tlsCAFile',
   throwOnAppendFailure: 'throwOnAppendFailure hides what happened to an append; leave it out',
@@ -54,13 +58,13 @@ export interface Address {
   readonly hosts: readonly string[];
   /** Whether the hosts are asked which node leads. */
   readonly isCluster: boolean;
-  /** The milliseconds that a node has to answer this. */
+  /** The milliseconds within which a node must say which node leads. */
   readonly gossipTimeout: number;
   /** The client's connection string for one node, with the same credentials and options. */
   urlOf(host: string): string;
 }
 
-/** @param url checked by `checkConnectionString` */
+/** Parses a connection string that `checkConnectionString` has returned. */
 export function readAddress(url: string): Address {
   // The parts are the scheme, "user:password@" or nothing, the hosts, and the rest with the options.
   const match = /^(.*?):\/\/([^@]*@|)([^/?]*)(.*)$/s.exec(url);
@@ -79,7 +83,10 @@ function fail(why: string): never {
   throw new InvalidEventStoreUrl(why);
 }
 
-/** @param authority the hosts, with or without "user:password@" before them */
+/**
+ * Splits the credentials from the hosts, and checks that they consist of a user and a password.
+ * @param authority the hosts, with or without "user:password@" before them
+ */
 function checkCredentials(authority: string): { hosts: string; hasCredentials: boolean } {
   const [login = '', hosts] = authority.split('@');
   if (hosts === undefined) return { hosts: authority, hasCredentials: false };
@@ -95,7 +102,7 @@ function checkHosts(hosts: string): void {
 
 /** Reads the options behind the question mark. Each must be allowed and have a value. */
 function readOptions(query: string): ReadonlyMap<string, string> {
-  // If a password contains a question mark, its rest ends up here. The messages below would quote it.
+  // If a password contains a question mark, a part of it ends up in `query`. The messages below must not quote it.
   if (query.includes('@')) fail('an @ stands behind the ?; percent-encode user and password');
   const pairs = query === '' ? [] : query.split('&');
   const options = new Map(pairs.map((pair) => pair.split('=', 2) as [string, string]));

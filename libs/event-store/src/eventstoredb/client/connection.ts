@@ -22,15 +22,18 @@ import { toWire, type Recorded } from './wire-event';
 /** The first characters of our streams' names. Streams of the server itself begin with $. */
 const letters = [...'abcdefghijklmnopqrstuvwxyz'];
 
-/** `position` is absent if the server did not return it. */
+/** The server's answer to an append. `position` is undefined if the server did not return one. */
 type Appended =
   | { readonly is: 'written'; readonly revision: number; readonly position: bigint | undefined }
   | Extract<AppendAnswer, { is: 'wrong version' }>;
 
 /** The milliseconds by which our time limit exceeds the client's, so that the client can report its own first. */
-const slack = 100;
+const slackMs = 100;
 
-/** Reads and writes the log. Each call goes to the leader, so that reads see everything that was written. */
+/**
+ * Reads and writes the log on EventStoreDB. Each call goes to the cluster's leader, so that reads see everything that
+ * was written.
+ */
 export class Connection {
   private readonly leader: Leader;
   private feed: Feed | undefined;
@@ -48,20 +51,24 @@ export class Connection {
   }
 
   /**
-   * Appends events to a stream. Credentials are always passed, so that the client makes a call of its own for it.
-   * Otherwise it would use its batch stream, which waits forever for a lost answer, makes the appends of other
-   * connections fail together with its own, and crashes on an unexpected answer.
+   * Appends events to a stream. Credentials are always passed, because the client then makes a separate call for the
+   * append. Without credentials, the client would use its shared batch stream. That stream waits forever for a lost
+   * answer, makes the appends of other connections fail together with its own, and crashes on an unexpected answer.
    */
   async append({ stream, expected, bodies }: WireAppend): Promise<Appended> {
     return this.appendEvents(stream, expected, toWire(bodies));
   }
 
+  /**
+   * Appends events that are in the client's format already.
+   * @param expected the revision that the stream must have, or -1 if the stream must not exist yet
+   */
   appendEvents(stream: string, expected: number, events: EventData[]): Promise<Appended> {
     const expectedRevision = expected < 0 ? ('no_stream' as const) : BigInt(expected);
     const options = { expectedRevision, deadline: this.callTimeout, requiresLeader: true };
     return this.leader.call(({ client, credentials }) => {
-      const appended = client.appendToStream(this.namespace + stream, events, { ...options, credentials });
-      return within(this.callTimeout + slack, appended, `an append to ${stream}`).then(
+      const pendingAppend = client.appendToStream(this.namespace + stream, events, { ...options, credentials });
+      return within(this.callTimeout + slackMs, pendingAppend, `an append to ${stream}`).then(
         describeWritten,
         describeWrongVersion,
       );
@@ -93,8 +100,8 @@ export class Connection {
   }
 
   /**
-   * Whether a read failed because no event begins at its position. EventStoreDB 23.10 answers such a read as it answers
-   * a fault of its own, so a second read shows whether the server can read at all.
+   * Whether a read failed because no event begins at the requested position. EventStoreDB 23.10 reports that with the
+   * same error as an internal fault. A second read tells the two apart: it throws if the server can't read at all.
    */
   private async isNoPosition(error: unknown): Promise<boolean> {
     const { message = '' } = error as { message?: string };
@@ -139,12 +146,12 @@ export class Connection {
     );
   }
 
-  /** See `NodeClient.members`. */
+  /** Lists the nodes of the cluster, as its leader sees them. */
   members(): Promise<Member[]> {
     return this.leader.call((node) => node.members());
   }
 
-  /** See `NodeClient.time`. */
+  /** Returns the time on the leader's clock in milliseconds since 1970, or undefined if its answer has no date. */
   time(): Promise<number | undefined> {
     return this.leader.call((node) => node.time());
   }
@@ -165,13 +172,16 @@ export class Connection {
   }
 
   /**
-   * Returns the event with the name that its stream has in this log. A stream of another namespace keeps a name that is
-   * none of ours.
+   * Removes the namespace from the name of the event's stream. A stream of another namespace gets the prefix
+   * "$foreign-", so that it can't be mistaken for a stream of this log.
    */
   private withoutNamespace(event: Recorded): Recorded {
     if (this.namespace === '') return event;
-    const ours = event.streamId.startsWith(this.namespace);
-    return { ...event, streamId: ours ? event.streamId.slice(this.namespace.length) : `$foreign-${event.streamId}` };
+    const isInOurNamespace = event.streamId.startsWith(this.namespace);
+    return {
+      ...event,
+      streamId: isInOurNamespace ? event.streamId.slice(this.namespace.length) : `$foreign-${event.streamId}`,
+    };
   }
 }
 

@@ -14,27 +14,27 @@ const slowAfterMs = 500;
 export class Leader {
   private readonly address: Address;
   private readonly nodes = new Map<string, NodeClient>();
-  /** The nodes that the cluster named last. The address may name only one. */
+  /** The hosts of all nodes, as the cluster last reported them. The connection string may name only one of them. */
   private members: readonly string[] = [];
-  /** The leader. It is undefined until one is found for the first time. */
+  /** The host of the leader. It is undefined until the first leader is found. */
   private host: string | undefined;
-  /** The leader before this one. */
-  private former: string | undefined;
+  /** The host of the previous leader. */
+  private formerHost: string | undefined;
   private onFound = (): void => undefined;
   /** Resolves when the first leader is found. */
-  private readonly found = new Promise<void>((resolve) => (this.onFound = resolve));
+  private readonly firstLeaderFound = new Promise<void>((resolve) => (this.onFound = resolve));
   /** How often the leader has changed. */
-  private changes = 0;
+  private changeCount = 0;
   /** The nodes that were asked who leads, and have not answered yet. */
-  private readonly questions = new Map<string, Promise<void>>();
+  private readonly openQuestions = new Map<string, Promise<void>>();
   /** The nodes that did not answer their last question, and why. */
-  private readonly silent = new Map<string, string>();
+  private readonly silentNodes = new Map<string, string>();
   /** For each waiting call, the function that makes it fail and the time at which it began. The oldest comes first. */
-  private readonly waiting = new Map<(fault: Error) => void, number>();
-  private readonly watch: NodeJS.Timeout | undefined;
+  private readonly waitingCalls = new Map<(fault: Error) => void, number>();
+  private readonly slowCallTimer: NodeJS.Timeout | undefined;
   private isClosed = false;
 
-  /** @param onChange called when calls go to another node from now on */
+  /** @param onChange called when the leader has changed, with the error that the waiting calls fail with */
   constructor(
     url: string,
     private readonly callTimeout: number,
@@ -42,25 +42,28 @@ export class Leader {
   ) {
     this.address = readAddress(url);
     // A single node is used by the name in the address, since it may know itself by another one.
-    if (this.address.isCluster) this.watch = setInterval(() => this.askIfSlow(), slowAfterMs).unref();
+    if (this.address.isCluster) this.slowCallTimer = setInterval(() => this.askIfSlow(), slowAfterMs).unref();
     else this.host = this.address.hosts[0];
   }
 
-  /** @throws CallFailed if no leader is known or another one is elected meanwhile; the errors of `work` */
+  /**
+   * Runs `work` with the client of the leader.
+   * @throws CallFailed if no leader is known or another one is elected meanwhile; the errors of `work`
+   */
   async call<Answer>(work: (leader: NodeClient) => Promise<Answer>): Promise<Answer> {
     const node = this.nodeAt(this.host ?? (await this.findFirstLeader()));
     let abandon!: (fault: Error) => void;
     try {
       return await new Promise<Answer>((resolve, reject) => {
         abandon = reject;
-        this.waiting.set(abandon, Date.now());
+        this.waitingCalls.set(abandon, Date.now());
         work(node).then(resolve, reject);
       });
     } catch (error) {
       this.failed(error);
       throw error;
     } finally {
-      this.waiting.delete(abandon);
+      this.waitingCalls.delete(abandon);
     }
   }
 
@@ -74,21 +77,21 @@ export class Leader {
 
   async close(): Promise<void> {
     this.isClosed = true;
-    clearInterval(this.watch);
+    clearInterval(this.slowCallTimer);
     await Promise.all([...this.nodes.values()].map((node) => node.close()));
   }
 
   private async findFirstLeader(): Promise<string> {
-    await Promise.race([this.found, this.askAll()]);
+    await Promise.race([this.firstLeaderFound, this.askAll()]);
     if (this.host) return this.host;
-    const faults = [...this.silent].map(([host, why]) => `${host}: ${why}`);
+    const faults = [...this.silentNodes].map(([host, why]) => `${host}: ${why}`);
     throw new CallFailed('a search for the leader', `no node names a leader. ${faults.join('; ')}`);
   }
 
   private askIfSlow(): void {
-    const [oldestCallBegan = Infinity] = this.waiting.values();
+    const [oldestCallBegan = Infinity] = this.waitingCalls.values();
     const hasSlowCall = Date.now() - oldestCallBegan >= slowAfterMs;
-    const isStillSearching = this.questions.size > 0;
+    const isStillSearching = this.openQuestions.size > 0;
     const shouldAsk = this.host ? hasSlowCall : isStillSearching;
     if (shouldAsk) void this.askAll();
   }
@@ -100,44 +103,46 @@ export class Leader {
   private async askAll(): Promise<void> {
     if (this.isClosed) return;
     for (const host of [...this.address.hosts, ...this.members]) {
-      if (this.questions.has(host)) continue;
-      const question = this.ask(host).catch(({ message }: Error) => void this.silent.set(host, message));
-      this.questions.set(
+      if (this.openQuestions.has(host)) continue;
+      const question = this.ask(host).catch(({ message }: Error) => void this.silentNodes.set(host, message));
+      this.openQuestions.set(
         host,
-        question.finally(() => this.questions.delete(host)),
+        question.finally(() => this.openQuestions.delete(host)),
       );
     }
-    await Promise.all(this.questions.values());
+    await Promise.all(this.openQuestions.values());
   }
 
+  /** Asks one node who leads, and switches to the leader that it names. */
   private async ask(host: string): Promise<void> {
-    const { changes } = this;
+    const changesBeforeQuestion = this.changeCount;
     const members = await this.nodeAt(host).members(this.address.gossipTimeout);
-    this.silent.delete(host);
+    this.silentNodes.delete(host);
     const leader = members.find(({ isLeader }) => isLeader);
     // An answer to a question from before the last change may be out of date.
-    if (!leader || changes !== this.changes) return;
-    // A leader that wakes up does not know yet that it was replaced. Its word counts only if its successor is gone.
-    const formerLeaderNamesItself = host === this.former && host === leader.host;
-    const isSuccessorSilent = this.host !== undefined && this.silent.has(this.host);
+    if (!leader || changesBeforeQuestion !== this.changeCount) return;
+    // A former leader that wakes up may not know yet that it was replaced, and still claims to lead. It is believed
+    // only if its successor does not answer.
+    const formerLeaderNamesItself = host === this.formerHost && host === leader.host;
+    const isSuccessorSilent = this.host !== undefined && this.silentNodes.has(this.host);
     if (formerLeaderNamesItself && !isSuccessorSilent) return;
     this.members = members.map((member) => member.host);
     this.changeTo(leader.host);
   }
 
   private changeTo(host: string): void {
-    const former = this.host;
-    if (host === former || this.isClosed) return;
-    this.former = former;
+    const formerHost = this.host;
+    if (host === formerHost || this.isClosed) return;
+    this.formerHost = formerHost;
     this.host = host;
-    this.changes++;
-    if (!former) return this.onFound();
-    const fault = new CallFailed(`a call to ${former}`, `the leader is now ${host}`);
-    for (const abandon of this.waiting.keys()) abandon(fault);
+    this.changeCount++;
+    if (!formerHost) return this.onFound();
+    const fault = new CallFailed(`a call to ${formerHost}`, `the leader is now ${host}`);
+    for (const abandon of this.waitingCalls.keys()) abandon(fault);
     this.onChange(fault);
     // The former leader's client is dropped. After a "not the leader" answer, it would send its calls to another node.
-    void this.nodes.get(former)?.close();
-    this.nodes.delete(former);
+    void this.nodes.get(formerHost)?.close();
+    this.nodes.delete(formerHost);
   }
 
   private nodeAt(host: string): NodeClient {

@@ -32,17 +32,17 @@ export interface Member {
   /** `name:port` */
   readonly host: string;
   readonly isLeader: boolean;
-  /** False for a read-only replica. */
+  /** Whether the node votes in the election of the leader. A read-only replica does not. */
   readonly votes: boolean;
 }
 
 /**
- * Credentials for calls if the URL has none. The client does not send them without TLS, but it treats an append with
- * credentials differently: see `Connection.append`.
+ * The credentials for calls if the URL has none. Such a URL has no TLS, so the client never sends them. They only make
+ * the client send each append as a separate call, and not through its unreliable batch stream.
  */
-const anybody = { username: 'anybody', password: 'anybody' };
+const placeholderCredentials = { username: 'anybody', password: 'anybody' };
 
-/** The client of one node. Each call has a time limit, because many would wait forever for a silent node. */
+/** The client of one node. Each call has a time limit, because many calls would wait forever for a silent node. */
 export class NodeClient {
   readonly client: EventStoreDBClient;
   readonly credentials: { username: string; password: string };
@@ -55,7 +55,7 @@ export class NodeClient {
   ) {
     this.client = EventStoreDBClient.connectionString(url);
     this.internals = this.client as unknown as ClientInternals;
-    this.credentials = readCredentials(url) ?? anybody;
+    this.credentials = readCredentials(url) ?? placeholderCredentials;
   }
 
   /** The nodes of this node's cluster, also those that have been down for a short time. */
@@ -86,8 +86,8 @@ export class NodeClient {
   }
 
   /**
-   * The time on the node's clock, from the header of an answer. It has whole seconds and may be a second old. Undefined
-   * if a proxy removes it.
+   * Returns the time on the node's clock, from the `date` header of an answer. The header has whole seconds and may be
+   * a second old. The result is undefined if a proxy has removed the header.
    */
   async time(): Promise<number | undefined> {
     let date: string | undefined;

@@ -12,18 +12,20 @@ interface Completion {
 
 const maxFailures = 3;
 const maxHours = 6;
-/** The milliseconds between two questions, which grow while nothing changes. */
+/** The milliseconds between two questions to the node. The pause doubles while the node is not ready. */
 const firstPause = 50;
 const longestPause = 2_000;
 
 /**
- * Scavenges one node, which rewrites its files without deleted events. A run removes only what was deleted before its
- * scavenge point, a mark in the log. The node does not tell which point it took. It continues an unfinished run to its
- * old point. Otherwise it takes the latest point, or writes a new one if it has completed the latest. So a run is known
- * to have reached the latest point only if the run before it succeeded too.
+ * Scavenges one node: the node rewrites its files without the deleted events. A run removes only the events that were
+ * deleted before the run's scavenge point, which is a mark in the log.
+ *
+ * The node does not tell which scavenge point a run uses. If the previous run is unfinished, the node continues to that
+ * run's old point. Otherwise the node uses the latest point, or writes a new point if it has completed the latest. So a
+ * run is known to have reached the latest point only if the run before it succeeded too.
  */
 export class NodeScavenge {
-  private readonly until = Date.now() + maxHours * 3_600_000;
+  private readonly giveUpAt = Date.now() + maxHours * 3_600_000;
 
   /** @param report called with each step */
   constructor(
@@ -35,16 +37,16 @@ export class NodeScavenge {
   /** Resolves when the node has completed a scavenge point after this position. @throws Error, which says why not */
   async runPast(position: bigint): Promise<void> {
     let failures = 0;
-    let hasSucceeded = false;
+    let hasLastRunSucceeded = false;
     for (let run = 1; ; run++) {
-      const isLast = hasSucceeded && (await this.latestPoint()) > position;
+      const willPassPosition = hasLastRunSucceeded && (await this.latestPoint()) > position;
       const id = await this.start();
       this.report(`run ${run} has started.`);
       const { result, error } = await this.poll(() => this.findCompletion(id));
-      hasSucceeded = result === 'Success';
-      if (hasSucceeded && isLast) return;
+      hasLastRunSucceeded = result === 'Success';
+      if (hasLastRunSucceeded && willPassPosition) return;
       if (result === 'Stopped') throw new Error('somebody has stopped the scavenge.');
-      if (!hasSucceeded) failures++;
+      if (!hasLastRunSucceeded) failures++;
       if (failures === maxFailures) throw new Error(`${failures} runs have failed. ${error ?? result}`);
     }
   }
@@ -55,7 +57,7 @@ export class NodeScavenge {
     return point?.position?.commit ?? 0n;
   }
 
-  /** @returns the id of the run */
+  /** Starts a run as soon as the node has no other one under way. @returns the id of the run */
   private start(): Promise<string> {
     let refusals = 0;
     return this.poll(async () => {
@@ -74,8 +76,9 @@ export class NodeScavenge {
     return records.find(({ type }) => type === '$scavengeCompleted')?.data as Completion | undefined;
   }
 
+  /** Repeats `ask` until it returns something other than undefined. */
   private async poll<Answer>(ask: () => Promise<Answer | undefined>): Promise<Answer> {
-    for (let pause = firstPause; Date.now() < this.until; pause = Math.min(pause * 2, longestPause)) {
+    for (let pause = firstPause; Date.now() < this.giveUpAt; pause = Math.min(pause * 2, longestPause)) {
       const answer = await this.repeating(ask);
       if (answer !== undefined) return answer;
       await sleep(pause);

@@ -7,6 +7,8 @@ import { v5 as uuidV5 } from 'uuid';
 import { appendLimit, textLimit } from '../../append-size';
 import { ForeignEvent } from '../errors';
 
+// Converts events between our stored form and the "wire" form, in which EventStoreDB's client sends and returns them.
+
 /** An event as the client returns it. */
 export type Recorded = NonNullable<ResolvedEvent['event']>;
 
@@ -21,7 +23,7 @@ type WireMetadata = Omit<EventMetadata, 'correlationId' | 'causationId'> & {
   readonly recordedAt: string;
 };
 
-// Must never change: the ids in every log are derived from it.
+// This UUID namespace must never change, since the ids in every log are derived from it.
 const namespace = '0d0c4b8e-6a53-5f6e-9b7c-1f3f6f0a2c45';
 
 /**
@@ -33,7 +35,8 @@ const namespace = '0d0c4b8e-6a53-5f6e-9b7c-1f3f6f0a2c45';
 export const wireId = (body: string): string => uuidV5(Buffer.from(body), namespace);
 
 /**
- * The events of an append. They are compressed only if the server would not take them otherwise.
+ * Converts the events of an append to the wire form. They are compressed only if the append would otherwise be too
+ * large for the server.
  * @param bodies the canonical texts of the events; they contain no BigInt
  */
 export function toWire(bodies: readonly string[]): EventData[] {
@@ -41,7 +44,7 @@ export function toWire(bodies: readonly string[]): EventData[] {
   return bodies.map((body) => (isTooLong ? compress(asJson(body)) : asJson(body)));
 }
 
-/** The metadata is compressed with the data, since servers from 24.10.4 on count it too. */
+/** Compresses an event's data and metadata together. Servers from 24.10.4 on count both towards their size limit. */
 const compress = ({ data, metadata, ...event }: EventData): EventData => ({
   ...event,
   contentType: 'application/octet-stream',
@@ -49,7 +52,7 @@ const compress = ({ data, metadata, ...event }: EventData): EventData => ({
   metadata: {},
 });
 
-/** Returns an empty object for bytes that are no compressed JSON. */
+/** Undoes `compress`. It returns an empty object for bytes that are not compressed JSON. */
 function decompress(bytes: Uint8Array): { readonly data?: unknown; readonly metadata?: unknown } {
   const [, content] = attempt(
     () => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()) as object,

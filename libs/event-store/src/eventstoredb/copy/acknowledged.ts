@@ -3,8 +3,8 @@ import type { StreamId } from '@jointly/kernel';
 import type { Position } from '../../port';
 
 /**
- * Limits how many acknowledged events are remembered. If the local copy of the log is further behind,
- * `compareWithServer` checks it.
+ * Limits how many acknowledged events are remembered. If the local copy of the log is further behind, the oldest
+ * events are forgotten. Gaps among those are left to `compareWithServer`, which compares the copy with the server.
  */
 const maxRemembered = 100_000;
 
@@ -46,15 +46,16 @@ export class Acknowledged {
   }
 
   /**
-   * Waits until all pending appends are answered, but at most `patience` milliseconds. Events that they acknowledge
-   * come before everything that the feed delivers from now on, so that the copy can be checked for them.
+   * Waits until all pending appends are answered, but at most `patience` milliseconds. The feed may deliver
+   * later events before an append is answered. Waiting lets the append's event be added to this list first, so that the
+   * copy can be checked for that event before later ones are written.
    */
   async pendingAnswers(patience: number): Promise<void> {
     if (this.pendingAppends.size === 0) return;
-    const waiting = new AbortController();
-    const late = sleep(patience, undefined, { signal: waiting.signal }).catch(() => undefined);
-    await Promise.race([Promise.allSettled([...this.pendingAppends]), late]);
-    waiting.abort();
+    const timeoutControl = new AbortController();
+    const timeout = sleep(patience, undefined, { signal: timeoutControl.signal }).catch(() => undefined);
+    await Promise.race([Promise.allSettled([...this.pendingAppends]), timeout]);
+    timeoutControl.abort();
     await nextTurn(); // if this thread was busy, answers may have arrived that were not read yet
   }
 }

@@ -12,31 +12,31 @@ export interface BatchesOptions {
 }
 
 /**
- * Collects the items of a feed and commits them in batches. Items that arrive while a batch is waiting form the next
- * one.
+ * Collects the items of a subscription to EventStoreDB, and commits them in batches to the local copy of the log. Items
+ * that arrive while a batch waits for `beforeCommit` form the next batch.
  */
 export class Batches {
   private items: FeedItem[] = [];
-  private working: Promise<void> | undefined;
-  private discarded = false;
+  private runningCommit: Promise<void> | undefined;
+  private isStopped = false;
 
   constructor(private readonly options: BatchesOptions) {}
 
-  /** Resolves when there is room for more. */
+  /** Queues an item for the next batch. Resolves when there is room for more items. */
   async add(item: FeedItem): Promise<void> {
     this.items.push(item);
-    this.working ??= this.commitAll();
-    if (this.items.length >= maxWaiting) await this.working;
+    this.runningCommit ??= this.commitAll();
+    if (this.items.length >= maxWaiting) await this.runningCommit;
   }
 
   /** Resolves when everything that arrived is committed, or its fault was reported. */
   async finish(): Promise<void> {
-    await this.working;
+    await this.runningCommit;
   }
 
   /** Stops committing. */
   stop(): void {
-    this.discarded = true;
+    this.isStopped = true;
   }
 
   private async commitAll(): Promise<void> {
@@ -46,14 +46,14 @@ export class Batches {
         const batch = this.items;
         this.items = [];
         await this.options.beforeCommit(batch);
-        if (this.discarded) return;
+        if (this.isStopped) return;
         this.options.commit(batch);
       }
     } catch (fault) {
-      this.discarded = true;
+      this.isStopped = true;
       this.options.onFault(fault as Error);
     } finally {
-      this.working = undefined;
+      this.runningCommit = undefined;
     }
   }
 }

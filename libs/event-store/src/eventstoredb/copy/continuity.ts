@@ -5,32 +5,39 @@ import { EventsLost } from '../errors';
 import type { Mirror } from './mirror';
 import { findLostEvents } from './overlap';
 
-/** An event that the server has shown to this process. The copy may not have it yet. */
+/** An event that the server has shown to this process. The local copy of the log may not have it yet. */
 interface SeenEvent {
   readonly position: Position;
   readonly stream?: string;
   readonly revision?: number;
 }
 
-/** The milliseconds before a loss is checked again. A former leader may have answered, which lacks the newest events. */
+/**
+ * The milliseconds before a loss is checked again. A former leader may have answered, which lacks the newest events.
+ */
 const confirmLossAfterMs = 1_000;
 /** While events are lost, the server is asked at this interval whether it has them again. */
 const recheckLossEveryMs = 2_000;
 
 /**
- * Makes sure that the server's log still is the one that this process knows. A restore from a backup interrupts the
- * connection, and afterwards the server would accept commands that were decided on events that it no longer has. So
- * after each interruption, calls wait until the server has shown the last event of the copy and the newest one seen.
+ * Makes sure that the server has not lost events that this process knows. That happens when the server is restored from
+ * a backup. The server would then accept commands that were decided on the lost events.
+ *
+ * A restore interrupts the connection. So after each interruption, calls wait until the server has shown two events:
+ * the last event of the local copy (the mirror), and the newest event that this process has seen.
  */
 export class Continuity {
-  private newest: SeenEvent | undefined;
+  private newestSeenEvent: SeenEvent | undefined;
   private interruptions = 0;
   /** The number of interruptions before the last successful check. */
-  private checked = -1;
-  private checking: Promise<void> | undefined;
+  private checkedInterruptions = -1;
+  private runningCheck: Promise<void> | undefined;
   private loss: EventsLost | undefined;
 
-  /** @param onLoss called before any call fails for a loss, and without one if the server has the events again */
+  /**
+   * @param onLoss called with a loss before any call fails because of it, and with undefined when the server has the
+   * events again
+   */
   constructor(
     private readonly connection: Connection,
     private readonly mirror: Mirror,
@@ -38,20 +45,23 @@ export class Continuity {
   ) {}
 
   saw(event: SeenEvent): void {
-    if (event.position > (this.newest?.position ?? 0n)) this.newest = event;
+    if (event.position > (this.newestSeenEvent?.position ?? 0n)) this.newestSeenEvent = event;
   }
 
   interrupted(): void {
     this.interruptions++;
   }
 
-  /** Resolves at once unless there was an interruption. @throws EventsLost, errors of the server */
+  /**
+   * Confirms that the server still has the known events. The server is asked only at first and after an interruption.
+   * @throws EventsLost, errors of the server
+   */
   async confirm(): Promise<void> {
     const { interruptions } = this;
-    while (this.checked < interruptions && !this.loss) {
+    while (this.checkedInterruptions < interruptions && !this.loss) {
       // All callers share the check that is running.
-      this.checking ??= this.check().finally(() => (this.checking = undefined));
-      await this.checking;
+      this.runningCheck ??= this.check().finally(() => (this.runningCheck = undefined));
+      await this.runningCheck;
     }
     if (this.loss) throw this.loss;
   }
@@ -64,7 +74,7 @@ export class Continuity {
       loss = await this.findLoss();
     }
     if (loss) void this.refuseWhileLost(loss);
-    else this.checked = interruptions;
+    else this.checkedInterruptions = interruptions;
   }
 
   /** Makes `confirm` fail until the server has the events again. */
@@ -86,8 +96,8 @@ export class Continuity {
   /** Asks the server for the copy's last event, and then for the newest seen event if that is later. */
   private async findLoss(): Promise<EventsLost | undefined> {
     const loss = await findLostEvents(this.connection, this.mirror);
-    if (loss || !this.newest || this.newest.position <= this.mirror.head) return loss;
-    const { position, stream, revision } = this.newest;
+    if (loss || !this.newestSeenEvent || this.newestSeenEvent.position <= this.mirror.head) return loss;
+    const { position, stream, revision } = this.newestSeenEvent;
     const event = await this.connection.readAt(position);
     if (!event) return new EventsLost([]);
     // Of some events, only the position is known.

@@ -13,9 +13,9 @@ import { NotACopy } from '../errors';
 const checkpointTable = 'checkpoint';
 
 /**
- * Makes `directory` hold a copy of this log. An existing copy is kept, however old. It is moved aside if it belongs to
- * another log, was made before the log was last restored, or lacks an event. It is never deleted unless it is empty,
- * since no other place may have its events.
+ * Prepares `directory` for the local copy of the server's log that `identity` names. An existing copy is kept, however
+ * old it is. The copy is moved aside if it belongs to another log, was made before the log was last restored, or lacks
+ * an event. Only an empty copy is deleted, since a copy may be the last place that has its events.
  * @param matchesServer tells whether the last events of the existing copy are those of the server
  * @param onMoved told when a copy is moved aside
  * @throws NotACopy, the errors of `matchesServer`
@@ -31,27 +31,30 @@ export async function prepareCopy(
     copy?.logId === identity.logId && copy.restoreEpoch === identity.restoreEpoch && copy.clock === identity.clock;
   if (!copy?.hasEvents) removeDatabase(logPath(directory));
   else if (!isOfThisLog || !(await matchesServer())) {
-    const advice = isOfThisLog ? ` ${mayBeWrong}` : '';
-    onMoved(`${madeAgain} The former copy is kept in ${moveAside(directory)}.${advice}`);
+    const advice = isOfThisLog ? ` ${staleReadModelsAdvice}` : '';
+    onMoved(`${rebuildNotice} The former copy is kept in ${moveAside(directory)}.${advice}`);
   }
   prepareLog(directory, identity.clock, identity);
 }
 
-const madeAgain = 'The copy of the event log did not hold what the server holds, and is made again.';
-const mayBeWrong =
+const rebuildNotice = 'The copy of the event log did not hold what the server holds, and is made again.';
+const staleReadModelsAdvice =
   'What was read from it may be wrong: stop the server, delete read/ and processes.db, and start it again.';
 
 /** @returns the folder that has the copy now */
 function moveAside(directory: string): string {
   const folder = join(directory, `before-${new Date().toISOString().replaceAll(':', '-')}`);
   mkdirSync(folder);
-  // The database is moved last. If this is interrupted, no new one meets the journal of the old one.
+  // The main file is moved last. So even after an interruption, a new database never finds the old one's journal.
   for (const suffix of ['-shm', '-wal', ''])
     if (existsSync(logPath(directory) + suffix)) renameSync(logPath(directory) + suffix, logPath(folder) + suffix);
   return folder;
 }
 
-/** Returns undefined if there is no copy. @throws NotACopy, UnknownLogFormat */
+/**
+ * Reads the identity of the existing copy, or returns undefined if there is none.
+ * @throws NotACopy, UnknownLogFormat
+ */
 function inspectCopy(directory: string): (LogIdentity & { readonly hasEvents: boolean }) | undefined {
   const log = openIfThere(directory);
   if (!log) return undefined;

@@ -9,7 +9,10 @@ export type { WirePosition };
  */
 export const noPosition = 2n ** 64n - 1n;
 
-/** The items of a subscription, in the order in which they happened. */
+/**
+ * One thing that a subscription to EventStoreDB delivers: an event, a checkpoint that says how far the server has read
+ * its log, or the notice that the subscription has reached the end of the log.
+ */
 export type FeedItem =
   | { readonly event?: Recorded }
   | { readonly checkpoint: WirePosition }

@@ -21,8 +21,9 @@ const longestWait = 5_000;
 /** The milliseconds that received events wait for the answers to pending appends. */
 const appendAnswerTimeout = 250;
 /**
- * After a gap, the next subscription begins after the last event of the copy. If this many fail in a row, the missing
- * event must lie before that one, and the copy is damaged.
+ * A gap is an event that the subscription left out. After a gap, the next subscription begins after the last event of
+ * the copy. If this many subscriptions in a row find a gap, the missing event must lie earlier, and the copy is
+ * damaged.
  */
 const maxGapsInARow = 8;
 
@@ -31,7 +32,7 @@ export interface FollowerOptions extends StatusListeners {
   readonly before: LogStatus;
   /** The milliseconds of silence after which the follower checks whether it misses events. */
   readonly quiet: number;
-  /** Called with keys before the copy gets the events that need them. */
+  /** Called with new encryption keys, before the copy gets the events that were encrypted with them. */
   onKeys(keys: readonly KeyRecord[]): Promise<void>;
   /** Called after each batch of events. */
   onEvents(): void;
@@ -49,7 +50,7 @@ export interface FollowerParts {
 /**
  * Keeps the mirror, a local copy of the server's log, up to date. The client never subscribes again by itself, and a
  * subscription may end with an error, end without one, or stay open in silence. The follower detects each of these and
- * subscribes again from the checkpoint.
+ * subscribes again from the checkpoint, which is the position up to which the server's log has been read.
  */
 export class Follower {
   private stopped = false;
@@ -85,7 +86,7 @@ export class Follower {
     this.feed?.break(new CallFailed('a subscription', 'it was closed'));
   }
 
-  /** Called when the server lacks events of the copy, and without a loss when it has them again. */
+  /** Called with an error when the server lacks events of the copy, and with undefined when it has them again. */
   onLoss(loss: Error | undefined): void {
     this.statusRecord.lost(loss);
     if (loss) this.feed?.break(loss);
@@ -109,7 +110,8 @@ export class Follower {
   /** Follows one subscription until it ends in any way. @returns the error to report if it ended without one */
   private async runSubscription(): Promise<Error> {
     const { connection, mirror, acknowledged } = this.parts;
-    // A failed check is repeated once. It may have met a leader that did not show everything yet, or a restore.
+    // A failed comparison is repeated once. The leader may not have shown all its events yet, or the server may have
+    // been restored meanwhile.
     const fitsServer = (await this.alignWithServer()) || (await this.alignWithServer());
     if (!fitsServer) throw new CopyDamaged('its last events are not those of the server');
     this.statusRecord.subscribes();
@@ -156,6 +158,7 @@ export class Follower {
     return overlap !== 'different';
   }
 
+  /** Writes our events among the items to the copy, and moves the checkpoint to the last position among the items. */
   private commit(items: readonly FeedItem[]): void {
     const events: PlacedEvent[] = [];
     let through: WirePosition | undefined;
@@ -183,15 +186,15 @@ export class Follower {
   }
 
   /**
-   * Moves the checkpoint to the end of the server's log if no event of ours lies between. A filtered subscription on a
-   * quiet log does not report this.
+   * Moves the checkpoint to the end of the server's log if the copy has all events of ours. The subscription is
+   * filtered, and on a quiet log it does not report that it has passed the events of other streams.
    * @returns whether the copy is complete; false if the server does not say
    */
   private async advanceToEnd(feed: Feed): Promise<boolean> {
     const { heads, mirror } = this.parts;
-    const { all: end, ours } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
+    const { all: end, ours: ourLastPosition } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
     if (this.feed !== feed) return true; // the subscription was cut meanwhile, so the answer says nothing about it
-    if (ours === undefined || ours > mirror.head) return false;
+    if (ourLastPosition === undefined || ourLastPosition > mirror.head) return false;
     breakOnError(() => {
       this.write([], { commit: end, prepare: end });
       this.progressed();
@@ -227,21 +230,21 @@ export class Follower {
     const { mirror } = this.parts;
     const hasGap = fault instanceof FeedSkipped;
     if (hasGap) this.gapsInARow++;
-    const damage = hasGap && this.gapsInARow >= maxGapsInARow ? new CopyDamaged(fault.message) : fault;
+    const effectiveFault = hasGap && this.gapsInARow >= maxGapsInARow ? new CopyDamaged(fault.message) : fault;
     try {
-      if (damage instanceof CopyDamaged) mirror.markDamaged();
+      if (effectiveFault instanceof CopyDamaged) mirror.markDamaged();
       else if (hasGap) mirror.moveCheckpointBack();
     } catch {
       // The disk is full, or worse. The next attempt or the next start will find the same fault.
     }
-    return isFinal(damage) ? damage : undefined;
+    return isFinal(effectiveFault) ? effectiveFault : undefined;
   }
 }
 
 const isFinal = (fault: Error): boolean =>
   fault instanceof ForeignEvent || fault instanceof CopyDamaged || (fault instanceof CopyNotWritten && fault.final);
 
-/** A fault in a callback ends the subscription, not the thread. */
+/** Runs `work`. If it throws, the error ends the subscription and not the whole thread. */
 function breakOnError(work: () => void, feed: Feed): void {
   try {
     work();

@@ -3,6 +3,9 @@ import { within } from '../client/deadline';
 import type { WirePosition } from './feed';
 import { isOurs, requirePosition } from '../client/wire-event';
 
+// Finds where our log ends on EventStoreDB. The server's log also holds events of the server itself and of other
+// applications. An event is "ours" if it is in the stream of an association.
+
 /** The size of the first page. Usually the last event is ours; if not, the search goes back in growing steps. */
 const firstPageSize = 1;
 const largestPageSize = 256;
@@ -34,9 +37,9 @@ export class HeadSearch {
   private lastResult: Heads = { all: 0n, ours: 0n };
   /** The range in which an unfinished search found no event of ours. If it fails, the next search skips the range. */
   private searchedRange: { readonly from: bigint; readonly downTo: bigint } | undefined;
-  private running: Promise<Heads> | undefined;
+  private runningSearch: Promise<Heads> | undefined;
   /** The search that begins when the running one has ended. */
-  private next: Promise<Heads> | undefined;
+  private nextSearch: Promise<Heads> | undefined;
 
   /** @param patience the milliseconds that one caller waits; the search goes on for later callers */
   constructor(
@@ -45,29 +48,29 @@ export class HeadSearch {
     private readonly copy: () => Copy | undefined,
   ) {}
 
-  /** @throws CallFailed, and errors of the server */
+  /** Returns where the server's log and our part of it end at present. @throws CallFailed, and errors of the server */
   read(): Promise<Heads> {
     return within(this.patience, this.searchFromNow(), 'a search for the end of the log');
   }
 
   /**
-   * One search runs at a time. The running one may have missed an event that a new caller knows of, so all callers that
-   * arrive meanwhile share the next one.
+   * Returns the result of a search that begins no earlier than this call. A search that is running already may have
+   * missed an event that the caller knows of. Only one search runs at a time, so waiting callers share the next one.
    */
   private searchFromNow(): Promise<Heads> {
-    if (!this.running) return this.begin();
-    this.next ??= this.running
+    if (!this.runningSearch) return this.begin();
+    this.nextSearch ??= this.runningSearch
       .catch(() => undefined)
       .then(() => {
-        this.next = undefined;
+        this.nextSearch = undefined;
         return this.begin();
       });
-    return this.next;
+    return this.nextSearch;
   }
 
   private begin(): Promise<Heads> {
-    this.running = this.search().finally(() => (this.running = undefined));
-    return this.running;
+    this.runningSearch = this.search().finally(() => (this.runningSearch = undefined));
+    return this.runningSearch;
   }
 
   private async search(): Promise<Heads> {
@@ -89,8 +92,9 @@ export class HeadSearch {
       // The log is empty, or the search has reached its beginning.
       if (end === undefined || cursor === undefined || events.length < pageSize)
         return this.finish({ all: end ?? 0n, ours: knownHeads.ours });
+      // The search jumps over the range that an earlier, unfinished search has read.
       if (earlierRange && cursor <= earlierRange.from && cursor > earlierRange.downTo) cursor = earlierRange.downTo;
-      // Only one range is kept, without gaps. So the earlier one stays until this search has reached it.
+      // Only one searched range is remembered. The earlier range is replaced only when this search has covered it too.
       if (!earlierRange || cursor <= earlierRange.downTo) this.searchedRange = { from: end, downTo: cursor };
     }
   }

@@ -15,12 +15,13 @@ export interface PlacedEvent {
   readonly position: Position;
 }
 
+/** The hash trees of the associations that a transaction writes to, as they are after its events so far. */
 type Trees = Map<AssociationId, Frontier>;
 
 /**
- * A local copy of the log in the format of the embedded log. It gives each association its sequence numbers and its
- * tree, and local readers read from it. Both follow only from the order of the server's log, so that every copy has the
- * same. A missing copy is made again from the server.
+ * A local copy of the log on EventStoreDB, in the SQLite format of the embedded log. Local readers read from it. The
+ * copy numbers the events of each association and builds the association's hash tree. Numbers and trees follow only
+ * from the order of the server's log, so they are the same in every copy. A missing copy is made again from the server.
  */
 export class Mirror {
   private readonly db: Database;
@@ -89,7 +90,7 @@ export class Mirror {
     return { position: BigInt(eventPosition), eventId };
   }
 
-  /** How many events each association has after a position. */
+  /** Counts each association's events after a position. These are the lost events if the server's log ends there. */
   eventsAfter(position: Position): LostEvents[] {
     return this.db
       .prepare<[Position], LostEvents>(
@@ -115,7 +116,8 @@ export class Mirror {
 
   /**
    * Checks that the copy holds these events.
-   * @param head events before it can't be inserted any more, since later ones already have their sequence numbers
+   * @param head the position of the copy's last event. A missing event after it can still be fetched. A missing event
+   * before it means damage, since the later events have their sequence numbers already.
    * @throws FeedSkipped, CopyDamaged when an expected event is missing
    */
   checkContains(expectedEvents: readonly ExpectedEvent[], head: Position): void {
@@ -153,13 +155,13 @@ export class Mirror {
     const trees: Trees = new Map();
     const headBefore = this.head;
     let head = headBefore;
-    for (const placed of events) {
-      if (placed.position <= head) {
-        this.checkSameEvent(placed);
+    for (const placedEvent of events) {
+      if (placedEvent.position <= head) {
+        this.checkSameEvent(placedEvent);
         continue;
       }
-      this.writeOne(placed, trees);
-      head = placed.position;
+      this.writeOne(placedEvent, trees);
+      head = placedEvent.position;
     }
     this.storedTrees.save(trees);
     this.checkContains(expectedEvents, headBefore);

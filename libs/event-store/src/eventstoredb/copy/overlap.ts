@@ -41,8 +41,8 @@ export async function compareWithServer(connection: Connection, copy: Mirror): P
 }
 
 /**
- * Finds the events of a copy that the server no longer has. A restore takes the log back to an earlier end, so these are
- * the copy's last events, and the first of them is found by bisection.
+ * Finds the events of the copy that the server no longer has. A restore takes the server's log back to an earlier end.
+ * So the lost events are the copy's last ones, and bisection finds the first of them.
  * @returns undefined if the server has the copy's last event
  */
 export async function findLostEvents(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
@@ -64,6 +64,6 @@ export async function findLostEvents(connection: Connection, copy: Mirror): Prom
 }
 
 function indexOurEventIds(events: readonly Recorded[]): Map<Position, EventId> {
-  const ours = events.filter(({ streamId }) => isOurs(streamId));
-  return new Map(ours.map((event) => [requirePosition(event), fromWire(event).eventId]));
+  const ourEvents = events.filter(({ streamId }) => isOurs(streamId));
+  return new Map(ourEvents.map((event) => [requirePosition(event), fromWire(event).eventId]));
 }

@@ -2,7 +2,7 @@ import type { LogStatus } from '../../status';
 
 export interface StatusListeners {
   onStatus(status: LogStatus): void;
-  /** Called when the follower makes progress again, since only then is the fault over. */
+  /** Called with the message of a fault that is over. A fault is over when the follower makes progress again. */
   onMended(fault: string): void;
 }
 
@@ -15,15 +15,15 @@ const reportEvery = 1_000;
  */
 export class StatusRecord {
   /** Whether this subscription has reached the end of the log. */
-  private live = false;
+  private hasReachedEnd = false;
   /** Whether the follower has stopped for good. */
-  private over = false;
+  private hasStopped = false;
   /** Set while the server lacks events of the copy. */
   private loss: Error | undefined;
   private error: string | undefined;
   private failedAttempts: number;
   private progressAt: number;
-  private reported: LogStatus | undefined;
+  private lastReport: LogStatus | undefined;
 
   /** @param before the last status of an earlier follower; its fault is over only when this follower makes progress */
   constructor(
@@ -43,18 +43,18 @@ export class StatusRecord {
   }
 
   private get state(): LogStatus['state'] {
-    if (this.over) return 'stopped';
+    if (this.hasStopped) return 'stopped';
     if (this.error !== undefined) return 'retrying';
-    return this.live ? 'running' : 'catching-up';
+    return this.hasReachedEnd ? 'running' : 'catching-up';
   }
 
   subscribes(): void {
-    this.live = false;
+    this.hasReachedEnd = false;
     this.report();
   }
 
   reachedTheEnd(): void {
-    this.live = true;
+    this.hasReachedEnd = true;
     this.report();
   }
 
@@ -76,25 +76,26 @@ export class StatusRecord {
   }
 
   stopped({ message }: Error): void {
-    this.over = true;
+    this.hasStopped = true;
     this.error = message;
     this.report();
   }
 
+  /** Notes that the server lacks events of the copy. With undefined, it notes that the server has them again. */
   lost(loss: Error | undefined): void {
     this.loss = loss;
     this.report();
   }
 
   private report(): void {
-    const { status, reported } = this;
+    const { status, lastReport } = this;
     const isUnchanged =
-      reported?.state === status.state &&
-      reported.error === status.error &&
-      reported.failedAttempts === status.failedAttempts &&
-      status.progressAt - reported.progressAt < reportEvery;
+      lastReport?.state === status.state &&
+      lastReport.error === status.error &&
+      lastReport.failedAttempts === status.failedAttempts &&
+      status.progressAt - lastReport.progressAt < reportEvery;
     if (isUnchanged) return;
-    this.reported = status;
+    this.lastReport = status;
     this.listeners.onStatus(status);
   }
 }

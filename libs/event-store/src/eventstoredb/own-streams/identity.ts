@@ -7,9 +7,11 @@ import { ForeignEvent } from '../errors';
 import type { Recorded } from '../client/wire-event';
 
 /**
- * The stream that identifies the log. It holds `LogCreated` once, and a `LogRestored` for each restore from a backup,
- * after which earlier positions can't be compared any more. Its name is no stream id, since it contains no association.
- * So its events count in no association's sequence, and a log that was moved here keeps its sequence numbers.
+ * The stream that identifies the log on EventStoreDB. It holds one `LogCreated`, and a `LogRestored` for each restore
+ * from a backup. Each restore begins a new "epoch", and positions from different epochs can't be compared.
+ *
+ * The stream belongs to no association, so its events get no sequence number. A log that was moved to EventStoreDB
+ * therefore keeps its sequence numbers.
  */
 const identityStream = 'log-identity';
 
@@ -35,8 +37,8 @@ export async function identify(connection: Connection, clock: ClockKind | undefi
 }
 
 /**
- * Records that the log was restored, in an epoch that no log of these events had before, even if the same backup was
- * restored earlier. Repeating it does no harm.
+ * Records that the log was restored, and returns its new identity. The new epoch is taken from the current time, so it
+ * is new even if the same backup was restored before. Repeating the call does no harm.
  */
 export async function markRestored(connection: Connection): Promise<LogIdentity | undefined> {
   const history = await connection.readStream(identityStream, 0, readLimit);
@@ -52,12 +54,12 @@ export async function markRestored(connection: Connection): Promise<LogIdentity 
 const readIdentity = async (connection: Connection): Promise<LogIdentity | undefined> =>
   parseIdentity(await connection.readStream(identityStream, 0, readLimit));
 
-function parseIdentity([first, ...later]: readonly Recorded[]): LogIdentity | undefined {
+function parseIdentity([first, ...laterEvents]: readonly Recorded[]): LogIdentity | undefined {
   if (!first) return undefined;
   const { logId, clock } = first.data as { logId?: unknown; clock?: unknown };
   if (first.type !== createdType || typeof logId !== 'string' || (clock !== 'wall' && clock !== 'controlled'))
     throw new ForeignEvent(identityStream, first.revision, 'it does not say which log this is');
-  const restores = later.filter(({ type }) => type === restoredType);
+  const restores = laterEvents.filter(({ type }) => type === restoredType);
   return { logId, restoreEpoch: restores.reduce(nextEpoch, 0), clock };
 }
 

@@ -7,13 +7,14 @@ import type { FeedItem } from '../copy/feed';
 import type { Recorded } from '../client/wire-event';
 
 /**
- * The stream with the keys of the log's sealed fields. Like `log-identity`, its name is no stream id, so its events are
- * in no copy, sequence or export of the log.
+ * The stream in which the servers share the keys that encrypt personal fields. The stream belongs to no association, so
+ * its events get no sequence number and are in no copy or export of the log.
  */
 const keyStream = 'log-keys';
-const keyKept = 'KeyKept';
+const keyEventType = 'KeyKept';
 const pageSize = 1_000;
 
+/** Reads one page of key records, beginning at the record number `from`. */
 export async function readKeys(connection: Connection, from: number): Promise<KeyPage> {
   const events = await connection.readStream(keyStream, from, pageSize);
   const last = events.at(-1);
@@ -28,7 +29,7 @@ export async function appendKeys(connection: Connection, next: number, keys: rea
   const events = keys.map((data) => ({
     id: uuidV5(canonicalJson(data), uuidV5.URL),
     contentType: 'application/json' as const,
-    type: keyKept,
+    type: keyEventType,
     data,
     metadata: {},
   }));
@@ -49,6 +50,6 @@ export function keysAmong(items: readonly FeedItem[]): KeyRecord[] {
 }
 
 function parseKey({ type, revision, data }: Recorded): KeyRecord {
-  if (type !== keyKept) throw new ForeignEvent(keyStream, revision, 'it holds no key');
+  if (type !== keyEventType) throw new ForeignEvent(keyStream, revision, 'it holds no key');
   return data as KeyRecord;
 }

@@ -3,12 +3,12 @@ import type { Connection } from '../client/connection';
 
 /**
  * Papers, such as photos and PDFs, are kept in a folder or a bucket that all servers must share. A file with a unique
- * name marks that place, and this stream holds the name. Like `log-identity`, the stream's name is no stream id, so its
+ * name marks that place, and this stream holds the name. The stream belongs to no association, so its
  * event is in no copy or export of the log.
  */
 const papersStream = 'log-papers';
 
-/** Stores the proposed name unless there is one already. Returns the stored name, if any. */
+/** Returns the name of the marking file, if one is stored. A proposed name is stored first if there is none yet. */
 export async function markOfPapers(connection: Connection, proposed?: string): Promise<string | undefined> {
   if (proposed !== undefined) {
     const event = { type: 'PapersMarked', data: { name: proposed }, metadata: {} };

@@ -3,8 +3,8 @@ import type { TypesRecord } from '../agreed-types';
 import type { Connection } from '../client/connection';
 
 /**
- * The stream in which servers agree on the event types that may be written. Like `log-identity`, its name is no stream
- * id, so its events get no sequence number and are in no copy or export of the log.
+ * The stream in which servers agree on the event types that may be written. The stream belongs to no association,
+ * so its events get no sequence number and are in no copy or export of the log.
  */
 const typesStream = 'log-event-types';
 const pageSize = 1_000;
@@ -14,29 +14,30 @@ export async function readTypes(connection: Connection, from: number): Promise<T
   return events.map(({ type, data }) => ({ ...(data as Pick<TypesRecord, 'names'>), type }) as TypesRecord);
 }
 
-/** Returns false if another server has written the record with this number. */
+/** Writes a record with the number `next`. Returns false if another server has written a record with that number. */
 export async function appendTypes(connection: Connection, next: number, record: TypesRecord): Promise<boolean> {
   const { type, names } = record;
   const event = { id: randomUUID(), contentType: 'application/json' as const, type, data: { names }, metadata: {} };
   return (await connection.appendEvents(typesStream, next - 1, [event])).is === 'written';
 }
 
-const checkEvery = 2_000;
+const checkEveryMs = 2_000;
 
 /**
- * A server proposes new event types before it writes them. This rejects proposals with types that this server can't
- * read. It asks for proposals regularly, since the subscription may be interrupted or far behind.
+ * Starts a timer that rejects other servers' proposals of event types that this server can't read. A server must
+ * propose new event types before it writes them. The timer reads the stream itself, since the subscription may be
+ * interrupted or far behind.
  */
-export function rejectUnreadable(connection: Connection, readable: readonly string[]): void {
+export function rejectUnreadable(connection: Connection, readableTypes: readonly string[]): void {
   /** The number of the last known record, which is read again each time. */
-  let last = 0;
-  const look = async (): Promise<void> => {
-    const records = await readTypes(connection, last);
-    last += Math.max(0, records.length - 1);
+  let lastRecordNumber = 0;
+  const checkLatestRecord = async (): Promise<void> => {
+    const records = await readTypes(connection, lastRecordNumber);
+    lastRecordNumber += Math.max(0, records.length - 1);
     const { type, names = [] } = records.at(-1) ?? {};
-    const unreadable = names.filter((name) => !readable.includes(name));
-    if (type === 'TypesProposed' && unreadable.length > 0)
-      await appendTypes(connection, last + 1, { type: 'TypesRejected', names: unreadable });
+    const unreadableTypes = names.filter((name) => !readableTypes.includes(name));
+    if (type === 'TypesProposed' && unreadableTypes.length > 0)
+      await appendTypes(connection, lastRecordNumber + 1, { type: 'TypesRejected', names: unreadableTypes });
   };
-  setInterval(() => void look().catch(() => undefined), checkEvery).unref();
+  setInterval(() => void checkLatestRecord().catch(() => undefined), checkEveryMs).unref();
 }

@@ -3,7 +3,7 @@ import { PackedCommands, type DatedCommand, type RememberedCommand } from './pac
 
 const keepAtLeast = 10_000;
 const keepForMs = days(90);
-/** The number of new commands after which they are packed. */
+/** When this many commands are unpacked, they are packed. */
 const packAfter = 1_000;
 
 const bytesPerUnpackedCommand = 300;
@@ -18,7 +18,7 @@ export class CommandMemory {
 
   constructor(private packed = PackedCommands.none) {}
 
-  /** About how many bytes it takes in memory. */
+  /** About how many bytes the remembered commands take in memory. */
   get weight(): number {
     return this.unpacked.size * bytesPerUnpackedCommand + this.packed.records.length;
   }

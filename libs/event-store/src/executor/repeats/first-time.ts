@@ -5,7 +5,7 @@ import type { EventStore } from '../../port';
 export interface FirstTime {
   readonly id: CommandId;
   readonly stream: StreamId;
-  /** A keyed hash of its input. */
+  /** A keyed hash of the command's input, with which the input of a repeat is compared. */
   readonly fingerprint: string;
   /** The revision of its last event. */
   readonly revision: number;
@@ -20,9 +20,9 @@ export async function hasSameInput(
   firstTime: FirstTime,
   { store, sealer }: { readonly store: EventStore; readonly sealer: Sealer },
 ): Promise<boolean> {
-  // If the events contain no personal data, the fingerprint depends on the input alone, and they need not be read.
+  // If the events contain no personal data, the fingerprint depends on the input alone. No event is read then.
   if (sealer.fingerprint(input, []) === firstTime.fingerprint) return true;
-  // Otherwise it also depends on the keys that encrypt that data. It is undefined if one of them was destroyed.
+  // Otherwise the fingerprint also depends on the keys that encrypt the data. It is undefined if a key was destroyed.
   const events = await readCommandEvents(firstTime, store);
   const recordedData = events.map(({ data }) => data);
   const fingerprint = sealer.fingerprint(input, recordedData);

@@ -1,8 +1,8 @@
 import { ifSet, orThrow, type CommandId, type Refusal } from '@jointly/kernel';
 
-/** What a stream remembers of a command that left events. */
+/** What a stream remembers of a command that left events, so that a repeat of the command gets the same answer. */
 export interface RememberedCommand {
-  /** A keyed hash of its input, as base64url. */
+  /** A keyed hash of the command's input, as base64url. It shows whether a repeat has the same input. */
   readonly fingerprint: string;
   /** The revision of its last event. */
   readonly revision: number;

@@ -61,7 +61,7 @@ export class FoldedStream {
     this.snapshots = aggregate.snapshot ? parts.snapshots : undefined;
   }
 
-  /** About how many bytes it takes in memory. */
+  /** About how many bytes the state and the remembered commands take in memory. */
   get weight(): number {
     this.stateWeight = updatedWeight(this.stateWeight, this.revision, this.state);
     return this.stateWeight.bytes + this.commandMemory.weight;
@@ -73,7 +73,8 @@ export class FoldedStream {
   }
 
   /**
-   * Whether the state can be used without reading the log. That is so if it is complete and nobody else can write.
+   * Whether the state can be used without reading the log. That is so if the stream was read to its end, and no other
+   * server writes to the log.
    * @param atLeast a revision that the caller has seen; the feed may deliver an event before its append is answered
    */
   isCurrent(atLeast = noStream): boolean {
@@ -103,8 +104,10 @@ export class FoldedStream {
   apply(event: StoredEvent): void {
     if (event.revision <= this.revision) return;
     if (event.revision !== this.revision + 1) throw new BrokenStream(this.stream, this.revision + 1, event.revision);
+    // Upcasting converts an event of an older schema version to the present one.
     const upcastEvent = this.parts.registry.upcast(event);
     const nextState: unknown = this.aggregate.evolve(this.state, upcastEvent);
+    // At regular revisions, an aggregate may compact its state, so that the state takes less memory.
     this.advanceTo(event, compactedIfDue(this.aggregate, nextState, upcastEvent));
   }
 
@@ -160,6 +163,7 @@ export class FoldedStream {
   }
 
   private async loadSnapshot(snapshots: Snapshots, log: StreamReader): Promise<void> {
+    // `resume` returns the stream's snapshot only if the snapshot still matches the log.
     const resumed = await resume(snapshots, this.aggregate, this.stream, log);
     // Another call may have read further meanwhile, and the state never goes back.
     if (resumed && resumed.event.revision > this.revision) this.continueFrom(resumed);

@@ -17,10 +17,10 @@ export async function chooseReader(store: EventStore, asOf?: Position): Promise<
  * names no position, because the log must then be asked for its end.
  */
 export function findRequiredPosition(tasks: readonly { readonly asOf?: Position | undefined }[]): Position | undefined {
-  let latest = 0n;
+  let latestPosition = 0n;
   for (const { asOf } of tasks) {
     if (asOf === undefined) return undefined;
-    if (asOf > latest) latest = asOf;
+    if (asOf > latestPosition) latestPosition = asOf;
   }
-  return latest;
+  return latestPosition;
 }

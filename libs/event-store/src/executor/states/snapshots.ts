@@ -10,8 +10,10 @@ import { hashLeaf } from '@jointly/merkle';
 import type { StreamReader } from '../../port';
 
 /**
- * The state of a stream at a revision. It reveals nothing that the log does not: personal fields are sealed in it too,
- * and the fingerprints of commands are keyed hashes. When a key is destroyed, what it sealed is lost here as well.
+ * The saved state of a stream at a revision. With it, only the later events have to be folded.
+ *
+ * A snapshot reveals no more than the log. Its personal fields are encrypted with the same keys, so destroying a key
+ * erases them here too. Of the input of commands, it holds only keyed hashes.
  */
 export interface StoredSnapshot {
   /** The version of the aggregate's `SnapshotForm`. */
@@ -20,7 +22,7 @@ export interface StoredSnapshot {
   /** The hash of the event at `revision`, which is its leaf in the log's hash tree. */
   readonly leaf: string;
   readonly state: JsonValue;
-  /** The stream's packed `CommandMemory`. */
+  /** The stream's recent commands, by which repeats are recognised, in the binary form of `PackedCommands`. */
   readonly commands: Buffer;
   /** The refusals of these commands, by the revision of each command's last event. */
   readonly refusals: Readonly<Record<number, Refusal>>;

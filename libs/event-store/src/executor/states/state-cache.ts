@@ -11,38 +11,41 @@ const defaultMaxBytes = 250_000_000;
  * is needed again, or if it is so heavy that folding it twice would take too long.
  */
 export class StateCache<Folded extends object> {
-  private readonly small: LRUCache<StreamId, Folded>;
-  private readonly large: LRUCache<StreamId, Folded>;
+  private readonly smallPart: LRUCache<StreamId, Folded>;
+  private readonly largePart: LRUCache<StreamId, Folded>;
   /** The names of the streams that were dropped from the small part. They may take another 1% of the room. */
-  private readonly dropped: LRUCache<StreamId, true>;
+  private readonly droppedStreams: LRUCache<StreamId, true>;
 
   constructor(private readonly maxBytes = defaultMaxBytes) {
-    this.dropped = new LRUCache({ maxSize: Math.ceil(maxBytes / 100), sizeCalculation: (_, stream) => stream.length });
-    this.large = new LRUCache({ maxSize: Math.ceil(maxBytes * 0.9) });
-    this.small = new LRUCache({
+    this.droppedStreams = new LRUCache({
+      maxSize: Math.ceil(maxBytes / 100),
+      sizeCalculation: (_, stream) => stream.length,
+    });
+    this.largePart = new LRUCache({ maxSize: Math.ceil(maxBytes * 0.9) });
+    this.smallPart = new LRUCache({
       maxSize: Math.ceil(maxBytes * 0.1),
       dispose: (_folded, stream, reason) => {
-        if (reason === 'evict') this.dropped.set(stream, true);
+        if (reason === 'evict') this.droppedStreams.set(stream, true);
       },
     });
   }
 
   get(stream: StreamId): Folded | undefined {
-    return this.small.get(stream) ?? this.large.get(stream);
+    return this.smallPart.get(stream) ?? this.largePart.get(stream);
   }
 
   set(stream: StreamId, folded: Folded, bytes: number): void {
     this.delete(stream);
     // With the default size, a state is heavy above 500 kB.
     const isHeavy = bytes > this.maxBytes / 500;
-    const part = isHeavy || this.dropped.get(stream) ? this.large : this.small;
+    const part = isHeavy || this.droppedStreams.get(stream) ? this.largePart : this.smallPart;
     // A single state counts as a tenth of the cache at most, so that even the heaviest one is kept.
     const countedBytes = Math.min(bytes, this.maxBytes / 10);
     part.set(stream, folded, { size: Math.ceil(countedBytes) });
   }
 
   delete(stream: StreamId): void {
-    this.small.delete(stream);
-    this.large.delete(stream);
+    this.smallPart.delete(stream);
+    this.largePart.delete(stream);
   }
 }
