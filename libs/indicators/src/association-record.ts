@@ -4,7 +4,7 @@ import { described, instantSchema, named, nullable, addTo, type Instant } from '
 import { count, ratio, ratioShape, type Ratio } from './figure';
 import type { Period } from './participation/membership';
 
-/** A ratio that involves fewer members would tell competitors about one of them. */
+/** A ratio is shown only if it involves this many members. With fewer, it would reveal what a single member did. */
 export const leastMembers = 3;
 
 const measure = (text: string) => nullable(ratioShape, `${text} Null unless it involves three members.`);
@@ -73,12 +73,16 @@ export interface Stake {
 const isInPeriod = (at: Instant, { from, until }: Period): boolean => at >= from && at < until;
 
 function calculateRatio(cases: readonly Pick<Observed, 'counts' | 'members'>[]): Ratio | null {
-  const involved = new Set(cases.flatMap(({ members }) => [...members]));
-  return involved.size < leastMembers ? null : ratio(cases.filter(({ counts }) => counts).length, cases.length);
+  const involvedMembers = new Set(cases.flatMap(({ members }) => [...members]));
+  return involvedMembers.size < leastMembers ? null : ratio(cases.filter(({ counts }) => counts).length, cases.length);
 }
 
-export function quarterRecord(observed: readonly Observed[], quarter: Period): AssociationRecord['quarters'][number] {
-  const inQuarter = observed.filter(({ at }) => isInPeriod(at, quarter));
+/** Calculates each ratio of a quarter from the cases that fall within the quarter. */
+export function quarterRecord(
+  observedCases: readonly Observed[],
+  quarter: Period,
+): AssociationRecord['quarters'][number] {
+  const inQuarter = observedCases.filter(({ at }) => isInPeriod(at, quarter));
   const ratios = Object.keys(quarterMeasures).map((name) => {
     const cases = inQuarter.filter((observation) => observation.of === name);
     return [name, calculateRatio(cases)];
@@ -90,18 +94,24 @@ export function quarterRecord(observed: readonly Observed[], quarter: Period): A
   };
 }
 
-/** @param fulfilled the members that fulfilled a joint action in the year before */
+/**
+ * Calculates how many of the previous year's members came back in a year, and how many of those committed more money.
+ * @param previousParticipants the members that fulfilled a joint action in the previous year
+ */
 export function yearRecord(
-  fulfilled: ReadonlySet<string>,
+  previousParticipants: ReadonlySet<string>,
   stakes: readonly Stake[],
-  [before, year]: readonly [Period, Period],
+  [previousYear, year]: readonly [Period, Period],
 ): Pick<AssociationRecord, 'returning' | 'growingStakes'> {
-  const earlier = sumStakesByMember(stakes, before);
-  const later = sumStakesByMember(stakes, year);
-  const returnCases = [...fulfilled].map((member) => ({ counts: later.has(member), members: [member] }));
-  const growthCases = [...later]
-    .filter(([member]) => fulfilled.has(member))
-    .map(([member, stake]) => ({ counts: stake > (earlier.get(member) ?? 0), members: [member] }));
+  const stakesOfPreviousYear = sumStakesByMember(stakes, previousYear);
+  const stakesOfYear = sumStakesByMember(stakes, year);
+  const returnCases = [...previousParticipants].map((member) => ({
+    counts: stakesOfYear.has(member),
+    members: [member],
+  }));
+  const growthCases = [...stakesOfYear]
+    .filter(([member]) => previousParticipants.has(member))
+    .map(([member, stake]) => ({ counts: stake > (stakesOfPreviousYear.get(member) ?? 0), members: [member] }));
   return { returning: calculateRatio(returnCases), growingStakes: calculateRatio(growthCases) };
 }
 

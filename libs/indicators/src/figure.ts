@@ -1,4 +1,4 @@
-// Common parts of all figures.
+// The schemas and helpers that all figures share. A figure is a computed indicator, such as savings or reliability.
 import { Type, type Static, type TSchema } from '@sinclair/typebox';
 import { Decimal, instantSchema, named, nullable, described, type EnterpriseId } from '@jointly/kernel';
 
@@ -21,7 +21,9 @@ export const computed = {
   ),
 };
 
-/** A figure as its formula returns it. The caller, who folded the facts, adds its place in the log. */
+/**
+ * A figure as its formula returns it, without `sequence`. Only the caller knows the last event, and adds that field.
+ */
 export type FigureOf<Shape extends TSchema> = Omit<Static<Shape>, 'sequence'>;
 
 export const ratioShape = named(

@@ -1,8 +1,11 @@
 import type { Fact, Instant } from '@jointly/kernel';
 
 /**
- * A figure that is folded from facts. Its state is plain JSON, so that a projection can store it. A figure of the past
- * is the same fold over the facts up to that time. `view` uses no clock: ages are measured at `asOf`.
+ * Defines how a figure, such as savings or reliability, is computed. A fact says what an event means for such figures.
+ * `evolve` folds the facts into a state, and `view` computes the figure from that state.
+ *
+ * The state is plain JSON, so that a projection can store it. A figure for a past time is computed by folding only the
+ * facts up to that time. `view` uses no clock: it measures ages at `asOf`.
  */
 export interface Indicator<State, Rules, View> {
   readonly name: string;

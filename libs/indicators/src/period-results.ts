@@ -78,9 +78,9 @@ export type PeriodResults = Static<typeof periodResultsShape>;
 export type ActionResults = ReturnType<typeof calculateActionResults>;
 
 /**
- * What one joint action adds to the results of a period, apart from savings.
- * @param involvements only those in which something happened within the period
- * @param obligations at least those that count in the period, and their bills
+ * Calculates what one joint action adds to the results of a period, apart from savings.
+ * @param involvements what each enterprise did in the joint action; only those with something within the period
+ * @param obligations at least the obligations that count in the period, and the bills for them
  * @param now the time of the association's last event. What is due later has no result yet.
  * @param asOf the time at which obligations are judged
  */
@@ -92,6 +92,7 @@ export function calculateActionResults(
   asOf = earliest(now, period.until),
 ) {
   // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
+  // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
   const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)
     .map((commitment) => ({ ...commitment, at: earliest(commitment.dueAt, now) }))
     .filter(({ at }) => at >= period.from && at < period.until);
@@ -108,7 +109,7 @@ export function calculateActionResults(
  * commitments were kept. It also returns the participants and the commitments of the whole period.
  */
 function summariseMonths(actions: readonly ActionResults[], monthEnds: readonly Instant[]) {
-  // What lies after the last month is in no month's row.
+  // A time after the last month gets the empty key, which belongs to no month's row.
   const findMonthEnd = (at: Instant) => monthEnds.find((end) => at < end) ?? '';
   const fulfilments = actions.flatMap((action) => action.takingPart);
   const fulfilmentsByMonth = groupBy(fulfilments, ({ metAt }) => findMonthEnd(metAt));

@@ -5,8 +5,8 @@ import type { ActionRef } from '@jointly/kernel';
 export const actionKey = ({ id, part }: ActionRef): string => (part === undefined ? id : `${id}.${part}`);
 
 /**
- * State by keys that begin with the joint action and the enterprise: "<action>/<enterprise>". So parts of it can be
- * stored and combined.
+ * A state whose keys begin with the joint action and the enterprise: "<action>/<enterprise>". The entries of different
+ * enterprises or actions never share a key, so they can be stored separately and merged later.
  */
 export type ByParty<Entry> = Readonly<Record<string, Entry>>;
 

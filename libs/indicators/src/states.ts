@@ -1,4 +1,5 @@
-// Lists the folds that turn facts into the states of the indicators, and runs them in memory.
+// Lists the folds that turn facts into the states of the indicators, and runs them in memory. A fact says what an
+// event means for participation, savings or reliability.
 import { orThrow, type Fact } from '@jointly/kernel';
 import { noteMembership, type MembershipState } from './participation/membership';
 import { participation } from './participation/participation';
@@ -14,7 +15,7 @@ export interface Fold<State> {
   merge(states: readonly State[]): State;
 }
 
-/** The obligations of an enterprise may come from several states, one for each joint action. */
+/** Merges reliability states by enterprise. An enterprise's obligations come from one state for each joint action. */
 const mergeReliability = (states: readonly ReliabilityState[]): ReliabilityState => {
   const merged: Record<string, object> = {};
   for (const state of states)
@@ -47,7 +48,7 @@ export const folds: { readonly [Name in FoldName]: Fold<IndicatorStates[Name]> }
 
 /**
  * Folds facts in memory. Each enterprise's part in an action has its own state, so that a fact copies only the state
- * that it changes. They are merged in the order in which a server stores them.
+ * that it changes. These states are merged in the order of their ids, which is the order in which a server stores them.
  */
 export class FoldInParts<State> {
   /** @param parts the states to start from, by `idOfPart` */
@@ -76,9 +77,9 @@ export function idOfPart({ enterprise, action }: Fact & { readonly enterprise: s
 }
 
 export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): State {
-  const folded = new FoldInParts(fold);
-  for (const fact of facts) folded.take(fact);
-  return folded.state;
+  const foldInParts = new FoldInParts(fold);
+  for (const fact of facts) foldInParts.take(fact);
+  return foldInParts.state;
 }
 
 /** The facts that each figure is folded from. */

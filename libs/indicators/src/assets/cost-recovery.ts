@@ -56,10 +56,11 @@ export const costRecoveryShape = named(
 export type CostRecovery = Readonly<Static<typeof costRecoveryShape>>;
 
 /**
- * Cost recovery and the break-even tariff of shared equipment, as defined in textbooks on machinery cost: income from
- * the tariff and from runs divided by total cost; and (F + v·h)/h, where F are the fixed costs with depreciation, v the
- * variable costs of an hour, and h the hours of use. The participants of joint runs pay for the runs, so the break-even
- * tariff leaves them out.
+ * Calculates whether the income from shared equipment covers its costs, as textbooks on machinery cost define it.
+ *
+ * Cost recovery is the total income divided by the total cost. The break-even tariff is the cost of use divided by the
+ * hours of use: fixed costs of 600, variable costs of 200 and a depreciation of 200 over 50 hours give 20 an hour.
+ * Joint runs are left out of the break-even tariff, since their participants pay for them.
  */
 export function costRecovery({ usedHours, usedUnits, ...sums }: CostAccount): CostRecovery {
   const income = [sums.usageIncomeOfMembers, sums.usageIncomeOfOthers, sums.feeIncome, sums.runIncome].reduce(addMoney);

@@ -9,8 +9,8 @@ export type Spans = readonly Period[];
 /** Sorts periods and merges those that overlap or touch. Periods without length are dropped. */
 export function mergePeriods(periods: readonly Period[]): Spans {
   const spans: Period[] = [];
-  const lasting = periods.filter(({ from, until }) => from < until);
-  for (const next of sortBy(lasting, ['from'])) {
+  const nonEmptyPeriods = periods.filter(({ from, until }) => from < until);
+  for (const next of sortBy(nonEmptyPeriods, ['from'])) {
     const last = spans.at(-1);
     if (!last || last.until < next.from) spans.push(next);
     else spans[spans.length - 1] = { from: last.from, until: latest(last.until, next.until) };
@@ -18,7 +18,7 @@ export function mergePeriods(periods: readonly Period[]): Spans {
   return spans;
 }
 
-/** The time that both contain. */
+/** Returns the time that both lists of spans contain. */
 export function intersection(left: Spans, right: Spans): Spans {
   const overlaps: Period[] = [];
   let leftIndex = 0;
@@ -35,7 +35,7 @@ export function intersection(left: Spans, right: Spans): Spans {
   }
 }
 
-/** The time that the first contains and the second does not. */
+/** Returns the time that `spans` contains and `removed` does not. */
 export const difference = (spans: Spans, removed: Spans): Spans => intersection(spans, findGaps(removed));
 
 /** Returns all time before, between and after the spans. */

@@ -53,31 +53,33 @@ export const utilisationShape = named(
 export type Utilisation = Readonly<Static<typeof utilisationShape>>;
 
 /**
- * Utilisation and availability of shared equipment over a period, as defined in textbooks on equipment: used hours
- * divided by available hours; the share of scheduled hours without downtime.
+ * Calculates how shared equipment was used in a period, as textbooks on equipment define it. Availability is the share
+ * of the scheduled hours without downtime. Utilisation is the used hours divided by the available hours. With 100
+ * scheduled hours, 20 of downtime and 40 of use, availability is 0.8 and utilisation is 0.5.
  */
 export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
-  const within = (periods: readonly Period[]) => intersection(mergePeriods(periods), [period]);
-  const openTimes = within(time.open);
+  const clipToPeriod = (periods: readonly Period[]) => intersection(mergePeriods(periods), [period]);
+  const openTimes = clipToPeriod(time.open);
   const scheduledTimes = difference(openTimes, mergePeriods(time.maintenance));
   const scheduledHours = countHours(scheduledTimes);
   const downtimeHours = countHours(intersection(scheduledTimes, mergePeriods(time.downtime)));
   const availableHours = scheduledHours.minus(downtimeHours);
-  const countUsedHours = (uses: readonly Period[]) => countHours(difference(within(uses), mergePeriods(time.downtime)));
-  const byMembers = countUsedHours(time.uses.filter((use) => use.member));
-  const byOthers = countUsedHours(time.uses.filter((use) => !use.member));
-  const byRuns = countHours(within(time.runs));
-  const usedHours = byMembers.plus(byOthers).plus(byRuns);
+  const countUsedHours = (uses: readonly Period[]) =>
+    countHours(difference(clipToPeriod(uses), mergePeriods(time.downtime)));
+  const hoursByMembers = countUsedHours(time.uses.filter((use) => use.member));
+  const hoursByOthers = countUsedHours(time.uses.filter((use) => !use.member));
+  const hoursByRuns = countHours(clipToPeriod(time.runs));
+  const usedHours = hoursByMembers.plus(hoursByOthers).plus(hoursByRuns);
   return {
     openHours: sixDigits(countHours(openTimes)),
     scheduledHours: sixDigits(scheduledHours),
     downtimeHours: sixDigits(downtimeHours),
     availableHours: sixDigits(availableHours),
-    bookedHours: sixDigits(countHours(within(time.booked))),
+    bookedHours: sixDigits(countHours(clipToPeriod(time.booked))),
     usedHours: sixDigits(usedHours),
-    usedByMembers: sixDigits(byMembers),
-    usedByOthers: sixDigits(byOthers),
-    usedByRuns: sixDigits(byRuns),
+    usedByMembers: sixDigits(hoursByMembers),
+    usedByOthers: sixDigits(hoursByOthers),
+    usedByRuns: sixDigits(hoursByRuns),
     utilisation: quotient(usedHours, availableHours),
     availability: quotient(availableHours, scheduledHours),
     noShows: ratio(time.bookings.missed, time.bookings.due),

@@ -12,7 +12,8 @@ export type CountTimeline = Readonly<Record<Instant, Counts>>;
 const noCounts: Counts = {};
 
 /**
- * Without a prototype, V8 keeps an object as a table. Otherwise it would make a hidden class for each set of moments.
+ * Creates a timeline without a prototype, for speed. V8 stores such an object as a hash table. For an ordinary object,
+ * it would make a hidden class for each set of moments.
  */
 const emptyTimeline = () => Object.create(null) as Record<Instant, Counts>;
 
@@ -25,18 +26,18 @@ export function buildCountTimeline(
   calculateCounts: (asOf: Instant) => Counts,
 ): CountTimeline {
   const timeline = emptyTimeline();
-  let previous: Counts | undefined;
+  let previousCounts: Counts | undefined;
   for (const moment of moments) {
-    const current = calculateCounts(moment);
-    timeline[moment] = previous ? addCounts(current, previous, -1) : current;
-    previous = current;
+    const currentCounts = calculateCounts(moment);
+    timeline[moment] = previousCounts ? addCounts(currentCounts, previousCounts, -1) : currentCounts;
+    previousCounts = currentCounts;
   }
   return timeline;
 }
 
 /**
- * Adds up all changes until a moment. A total that `updatedTotal` made has no counts for the time before its `asOf`,
- * since it keeps all earlier changes as one.
+ * Returns the counts at `asOf`, by adding up all changes until then. A timeline from `updatedTotal` has no counts for
+ * the time before its last update, since that update merged all earlier changes into one.
  */
 export function countsAt(timeline: CountTimeline, asOf: Instant): Counts {
   let counts = noCounts;
@@ -47,8 +48,8 @@ export function countsAt(timeline: CountTimeline, asOf: Instant): Counts {
 }
 
 /**
- * Returns the total after one of its parts has changed at `asOf`: total − before + after. All changes up to `asOf` are
- * merged into one, and moments at which nothing changes are dropped.
+ * Updates a sum of timelines when one of them changes from `before` to `after`: total − before + after. All changes up
+ * to `asOf`, the time of the update, are merged into one. Moments at which nothing changes are dropped.
  */
 export function updatedTotal(
   total: CountTimeline,
@@ -71,12 +72,12 @@ export function updatedTotal(
 
 /** Leaves out the moments at which no count changes, and sorts the others. */
 function dropEmptyChanges(timeline: CountTimeline): CountTimeline {
-  const remaining = emptyTimeline();
+  const nonEmptyChanges = emptyTimeline();
   for (const moment of momentsOf(timeline).sort()) {
     const change = getChange(timeline, moment);
-    if (Object.values(change).some((count) => count !== 0)) remaining[moment] = change;
+    if (Object.values(change).some((count) => count !== 0)) nonEmptyChanges[moment] = change;
   }
-  return remaining;
+  return nonEmptyChanges;
 }
 
 export const momentsOf = (timeline: CountTimeline): Instant[] => Object.keys(timeline) as Instant[];

@@ -16,7 +16,7 @@ interface InvitationsByEnterprise {
 }
 
 /**
- * Returns the facts to fold in place of this one. A fact about a duplicate is repeated for each joint action that the
+ * Returns the facts to fold in place of `fact`. A fact about a duplicate is repeated for each joint action that the
  * duplicate was invited to. Every other fact is returned alone. Invitations and answers are noted in `invitations`.
  */
 export function spreadOverInvitations(fact: Fact, invitations: InvitationsByEnterprise): Fact[] {

@@ -17,9 +17,9 @@ export interface Duty {
   readonly of: Extract<ObligationFact, { fact: 'obligationDue' }>['of'];
   readonly dueAt: Instant;
   readonly metAt: Instant | null;
-  /** The discharges so far. The list is no longer needed once the obligation is met. */
+  /** The discharges so far. The list is emptied once the obligation is met. */
   readonly discharges: readonly Discharge[];
-  /** Whether it was excused in a dispute. */
+  /** Whether the obligation was set aside, which means excused in a dispute. */
   readonly aside?: boolean;
 }
 
@@ -32,15 +32,15 @@ export function noteDuty(
   fact: Exclude<ObligationFact, { fact: 'otherDebt' | 'obligationInvoiced' }>,
 ): Duties {
   if (fact.fact === 'obligationSetAside') return withMarks(duties, fact.obligation, { aside: fact.aside });
-  const existing = duties[fact.obligation];
+  const existingDuty = duties[fact.obligation];
   if (fact.fact === 'obligationDue') {
     // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
-    const excuse = existing?.aside ? { aside: true } : {};
+    const excuse = existingDuty?.aside ? { aside: true } : {};
     const duty = { metAt: null, discharges: [], ...excuse, of: fact.of, dueAt: fact.dueAt };
     return { ...duties, [fact.obligation]: duty };
   }
-  if (!existing) return duties;
-  return { ...duties, [fact.obligation]: withDischarge(existing, fact) };
+  if (!existingDuty) return duties;
+  return { ...duties, [fact.obligation]: withDischarge(existingDuty, fact) };
 }
 
 function withDischarge(duty: Duty, fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>): Duty {
@@ -52,14 +52,17 @@ function withDischarge(duty: Duty, fact: Extract<ObligationFact, { fact: 'obliga
 
 export const isMet = (duty: Duty, asOf: Instant): boolean => duty.metAt !== null && duty.metAt <= asOf;
 
-/** Whether a part of it is known to be missed, even before its due date: a guarantor paid it, or it was written off. */
+/**
+ * Whether a share of the duty is known to be missed. That can be known before the due date, if a guarantor paid the
+ * share or the share was written off.
+ */
 export const isMissed = ({ discharges }: Duty): boolean =>
   discharges.some(({ outcome }) => outcome !== neutral && Number(outcome) === 0);
 
-/** Whether it was met by its due date. */
+/** Whether the duty was met by `asOf`, and no later than its due date. */
 export const isOnTime = (duty: Duty, asOf: Instant): boolean => isMet(duty, asOf) && isMet(duty, duty.dueAt);
 
-/** Whether it counts neither for nor against the enterprise, because it was excused in a dispute or without one. */
+/** Whether the duty counts neither for nor against the enterprise. A dispute or its own discharges may excuse it. */
 export function isLeftOut(duty: Duty, asOf: Instant): boolean {
   const isExcusedInDispute = duty.aside === true && duty.metAt === null;
   return isExcusedInDispute || isExcused(duty.discharges, asOf);

@@ -12,16 +12,16 @@ export interface Involvement {
   readonly enterprise: EnterpriseId;
   readonly response: 'JOINED' | 'DECLINED' | null;
   readonly declineReason: string | null;
-  /** Whether it declared a demand. This never counts as a commitment. */
+  /** Whether the enterprise declared a demand. This never counts as a commitment. */
   readonly intended: boolean;
   readonly committed: boolean;
   /** Whether a commitment ended before it was due. This counts neither against the enterprise nor as participation. */
   readonly withdrawn: boolean;
   readonly obligations: Duties;
   readonly wasInvited?: boolean;
-  /** Whether all that it answered was entered for it by mistake, and has been moved to the right enterprise. */
+  /** Whether its answers were entered for this enterprise by mistake, and have been moved to the right enterprise. */
   readonly isMoved?: boolean;
-  /** Whether the enterprise was joined to another entry. */
+  /** Whether the enterprise was registered twice, and this entry was merged into the other one. */
   readonly isDuplicate?: boolean;
 }
 
@@ -73,20 +73,24 @@ function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partia
     case 'obligationDischarged':
       return { obligations: noteDuty(involvement?.obligations ?? {}, fact) };
     case 'obligationSetAside':
-      // A dispute about dues involves nobody in a joint action.
+      // This fact creates no involvement. The dispute may be about dues, which belong to no joint action.
       return involvement && { obligations: noteDuty(involvement.obligations, fact) };
     default:
       return undefined;
   }
 }
 
-/** Whether the enterprise is in the action only by a mistake that was mended. A real invitation stays. */
+/**
+ * Whether the involvement exists only through a mistake that was corrected. An enterprise whose answers were moved
+ * away still counts as involved if it was invited itself.
+ */
 export const isMistaken = ({ isDuplicate = false, isMoved = false, wasInvited }: Involvement): boolean =>
   isDuplicate || (isMoved && !wasInvited);
 
 /**
- * Lists the obligations that make an enterprise a participant once it has met one of them. There are none if it
- * withdrew. Nor are there any if it stayed away, such as from a booking: what it pays then is a fee for not coming.
+ * Lists the obligations through which an enterprise can become a participant: meeting one of them is enough. The list
+ * is empty if the enterprise withdrew. It is also empty if the enterprise stayed away, such as from a booking, because
+ * its payment is then only a fee for not coming.
  */
 export function listQualifyingDuties({ withdrawn, obligations }: Involvement): Duty[] {
   if (withdrawn) return [];

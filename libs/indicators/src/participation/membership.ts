@@ -24,8 +24,8 @@ export interface Period {
 }
 
 /**
- * Notes who was a member and when, since rates are measured against the members. Earlier memberships are kept when an
- * enterprise leaves and comes back.
+ * Folds a fact into the record of who was a member when. Rates of participation need that record. Earlier memberships
+ * are kept when an enterprise leaves and comes back.
  */
 export function noteMembership(state: MembershipState, fact: Fact): MembershipState {
   if (fact.fact !== 'membership') return state;
@@ -33,10 +33,10 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
   const latestSpan = spans.at(-1);
   const isMember = latestSpan !== undefined && latestSpan.until === null;
   if (isMember === fact.active) return state;
-  const next = isMember
+  const updatedSpans = isMember
     ? [...spans.slice(0, -1), { from: latestSpan.from, until: fact.occurredAt }]
     : [...spans, { from: fact.occurredAt, until: null }];
-  return { ...state, [fact.enterprise]: next };
+  return { ...state, [fact.enterprise]: updatedSpans };
 }
 
 /** Lists the enterprises that were members just before a moment. */
@@ -49,14 +49,14 @@ export function membersBefore(state: MembershipState, end: Instant): EnterpriseI
 
 /** Lists the enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
 export function listEligibleMembers(state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] {
-  const eligible: EnterpriseId[] = [];
+  const eligibleMembers: EnterpriseId[] = [];
   for (const [enterprise, spans] of Object.entries(state)) {
     const memberMs = sumBy(spans, (span) => overlapMs(span, period));
     if (memberMs === 0) continue;
     const requiredMs = new Decimal(minimumShare).times(durationMs(period));
-    if (new Decimal(memberMs).gte(requiredMs)) eligible.push(enterprise as EnterpriseId);
+    if (new Decimal(memberMs).gte(requiredMs)) eligibleMembers.push(enterprise as EnterpriseId);
   }
-  return eligible;
+  return eligibleMembers;
 }
 
 const durationMs = ({ from, until }: Period): number => millisecondsBetween(from, until);

@@ -9,7 +9,7 @@ interface Fulfilment {
   readonly metAt: Instant;
 }
 
-/** Lists who met an obligation within a period, and when. An invitation, a promise or a fee does not count. */
+/** Lists who met an obligation within a period, and when. A fee for staying away does not count. */
 export function listFulfilments(involvements: readonly Involvement[], { from, until }: Period): Fulfilment[] {
   const fulfilments: Fulfilment[] = [];
   for (const involvement of involvements) {
@@ -36,6 +36,6 @@ export function participationRate(
   period: Period,
   rules: { readonly minimumMembershipShare: string },
 ): Ratio {
-  const eligible = listEligibleMembers(memberships, period, rules.minimumMembershipShare);
-  return ratio(eligible.filter((enterprise) => participants.has(enterprise)).length, eligible.length);
+  const eligibleMembers = listEligibleMembers(memberships, period, rules.minimumMembershipShare);
+  return ratio(eligibleMembers.filter((enterprise) => participants.has(enterprise)).length, eligibleMembers.length);
 }

@@ -7,6 +7,10 @@ import { addCounts, type Counts } from './count-timeline';
 import { noteInvolvement, type Involvement, type ParticipationState } from './involvement';
 import { countInvolvement, deriveSteps } from './steps';
 
+// The participation figure counts how far enterprises get in joint actions, in four steps: invited, responded,
+// committed and fulfilled. It is computed from involvements. An involvement holds what one enterprise did in one joint
+// action, or in one part of it such as a booking.
+
 /**
  * A later step implies the earlier ones: an enterprise that took part without an invitation counts as invited, and one
  * that committed has responded. Declining is a response. A withdrawn commitment does not count as a commitment.
@@ -99,14 +103,19 @@ interface StepsInAction {
 }
 
 /**
- * Counts the steps of each enterprise in each joint action. A shared asset has one involvement, or piece, for each
- * booking. All pieces of an enterprise count together, so ten bookings of one machine are one participation.
+ * Counts the steps of each enterprise in each joint action. A shared asset has one involvement for each booking. All
+ * involvements of an enterprise in the action count together, so ten bookings of one machine are one participation.
  */
 export function countStepsPerAction(involvements: readonly Involvement[], asOf: Instant): StepsInAction[] {
-  const piecesByParty = groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`);
-  return [...piecesByParty.values()].map((pieces) => {
-    const { enterprise } = orThrow(pieces[0], 'the first piece of a group');
-    const sums = pieces.map((piece) => countInvolvement(piece, asOf)).reduce((sum, counts) => addCounts(sum, counts));
+  const involvementsByActionAndEnterprise = groupBy(
+    involvements,
+    ({ action, enterprise }) => `${action.id}/${enterprise}`,
+  );
+  return [...involvementsByActionAndEnterprise.values()].map((group) => {
+    const { enterprise } = orThrow(group[0], 'the first piece of a group');
+    const sums = group
+      .map((involvement) => countInvolvement(involvement, asOf))
+      .reduce((sum, counts) => addCounts(sum, counts));
     return { enterprise, steps: deriveSteps(sums) };
   });
 }
@@ -122,6 +131,7 @@ export function sumByMember(stepsInActions: readonly StepsInAction[]): Map<Enter
 
 /** Counts how often invitations were declined for each reason. The reasons are in the order of their first use. */
 export function countDeclines(involvements: Iterable<Involvement>): Participation['declined'] {
+  // `groupBy` needs a string, so the involvements without a decline are grouped under the empty key.
   const notDeclined = '';
   const byReason = groupBy(involvements, (involvement) => declineReasonOf(involvement) ?? notDeclined);
   return [...byReason]
@@ -154,19 +164,19 @@ export function buildParticipationFigure({ members, ...totals }: ParticipationTo
 
 /** Lists the enterprises that are involved in any joint action, in the order of their ids. */
 export function buildMemberFigures(members: ReadonlyMap<EnterpriseId, Counts>): MemberParticipation[] {
-  const involved = [...members].filter(([, { invited = 0 }]) => invited > 0);
-  return sortBy(involved, [([id]) => id]).map(([id, counts]) => toMemberParticipation(id, counts));
+  const involvedMembers = [...members].filter(([, { invited = 0 }]) => invited > 0);
+  return sortBy(involvedMembers, [([id]) => id]).map(([id, counts]) => toMemberParticipation(id, counts));
 }
 
 /** Counts the enterprises that reached each step in at least one joint action. */
 export function buildFunnel(members: readonly MemberParticipation[]): Funnel {
-  const reached = (step: 'invited' | 'responded' | 'committed' | 'fulfilled') =>
+  const countReaching = (step: 'invited' | 'responded' | 'committed' | 'fulfilled') =>
     members.filter((member) => member[step] > 0).length;
   return {
-    invited: reached('invited'),
-    responded: ratio(reached('responded'), reached('invited')),
-    committed: ratio(reached('committed'), reached('responded')),
-    fulfilled: ratio(reached('fulfilled'), reached('committed')),
+    invited: countReaching('invited'),
+    responded: ratio(countReaching('responded'), countReaching('invited')),
+    committed: ratio(countReaching('committed'), countReaching('responded')),
+    fulfilled: ratio(countReaching('fulfilled'), countReaching('committed')),
   };
 }
 

@@ -1,4 +1,6 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
+// An involvement holds what one enterprise did in one joint action. A shared asset has one involvement for each
+// booking. The involvements of one enterprise in one action are called its "pieces", and their counts are added up.
 import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, getChange, momentsOf, buildCountTimeline, type Counts, type CountTimeline } from './count-timeline';
@@ -6,8 +8,7 @@ import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
 import { type Involvement, listQualifyingDuties, isMistaken } from './involvement';
 
 /**
- * Counts what one involvement contributes at a moment. A shared asset has one involvement, or piece, for each booking,
- * and their counts are added up.
+ * Counts what one involvement contributes at `asOf`. An involvement that was entered by mistake counts as no piece.
  */
 export function countInvolvement(involvement: Involvement, asOf: Instant): Counts {
   const { response, intended, committed } = involvement;
@@ -27,15 +28,16 @@ export function countInvolvement(involvement: Involvement, asOf: Instant): Count
   };
 }
 
-/** An obligation counts once it is met, missed or due, unless it was excused. */
+/** Whether an obligation counts at `asOf`. It counts once it is met, missed or due, unless it was excused. */
 function isCounted(duty: Duty, asOf: Instant): boolean {
   if (isLeftOut(duty, asOf)) return false;
   return isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf;
 }
 
 /**
- * How far an enterprise got in an action: 1 for each step that it reached in any piece, and its obligations. A later
- * step implies the earlier ones, so an enterprise that came uninvited counts as invited.
+ * Derives how far an enterprise got in a joint action. Each step is 1 if the enterprise reached it, and 0 otherwise. A
+ * later step implies the earlier ones, so an enterprise that came uninvited counts as invited. The numbers of
+ * obligations and payments are passed on.
  * @param sums the counts of all pieces, added up
  */
 export function deriveSteps(sums: Counts): Counts {
@@ -61,7 +63,7 @@ export const timelineOfPiece = (involvement: Involvement, asOf: Instant): CountT
     countInvolvement(involvement, moment),
   );
 
-/** The steps of an enterprise in an action over time, from the counts of all pieces. */
+/** Builds the timeline of an enterprise's steps in a joint action, from the summed timelines of all its pieces. */
 export function timelineOfSteps(sums: CountTimeline): CountTimeline {
   let counts: Counts = {};
   return buildCountTimeline(momentsOf(sums).sort(), (moment) => {

@@ -2,8 +2,8 @@
 // accurate to about 12 digits for parameters up to about ten thousand. Only 6 digits are shown.
 
 /**
- * The integral of the density from 0 to x, divided by x^a·(1 − x)^b and before it is scaled to a total of 1. All terms
- * of this hypergeometric series are positive.
+ * Returns the incomplete beta function B(x; a, b), divided by x^a·(1 − x)^b. That function is the integral of
+ * t^(a − 1)·(1 − t)^(b − 1) from 0 to x. The quotient is a hypergeometric series whose terms are all positive.
  */
 function sumSeries(x: number, a: number, b: number): number {
   let sum = 0;
@@ -20,10 +20,11 @@ function sumSeries(x: number, a: number, b: number): number {
 export function betaCdf(a: number, b: number): (x: number) => number {
   // The series converges quickly below this point. Above it, the mirrored distribution is used.
   const pivot = (a + 1) / (a + b + 2);
-  // Both sides of it add up to 1, which gives the scale without the gamma function.
-  const whole = sumSeries(pivot, a, b) + sumSeries(1 - pivot, b, a);
+  // The probabilities below and above the pivot add up to 1. Dividing by this sum therefore normalises the result, and
+  // no gamma function is needed.
+  const seriesTotal = sumSeries(pivot, a, b) + sumSeries(1 - pivot, b, a);
   return (x) => {
-    const scale = Math.exp(a * Math.log(x / pivot) + b * Math.log((1 - x) / (1 - pivot))) / whole;
+    const scale = Math.exp(a * Math.log(x / pivot) + b * Math.log((1 - x) / (1 - pivot))) / seriesTotal;
     return x < pivot ? scale * sumSeries(x, a, b) : 1 - scale * sumSeries(1 - x, b, a);
   };
 }
@@ -34,9 +35,9 @@ const quantilePrecision = 1e-15;
 /** Finds by bisection the value that a Beta(a, b) variable stays below with probability p. */
 export function betaQuantile(p: number, a: number, b: number): number {
   const cdf = betaCdf(a, b);
-  let below = 0;
+  let lowerBound = 0;
   for (let step = 0.5; step > quantilePrecision; step /= 2) {
-    if (cdf(below + step) < p) below += step;
+    if (cdf(lowerBound + step) < p) lowerBound += step;
   }
-  return below;
+  return lowerBound;
 }

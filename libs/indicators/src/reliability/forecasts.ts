@@ -1,5 +1,6 @@
 // Compares the reliability that members had at the start of each month with how they then kept that month's
-// obligations.
+// obligations. A member that began March with a reliability of 0.9 and kept 0.8 of March's obligations gives one
+// forecast, with a squared error of 0.01.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { described, instant, named, nullable, orThrow, type Instant } from '@jointly/kernel';
@@ -16,7 +17,8 @@ export interface Forecast {
 }
 
 /**
- * A result is shown only from these numbers on. Fewer forecasts prove nothing, and fewer members could be told apart.
+ * The least numbers of forecasts and of members for which a result is shown. Fewer forecasts prove nothing. With fewer
+ * members, a result could reveal what a single member did.
  */
 export const enoughForecasts = { inAll: 30, inBand: 10, members: 3 } as const;
 
@@ -64,8 +66,13 @@ export const forecastCheckShape = named(
 );
 export type ForecastCheck = FigureOf<typeof forecastCheckShape>;
 
-/** A bill within its grace period may still be paid. To count its month now would count only the punctual part. */
+/**
+ * Whether the outcome of an obligation is still open, as for an unpaid bill within its grace period. A month with such
+ * an obligation is left out, since only its punctual payments would be counted.
+ */
 function isUndecided(obligation: Obligation): boolean {
+  // An obligation that is outside the figure, or that was excused (`aside`), holds up no month. A discharge reports how
+  // a share of the obligation ended.
   if (!hasWeight(obligation) || obligation.aside) return false;
   const { discharges, unpaid } = obligation;
   if (discharges.length === 0) return true;
@@ -82,21 +89,21 @@ export function replayForecasts(
   asOf: Instant,
   rules: ReliabilityRules,
 ): Forecast[] {
-  const [knownNow = {}] = obligationsAt(facts, [asOf]);
-  const obligations = Object.values(knownNow);
-  const undecided = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
-  const decided = observe(obligations, asOf).months.filter(
-    ({ month }) => month < monthNumber(asOf) && !undecided.has(month),
+  const [obligationsKnownNow = {}] = obligationsAt(facts, [asOf]);
+  const obligations = Object.values(obligationsKnownNow);
+  const undecidedMonths = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
+  const decidedMonths = observe(obligations, asOf).months.filter(
+    ({ month }) => month < monthNumber(asOf) && !undecidedMonths.has(month),
   );
   // A forecast uses only what was recorded up to the last millisecond before its month.
   const cutOffBefore = (month: number) => instant(startOfMonth(month) - 1);
-  const cutOffs = decided.map(({ month }) => cutOffBefore(month));
+  const cutOffs = decidedMonths.map(({ month }) => cutOffBefore(month));
   const knownAtCutOffs = [...obligationsAt(facts, cutOffs)];
   const forecasts: Forecast[] = [];
-  for (const [index, { month, kept, value }] of decided.entries()) {
-    const knownThen = orThrow(knownAtCutOffs[index], 'the obligations before a month');
-    const observed = observe(Object.values(knownThen), cutOffBefore(month));
-    const expected = calculatePublishedFigure(observed, startOfMonth(month), rules);
+  for (const [index, { month, kept, value }] of decidedMonths.entries()) {
+    const obligationsKnownThen = orThrow(knownAtCutOffs[index], 'the obligations before a month');
+    const observations = observe(Object.values(obligationsKnownThen), cutOffBefore(month));
+    const expected = calculatePublishedFigure(observations, startOfMonth(month), rules);
     if (expected) forecasts.push({ expected: Number(expected), outcome: kept / value });
   }
   return forecasts;
@@ -128,7 +135,7 @@ function summariseBand(from: number, byMember: readonly (readonly Forecast[])[],
 
 /**
  * Measures how close the forecasts came to the outcomes, in all and for each band of reliability.
- * @param byMember what `forecastsOf` gives for each member
+ * @param byMember the forecasts of each member, from `replayForecasts`
  */
 export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: Instant): ForecastCheck {
   const forecasts = byMember.flat();

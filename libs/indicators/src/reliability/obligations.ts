@@ -22,12 +22,12 @@ export interface Discharge extends Omit<
   readonly factId: string;
 }
 
-/** What later facts say about an obligation. It stays if the obligation is stated again. */
+/** What later facts say about an obligation. These marks stay if a new fact states the obligation again. */
 interface Marks {
-  /** Whether it was excused. */
+  /** Whether the obligation was set aside, which means excused in a dispute. */
   readonly aside?: boolean;
   readonly disputed?: boolean;
-  /** The part of the joint action that has its bill, if that is not its own part. */
+  /** The id of the monthly invoice that bills the obligation, if any. An invoice is a part of the joint action. */
   readonly invoice?: string;
   /** The minor units of its bill, if a fact has stated them. */
   readonly billed?: number;
@@ -43,8 +43,9 @@ export interface Obligation extends Marks {
   readonly value: Money | null;
   /** The minor units that are open or were written off. */
   readonly unpaid: number;
-  /** The part of them that was written off. */
+  /** The part of `unpaid` that was written off. */
   readonly writtenOff?: number;
+  /** Whether the enterprise could still get the money back, as with a prepayment that is not billed yet. */
   readonly unbilled?: boolean;
   readonly discharges: readonly Discharge[];
 }
@@ -77,24 +78,24 @@ export function noteObligation(obligations: Obligations, fact: ObligationFact): 
     return withMarks(obligations, fact.obligation, { aside: fact.aside, disputed: fact.disputed === true });
   if (fact.fact === 'obligationInvoiced')
     return withMarks(obligations, fact.obligation, pick(fact, ['invoice', 'billed']));
-  const existing = obligations[fact.obligation];
+  const existingObligation = obligations[fact.obligation];
   if (fact.fact === 'obligationDischarged') {
-    if (!existing) return obligations;
-    const discharges = addDischarge(existing.discharges, fact);
-    return { ...obligations, [fact.obligation]: { ...existing, discharges } };
+    if (!existingObligation) return obligations;
+    const discharges = addDischarge(existingObligation.discharges, fact);
+    return { ...obligations, [fact.obligation]: { ...existingObligation, discharges } };
   }
-  return { ...obligations, [fact.obligation]: stateObligation(fact, existing) };
+  return { ...obligations, [fact.obligation]: stateObligation(fact, existingObligation) };
 }
 
 /** Builds the obligation that a fact states. Of an earlier statement, only the marks remain. */
 function stateObligation(
   fact: Extract<ObligationFact, { fact: 'obligationDue' | 'otherDebt' }>,
-  existing: Obligation | undefined,
+  existingObligation: Obligation | undefined,
 ): Obligation {
   const { enterprise, action, dueAt, value, unpaid = 0, writtenOff } = fact;
   // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
-  const earlierFields = existing && omit(existing, ['writtenOff']);
+  const earlierFields = existingObligation && omit(existingObligation, ['writtenOff']);
   return {
     ...earlierFields,
     of,
@@ -116,11 +117,14 @@ export function addDischarge(
   fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>,
 ): readonly Discharge[] {
   const { id: factId = '', supersedes, outcome, share, observedAt, paidAt, unpaid } = fact;
-  const added = { factId, outcome, share, observedAt, ...ifSet({ paidAt, unpaid }) };
-  return [...discharges.filter((earlier) => earlier.factId !== supersedes), added];
+  const newDischarge = { factId, outcome, share, observedAt, ...ifSet({ paidAt, unpaid }) };
+  return [...discharges.filter((earlier) => earlier.factId !== supersedes), newDischarge];
 }
 
-/** The parts whose outcome is known and counts. Of an excused obligation, only what was kept in full counts. */
+/**
+ * Returns the discharges that are known at `asOf` and count for or against the enterprise. If the obligation was
+ * excused in a dispute, only the discharges that were kept in full count.
+ */
 export const observedParts = (
   { discharges, aside }: Pick<Obligation, 'discharges' | 'aside'>,
   asOf: Instant,
@@ -129,7 +133,7 @@ export const observedParts = (
     ({ outcome, observedAt }) => outcome !== neutral && observedAt <= asOf && (!aside || outcome === '1'),
   );
 
-/** Whether something of it is unpaid after its due date. No dispute, excuse or write-off changes this. */
+/** Whether a part of the obligation is unpaid after its due date. No dispute, excuse or write-off changes this. */
 export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
 
 /** The minor units that the enterprise still has to pay after the due date. */
@@ -139,23 +143,23 @@ export const calculateOverdueMinor = ({ unpaid, writtenOff = 0, dueAt }: Obligat
 /** An obligation that can enter the reliability figure, and so has a value. */
 export type WeightedObligation = Obligation & { readonly value: Money };
 
-/** Whether it can enter the figure. Dues, other debts and obligations without a value can't. */
+/** Whether the obligation can enter the reliability figure. Dues, other debts and obligations without a value can't. */
 export const hasWeight = (obligation: Obligation): obligation is WeightedObligation =>
   obligation.of !== 'OTHER_DEBT' && (obligation.value?.minor ?? 0) > 0;
 
 /**
- * When an obligation was met: what was paid and what was excused add up to the whole. Null if a part is open or was not
- * paid, or if all of it was excused.
+ * Returns the time at which an obligation was met, which is when its last share was met. The met and the excused shares
+ * must add up to the whole. The result is null if a share is open or was missed, or if all shares were excused.
  */
 export function metAt(discharges: readonly Discharge[]): Instant | null {
-  const met = discharges.filter(({ outcome }) => Number(outcome) > 0);
-  const excused = discharges.filter(({ outcome }) => outcome === neutral);
-  if (!isWhole([...met, ...excused])) return null;
-  const times = met.map(({ observedAt }) => observedAt).sort();
+  const metShares = discharges.filter(({ outcome }) => Number(outcome) > 0);
+  const excusedShares = discharges.filter(({ outcome }) => outcome === neutral);
+  if (!isWhole([...metShares, ...excusedShares])) return null;
+  const times = metShares.map(({ observedAt }) => observedAt).sort();
   return times.at(-1) ?? null;
 }
 
-/** Whether all of it was excused, so that it counts neither for nor against the enterprise. */
+/** Whether the whole obligation was excused, so that it counts neither for nor against the enterprise. */
 export const isExcused = (discharges: readonly Discharge[], asOf: Instant): boolean =>
   isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
 

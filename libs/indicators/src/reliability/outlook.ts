@@ -34,48 +34,58 @@ export const outlookShape = named(
 );
 export type Outlook = Static<typeof outlookShape>;
 
-/** Only a payment can be overdue, and every payment has a value. */
+/** Returns the value of an overdue obligation. Only a payment can be overdue, and every payment has a value. */
 const requireValue = ({ value }: Obligation) => orThrow(value, 'the value of an overdue obligation');
 
-/** The obligation as it would be if the enterprise paid the rest now. */
+/**
+ * Returns the obligation as it would be if the enterprise paid the rest now. A discharge reports how a share of an
+ * obligation ended. The discharges that report the rest as unpaid are replaced by one for the late payment.
+ */
 function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
   const { dueAt, graceDays, unpaid, discharges } = obligation;
   const share = new Decimal(unpaid).div(requireValue(obligation).minor).toFixed(6);
-  const rest = { factId: '', outcome: paymentOutcome(dueAt, asOf, graceDays), share, observedAt: asOf, paidAt: asOf };
-  return { ...obligation, unpaid: 0, discharges: [...discharges.filter((part) => !part.unpaid), rest] };
+  const latePayment = {
+    factId: '',
+    outcome: paymentOutcome(dueAt, asOf, graceDays),
+    share,
+    observedAt: asOf,
+    paidAt: asOf,
+  };
+  return { ...obligation, unpaid: 0, discharges: [...discharges.filter((part) => !part.unpaid), latePayment] };
 }
 
 /**
  * Projects the figure: first as it is now, and then after each further month in which the enterprise keeps one
  * obligation of its usual amount. A figure is null while it would not be published.
  */
-function projectFigures(observed: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
-  const months = [...observed.months];
-  const figures = [calculatePublishedFigure(observed, Date.parse(asOf), rules)];
+function projectFigures(observations: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
+  const months = [...observations.months];
+  const figures = [calculatePublishedFigure(observations, Date.parse(asOf), rules)];
   for (let ahead = 1; ahead <= monthsAhead; ahead++) {
     const month = monthNumber(asOf) + ahead;
     const value = usualAmount(months, month) ?? 1;
     months.push({ month, value, kept: value, missed: 0, unpaid: 0 });
-    figures.push(calculatePublishedFigure({ months, n: observed.n + ahead }, startOfMonth(month + 1), rules));
+    figures.push(calculatePublishedFigure({ months, n: observations.n + ahead }, startOfMonth(month + 1), rules));
     // This is checked last, since `afterNextMonth` needs one further month even if the figure is high enough now.
     if (figures.some(isHighEnough)) break;
   }
   return figures;
 }
 
+/** Calculates how an enterprise's reliability would develop if it paid what is overdue and then kept everything. */
 export function calculateOutlook(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
-  const overdue = obligations.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0);
-  const settled = obligations.map((obligation) =>
+  const overdueObligations = obligations.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0);
+  const obligationsAfterPaying = obligations.map((obligation) =>
     calculateOverdueMinor(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
   );
-  const figures = projectFigures(observe(settled, asOf), asOf, rules);
+  const figures = projectFigures(observe(obligationsAfterPaying, asOf), asOf, rules);
   const [ifPaidNow = null, afterNextMonth = null] = figures;
-  const [firstOverdue] = overdue;
+  const [firstOverdue] = overdueObligations;
   const monthsNeeded = figures.findIndex(isHighEnough);
-  const minor = sumBy(overdue, (obligation) => calculateOverdueMinor(obligation, asOf));
+  const overdueMinor = sumBy(overdueObligations, (obligation) => calculateOverdueMinor(obligation, asOf));
   const hasWriteOff = obligations.some((obligation) => obligation.writtenOff && isUnpaid(obligation, asOf));
   return {
-    overdueAmount: firstOverdue ? money(minor, requireValue(firstOverdue).currency) : null,
+    overdueAmount: firstOverdue ? money(overdueMinor, requireValue(firstOverdue).currency) : null,
     ifPaidNow: firstOverdue ? ifPaidNow : null,
     afterNextMonth,
     monthsToGoodRecord: monthsNeeded < 0 || hasWriteOff ? null : monthsNeeded,

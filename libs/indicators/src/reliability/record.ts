@@ -89,7 +89,10 @@ export const recordShape = named(
 );
 export type MemberRecord = Static<typeof recordShape>;
 
-/** The days from the due date to the last payment, or to `asOf` if it is overdue. A day that has begun counts. */
+/**
+ * Counts the days from the due date to the last payment, or to `asOf` while something is overdue. A day that has begun
+ * counts. The result is null if no payment was late.
+ */
 function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
   const paymentTimes = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
   const until = calculateOverdueMinor(obligation, asOf) > 0 ? asOf : paymentTimes.sort().at(-1);
@@ -117,8 +120,8 @@ function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf
 }
 
 /** Counts the kept commitments of each kind. Kinds without a result are left out. */
-export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] {
-  const resultsByKind = groupBy(counted, ({ kind }) => kind);
+export function keptByKind(countedCommitments: readonly Counted[]): MemberRecord['byKind'] {
+  const resultsByKind = groupBy(countedCommitments, ({ kind }) => kind);
   const kinds = Object.keys(kindSchema.words) as RecordEntry['kind'][];
   return kinds
     .map((kind) => ({ kind, kept: calculateKeptRatio(resultsByKind.get(kind) ?? []) }))
@@ -128,14 +131,15 @@ export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] 
 /** The commitments with a result, the latest first. */
 function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
   const latestFirst = orderBy(Object.entries(obligations), [([, { dueAt }]) => dueAt], ['desc']);
-  const earned = withoutUnearned(
+  // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
+  const earnedObligations = withoutUnearned(
     latestFirst.map(([, obligation]) => obligation),
     asOf,
   );
   const entries: RecordEntry[] = [];
   for (const [index, [lineId]] of latestFirst.entries()) {
     // `withoutUnearned` returns one obligation for each that it gets, in the same order.
-    const obligation = orThrow(earned[index], 'an obligation of the record');
+    const obligation = orThrow(earnedObligations[index], 'an obligation of the record');
     const result = classifyCommitment(obligation, asOf);
     if (result) entries.push(buildEntry(lineId, obligation, result, asOf));
   }
@@ -149,8 +153,8 @@ export function buildMemberRecord(obligations: Obligations, asOf: Instant, rules
   return {
     kept: calculateKeptRatio(results),
     get keptInARow() {
-      const lastBroken = orderBy(results, ['dueAt'], ['desc']).findIndex(({ result }) => result !== 'KEPT');
-      return lastBroken < 0 ? results.length : lastBroken;
+      const indexOfLatestBroken = orderBy(results, ['dueAt'], ['desc']).findIndex(({ result }) => result !== 'KEPT');
+      return indexOfLatestBroken < 0 ? results.length : indexOfLatestBroken;
     },
     get byKind() {
       return keptByKind(results);

@@ -1,5 +1,5 @@
 // The formula of reliability. It has three steps: `observe` adds up an enterprise's obligations by the month in which
-// they came due, `evidenceOf` weighs these months, and `expectationOf` turns the weights into a figure from 0
+// they came due, `weighEvidence` weighs these months, and `calculateExpectation` turns the weights into a figure from 0
 // to 1. Months are the observations because an enterprise could split one bill into many, but can't make more months.
 import { sortBy, sum } from 'es-toolkit';
 import { days, type Instant } from '@jointly/kernel';
@@ -10,9 +10,9 @@ import { isMissedPayment, withoutUnearned } from './unearned';
 export interface Month {
   /** Counted from the year 0; see `monthNumber`. */
   readonly month: number;
-  /** V: all that was observed. */
+  /** V: the value of all shares of obligations whose outcome is known. */
   readonly value: number;
-  /** K: each part times its outcome. */
+  /** K: the sum of each share's value times its outcome, which runs from 0 (missed) to 1 (kept on time). */
   readonly kept: number;
   /** B: the payments that were missed. */
   readonly missed: number;
@@ -20,7 +20,7 @@ export interface Month {
   readonly unpaid: number;
 }
 
-/** How much kept and broken obligations weigh: r and s. */
+/** How much kept and broken obligations weigh. The docs call these weights r and s. */
 export interface Evidence {
   readonly kept: number;
   readonly broken: number;
@@ -29,10 +29,10 @@ export interface Evidence {
 /** What is assumed of an enterprise before anything is known: 0.85, with the weight of two months. */
 export const prior: Evidence = { kept: 1.7, broken: 0.3 };
 
-/** The usual amount follows from so many earlier months. */
+/** The number of earlier months from which an enterprise's usual monthly amount is taken. */
 export const monthsLookedBack = 24;
 
-/** A missed payment weighs as much as so many usual months, at most. */
+/** The missed payments of one month weigh at most this many times the usual monthly amount. */
 const heaviestMiss = 12;
 
 /** Numbers the month of a moment in UTC, from January of the year 0: March 2026 is 2026 × 12 + 2. */
@@ -101,9 +101,12 @@ export function observe(obligations: readonly Obligation[], asOf: Instant): Obse
   return { months: sortBy([...byMonth.values()], ['month']), n: observedCount };
 }
 
-/** R: what the enterprise usually owed before this month. Undefined if it owed nothing for two years. */
-export function usualAmount(earlier: readonly Month[], month: number): number | undefined {
-  const values = earlier
+/**
+ * Returns R, the amount that the enterprise usually owed in a month: the second-largest value of the two years before
+ * `month`, or the only value. It is undefined if the enterprise owed nothing in that time.
+ */
+export function usualAmount(earlierMonths: readonly Month[], month: number): number | undefined {
+  const values = earlierMonths
     .filter((earlierMonth) => earlierMonth.month >= month - monthsLookedBack)
     .map(({ value }) => value);
   return secondLargest(values) ?? values[0];
@@ -116,13 +119,13 @@ export function usualAmount(earlier: readonly Month[], month: number): number | 
 export function weighEvidence(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
   const weights: Evidence[] = [];
   let arrears = 0;
-  for (const [index, current] of months.entries()) {
+  for (const [index, currentMonth] of months.entries()) {
     const earlierMonths = months.slice(Math.max(0, index - monthsLookedBack), index);
-    const usual = usualAmount(earlierMonths, current.month) ?? current.value;
-    const ageMs = now - startOfMonth(current.month);
+    const usual = usualAmount(earlierMonths, currentMonth.month) ?? currentMonth.value;
+    const ageMs = now - startOfMonth(currentMonth.month);
     const decay = 2 ** (-ageMs / days(halfLifeDays));
-    weights.push(weighMonth(current, { usual, arrears, decay }));
-    arrears += current.unpaid;
+    weights.push(weighMonth(currentMonth, { usual, arrears, decay }));
+    arrears += currentMonth.unpaid;
   }
   return { kept: sum(weights.map(({ kept }) => kept)), broken: sum(weights.map(({ broken }) => broken)) };
 }
@@ -143,11 +146,13 @@ interface MonthContext {
  */
 function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, decay }: MonthContext): Evidence {
   const cappedMiss = Math.min(missed, heaviestMiss * usual);
-  // What is missed beyond the cap does not dilute what was late. Otherwise missing more would raise the figure.
+  // `value - kept - missed` is what was lost without being a missed payment, mostly by lateness. The divisor counts
+  // missed payments only up to the cap. Otherwise missing more would shrink the late share, and so raise the figure.
   const lateShare = Math.max(0, value - kept - missed) / Math.max(value - missed + cappedMiss, usual);
   // A missed payment does not fade with age while some of it is unpaid.
   const decayOfMiss = unpaid > 0 ? 1 : decay;
   return {
+    // Arrears enlarge the divisor, so small payments earn little while a large debt is unpaid.
     kept: (decay * kept) / Math.max(value, usual, arrears),
     broken: decay * lateShare + (decayOfMiss * cappedMiss) / usual,
   };

@@ -8,6 +8,9 @@ import { weighEvidence, calculateExpectation, observe, prior, type Observed } fr
 import { countedResults, calculateKeptRatio } from './results';
 import { withoutUnearned } from './unearned';
 
+// Reliability is the share of its obligations that an enterprise is expected to keep on time, from 0 to 1. It starts at
+// 0.85, and moves with each month in which obligations came due. It is published only once enough was observed.
+
 /** The association's settings for this figure, with their version. */
 export interface ReliabilityRules {
   readonly version: number;
@@ -93,8 +96,8 @@ export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly
   evolve(state: ReliabilityState, fact: Fact): ReliabilityState {
     if (!('obligation' in fact)) return state;
     const obligations = state[fact.enterprise] ?? {};
-    const noted = noteObligation(obligations, fact);
-    return noted === obligations ? state : { ...state, [fact.enterprise]: noted };
+    const updatedObligations = noteObligation(obligations, fact);
+    return updatedObligations === obligations ? state : { ...state, [fact.enterprise]: updatedObligations };
   },
 
   view: (state, asOf, rules) =>
@@ -120,8 +123,8 @@ export function calculateReliability(
     return sixDigits(betaQuantile(probability, kept + prior.kept, broken + prior.broken));
   };
   // An unpaid debt is either still owed, and so overdue, or written off.
-  const unpaid = obligations.filter((obligation) => isUnpaid(obligation, asOf));
-  const overdue = unpaid.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0).length;
+  const unpaidDebts = obligations.filter((obligation) => isUnpaid(obligation, asOf));
+  const overdueCount = unpaidDebts.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0).length;
   return {
     enterpriseId: enterprise,
     status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',
@@ -130,11 +133,12 @@ export function calculateReliability(
     high: calculateBound(0.95),
     n,
     months: months.length,
+    // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
     commitments: calculateKeptRatio(countedResults(withoutUnearned(obligations, asOf), asOf)),
-    overdue,
-    writtenOff: unpaid.length - overdue,
+    overdue: overdueCount,
+    writtenOff: unpaidDebts.length - overdueCount,
     disputed: obligations.filter(({ disputed }) => disputed).length,
-    goodRecord: unpaid.length === 0 && isHighEnough(expected),
+    goodRecord: unpaidDebts.length === 0 && isHighEnough(expected),
     evidence: sixDigits(kept + broken),
     kept: sixDigits(kept),
     broken: sixDigits(broken),

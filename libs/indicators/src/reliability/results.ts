@@ -1,4 +1,5 @@
-// Says in one word what came of an obligation, as people count it: "kept 11 of 12".
+// Says in one word what came of an obligation, as people count it: "kept 11 of 12". An obligation ends in one or
+// more parts, its discharges. Each part has an outcome from '0' (missed) to '1' (kept in full and on time).
 import type { Static } from '@sinclair/typebox';
 import { compact } from 'es-toolkit';
 import { enumSchema, type Instant } from '@jointly/kernel';
@@ -21,19 +22,19 @@ export type Result = Static<typeof resultSchema>;
  */
 export function classifyCommitment(obligation: Obligation, asOf: Instant): Result | undefined {
   const { of: kind, aside: isExcused, unpaid, discharges } = obligation;
-  // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
+  // `aside` is not passed on, because `observedParts` would then hide the broken parts. They are needed here: an
+  // excused obligation is shown as EXCUSED only if something of it was broken or is unpaid.
   const parts = observedParts({ discharges }, asOf);
-  // A part is broken if its outcome is less than '1', which stands for kept in full and on time.
-  const broken = parts.filter(({ outcome }) => outcome !== '1');
+  const brokenParts = parts.filter(({ outcome }) => outcome !== '1');
   const isLeftUnpaid = isUnpaid(obligation, asOf);
-  if (!isLeftUnpaid && broken.length === 0) {
+  if (!isLeftUnpaid && brokenParts.length === 0) {
     const isComplete = parts.length > 0 && unpaid === 0;
     return isComplete ? 'KEPT' : undefined;
   }
   if (isExcused) return 'EXCUSED';
   if (isLeftUnpaid) return 'UNPAID';
-  if (kind === 'RETURN' || broken.every(({ paidAt }) => paidAt)) return 'LATE';
-  const isPartlyDelivered = kind === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0);
+  if (kind === 'RETURN' || brokenParts.every(({ paidAt }) => paidAt)) return 'LATE';
+  const isPartlyDelivered = kind === 'QUANTITY' && brokenParts.some(({ outcome }) => Number(outcome) > 0);
   return isPartlyDelivered ? 'SHORT' : 'MISSED';
 }
 
@@ -44,7 +45,10 @@ export interface Counted {
   readonly result: Result;
 }
 
-/** Returns undefined if the obligation counts neither way: it has no result, was excused, or is another debt. */
+/**
+ * Returns the result with which an obligation counts for or against the enterprise. It returns undefined if there is no
+ * result yet, if the obligation was excused, or if it is a debt outside joint actions, such as dues.
+ */
 export function findCountedResult(obligation: Obligation, asOf: Instant): Counted | undefined {
   if (obligation.of === 'OTHER_DEBT') return undefined;
   const result = classifyCommitment(obligation, asOf);
@@ -55,5 +59,5 @@ export function findCountedResult(obligation: Obligation, asOf: Instant): Counte
 export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Counted[] =>
   compact(obligations.map((obligation) => findCountedResult(obligation, asOf)));
 
-export const calculateKeptRatio = (counted: readonly Counted[]): Ratio =>
-  ratio(counted.filter(({ result }) => result === 'KEPT').length, counted.length);
+export const calculateKeptRatio = (countedCommitments: readonly Counted[]): Ratio =>
+  ratio(countedCommitments.filter(({ result }) => result === 'KEPT').length, countedCommitments.length);

@@ -1,4 +1,8 @@
-// Trust is earned by paying for what one gets. Booking a machine or paying ahead earns none by itself.
+// Removes the credit for kept obligations that should not raise an enterprise's reliability. An enterprise earns trust
+// by paying for what it gets. Booking a machine or paying ahead earns no trust by itself.
+//
+// A discharge reports how a share of an obligation ended. Its outcome runs from '0' (missed) to '1' (kept), or is
+// `neutral` if that share was excused.
 import { days, later, neutral, type Instant } from '@jointly/kernel';
 import { isUnpaid, observedParts, type Discharge, type Obligation } from './obligations';
 
@@ -31,20 +35,26 @@ function calculateEarnedShare({ value, billed = Infinity }: Obligation): number 
  */
 function withEarnedShare(part: Discharge, earnedShare: number): Discharge[] {
   if (part.outcome === neutral) return [part];
-  const kept = Number(part.outcome) * earnedShare;
-  const broken = 1 - Number(part.outcome);
-  const remaining = broken + kept;
-  if (remaining > 0)
-    return [{ ...part, outcome: String(kept / remaining), share: String(Number(part.share) * remaining) }];
+  const keptShare = Number(part.outcome) * earnedShare;
+  const brokenShare = 1 - Number(part.outcome);
+  const remainingShare = brokenShare + keptShare;
+  if (remainingShare > 0)
+    return [
+      { ...part, outcome: String(keptShare / remainingShare), share: String(Number(part.share) * remainingShare) },
+    ];
   return [];
 }
 
 const isOverdueOrMissed = (obligation: Obligation, asOf: Instant): boolean =>
   isUnpaid(obligation, asOf) || observedParts(obligation, asOf).some((part) => isMissedPayment(obligation, part));
 
-/** @param unpaidBills the `billKey` of each bill that is overdue or was missed */
+/**
+ * Returns the obligation with only the credit that it has earned.
+ * @param unpaidBills the `billKey` of each bill that is overdue or was missed
+ */
 function reduceToEarned(obligation: Obligation, unpaidBills: ReadonlySet<string>): Obligation {
   const { discharges } = obligation;
+  // The payments of a prepayment are left out until a bill uses it, since the enterprise could get the money back.
   const isAwaitingBill = obligation.unbilled && !obligation.billed;
   if (isAwaitingBill) return { ...obligation, discharges: discharges.filter(({ paidAt }) => !paidAt) };
   if (obligation.of === 'PAYMENT') return obligation;
@@ -54,11 +64,14 @@ function reduceToEarned(obligation: Obligation, unpaidBills: ReadonlySet<string>
 }
 
 /**
- * The obligations, in their order, as every figure of trust counts them. A booking, its return and a run earn nothing
- * while their bill is overdue or missed. A prepayment earns nothing until its purchase is billed.
+ * Returns the obligations in the same order, without the credit that they have not earned. Every figure of trust counts
+ * them in this form. A booking, the return of the equipment and a joint run earn nothing while their bill is overdue or
+ * missed. A prepayment earns nothing until its purchase is billed.
  */
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
-  const unpaid = obligations.filter((obligation) => obligation.action.part && isOverdueOrMissed(obligation, asOf));
-  const unpaidBills = new Set(unpaid.map(billKey));
+  const unpaidObligations = obligations.filter(
+    (obligation) => obligation.action.part && isOverdueOrMissed(obligation, asOf),
+  );
+  const unpaidBills = new Set(unpaidObligations.map(billKey));
   return obligations.map((obligation) => reduceToEarned(obligation, unpaidBills));
 }

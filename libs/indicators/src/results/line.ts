@@ -1,9 +1,10 @@
 import type { AccountHeading, ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
 
 /**
- * The amounts that a line can have; `row-shape.ts` describes those of money, which are in minor units. Three are
- * counts: `deeds` counts the times that a member did something, such as receiving goods or voting, `due` its
- * commitments with a result, and `kept` those of them that it kept.
+ * The amounts that a line can have. Most are money in minor units, which `row-shape.ts` describes. Three are counts:
+ * - `deeds`: the times that a member did something, such as receiving goods or voting.
+ * - `due`: the member's commitments whose result is known.
+ * - `kept`: the commitments that the member met in full and on time.
  */
 export type ResultAmounts = Record<
   | AccountHeading
@@ -30,6 +31,9 @@ export interface ResultLine {
   readonly enterprise: EnterpriseId | null;
   readonly at: Instant;
   readonly amounts: Readonly<Partial<ResultAmounts>>;
-  /** For a saving: all its baselines, of which `amounts` has one, and what they are compared with. */
+  /**
+   * Set only for a saving. A baseline is what the same things would have cost or earned alone. `amounts` uses only one
+   * baseline, and this field lists all of them. `together` is what the things cost or earned in the joint action.
+   */
   readonly comparison?: { readonly baselines: readonly AmountAlone[]; readonly together: number };
 }

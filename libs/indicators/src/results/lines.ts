@@ -16,6 +16,7 @@ import { placeKey, StandingFacts } from './standing-facts';
 export const resultsFormulaVersion = 3;
 
 /**
+ * Builds all lines: those that follow from facts, and those for commitments whose result is known.
  * @param facts in the order of their recording
  * @param now the time at which obligations are judged
  */
@@ -32,6 +33,7 @@ export function linesOfFacts(facts: readonly ResultFact[]): ResultLine[] {
 }
 
 function buildActionLines(factsOfAction: readonly ResultFact[]): ResultLine[] {
+  // `StandingFacts` keeps only the facts that no later fact has replaced.
   const facts = new StandingFacts(factsOfAction);
   return [
     ...buildDeedLines(facts),
@@ -50,27 +52,34 @@ const buildDeedLines = (facts: StandingFacts): ResultLine[] =>
     .named('tookPart')
     .flatMap(({ action, enterprise, times }) => times.map((at) => ({ action, enterprise, at, amounts: { deeds: 1 } })));
 
-/** A contribution counts on the day on which it was called, unless all of it was returned or written off. */
+/**
+ * Builds one deed for each contribution to a funding and each purchase of shares. The deed is dated when the member was
+ * asked for the money. There is no deed if all of the money was returned or written off.
+ */
 function buildContributionLines(facts: StandingFacts): ResultLine[] {
   const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
-  // A funding is a part of its joint action, and its later items correct the first. Each issue of shares is one item.
-  const calls = groupBy(contributions, (item) => (item.action.part ? placeKey(item) : item.id));
-  return [...calls.values()].map((items) => {
+  // The items of a funding have `action.part`. A member's later items there correct its first one, so they form one
+  // group. An issue of shares has no part, and is a group by itself.
+  const itemsByContribution = groupBy(contributions, (item) => (item.action.part ? placeKey(item) : item.id));
+  return [...itemsByContribution.values()].map((items) => {
     const deeds = sumBy(items, ({ minor, lost }) => minor - lost) > 0 ? 1 : 0;
     const { action, enterprise, at } = orThrow(items[0], 'the first item of a call');
     return { action, enterprise, at, amounts: { deeds } };
   });
 }
 
-/** Each item on a member's account counts under its heading. Income is negative there, and `lost` was written off. */
+/**
+ * Builds one line for each item on a member's account, under the item's heading, such as `billed`. Income is negative
+ * on the account, but positive in the line. Of an item's amount, `open` is still unpaid, and `lost` was written off.
+ */
 function buildAccountLines(facts: StandingFacts): ResultLine[] {
   return facts.named('item').map((item) => {
     const { action, enterprise, heading, minor, open, lost } = item;
     const isIncome = heading === 'earned' || heading === 'dividends';
     // Dues that were written off cost the member nothing.
-    const counted = heading === 'dues' ? minor - lost : minor;
+    const countedMinor = heading === 'dues' ? minor - lost : minor;
     const amounts = {
-      [heading]: isIncome ? -counted : counted,
+      [heading]: isIncome ? -countedMinor : countedMinor,
       unpaid: Math.max(0, open),
       writtenOff: Math.max(0, lost),
     };
@@ -79,7 +88,10 @@ function buildAccountLines(facts: StandingFacts): ResultLine[] {
   });
 }
 
-/** The fee for a use counts on the day of that use, as the member's cost does. A monthly invoice takes its last use. */
+/**
+ * Returns the time of the last use of a machine on each bill. A monthly invoice can have several uses. The
+ * association's fee is dated by this time, since the member's cost is dated by the use too.
+ */
 function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
   const lastUses = new Map<string | undefined, Instant>();
   for (const use of facts.named('compared')) {
@@ -91,9 +103,9 @@ function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instan
 }
 
 /**
- * The association bears what a joint action has cost it so far beyond its fees. Each line is a change of that amount,
- * so a machine's later fees make up for an earlier repair. A repair of 500 and later fees of 200 and 400 give the lines
- * +500, −200 and −300: the amount never falls below zero.
+ * Builds the lines of the association's burden: what a joint action has cost the association so far, less its fees.
+ * Each line is a change of the burden, so a machine's later fees make up for an earlier repair. A repair of 500 and
+ * later fees of 200 and 400 give the lines +500, −200 and −300, because the burden never falls below zero.
  */
 function buildBurdenLines(facts: StandingFacts): ResultLine[] {
   const lastUses = findLastUseByBill(facts);
@@ -102,30 +114,39 @@ function buildBurdenLines(facts: StandingFacts): ResultLine[] {
     .map((entry) => ({ ...entry, at: lastUses.get(entry.action.part) ?? facts.dateOf(entry) }));
   const entries = sortBy(datedEntries, ['at']);
   const lines: ResultLine[] = [];
+  // What a dispute took off a prepayment that no bill has used is no burden: the member would get it back anyway.
   let balance = -sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
-  let borne = 0;
+  let previousBurden = 0;
   for (const [index, { action, at, minor }] of entries.entries()) {
     balance += minor;
     // Entries of the same moment make one line.
     if (entries[index + 1]?.at === at) continue;
-    lines.push({ action, enterprise: null, at, amounts: { borneByAssociation: Math.max(0, balance) - borne } });
-    borne = Math.max(0, balance);
+    lines.push({
+      action,
+      enterprise: null,
+      at,
+      amounts: { borneByAssociation: Math.max(0, balance) - previousBurden },
+    });
+    previousBurden = Math.max(0, balance);
   }
   return lines;
 }
 
-/** A commitment counts on its due date. One that was met ahead of a due date in the future counts now. */
+/**
+ * Builds one line for each commitment whose result is known. The line is dated by the due date, or `now` if the
+ * commitment was met ahead of a due date in the future.
+ */
 export function commitmentLines(state: ReliabilityState, now: Instant): ResultLine[] {
   const lines: ResultLine[] = [];
   for (const obligations of Object.values(state))
     for (const obligation of withoutUnearned(Object.values(obligations), now)) {
-      const counted = findCountedResult(obligation, now);
-      if (!counted) continue;
-      const amounts = { due: 1, kept: counted.result === 'KEPT' ? 1 : 0 };
+      const commitment = findCountedResult(obligation, now);
+      if (!commitment) continue;
+      const amounts = { due: 1, kept: commitment.result === 'KEPT' ? 1 : 0 };
       lines.push({
         action: obligation.action,
         enterprise: obligation.enterprise,
-        at: earliest(counted.dueAt, now),
+        at: earliest(commitment.dueAt, now),
         amounts,
       });
     }

@@ -1,4 +1,5 @@
-// The three figures as the API shows them.
+// The shape in which the API shows the three results of joint actions: savings, participation and kept commitments.
+// A baseline is what the same things would have cost alone. It is hard if it has independent proof, and otherwise soft.
 import { Type, type Static } from '@sinclair/typebox';
 import { described, enumSchema, instantSchema, moneySchema, named, nullable } from '@jointly/kernel';
 import { count, id, ratioShape } from '../figure';

@@ -1,4 +1,5 @@
 // Adds result lines up to the rows that the API shows: in all, and by month, kind, joint action or member.
+// A result line holds what counts for one member in one joint action at one time, such as a saving.
 import { camelCase, orderBy, uniq } from 'es-toolkit';
 import { addTo, groupBy, money, type ActionRef, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
@@ -18,14 +19,21 @@ const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
 export const collectParticipants = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
   new ResultSums().add(lines).participants;
 
-/** @param members those that could have taken part */
+/**
+ * Adds lines up to one row.
+ * @param members the enterprises that could have taken part, against which participation is measured
+ */
 export const addUpResults = (
   lines: readonly ResultLine[],
   currency: Currency,
   members?: readonly string[],
 ): ResultRow => new ResultSums().add(lines).row(currency, members);
 
-/** Groups each line under the first of these moments that is after it, or under ''. The moments must be in order. */
+/**
+ * Groups lines into consecutive periods, such as months. Each group's key is the end of its period. Lines after the
+ * last period have the empty key.
+ * @param ends the first moment after each period, the earliest first
+ */
 export function linesByEnd(lines: readonly ResultLine[], ends: readonly Instant[]) {
   return groupBy(lines, ({ at }) => ends.find((end) => at < end) ?? '');
 }
@@ -88,20 +96,24 @@ export function rowsByMember(sheet: ResultSheet): ResultRow[] {
 const largestFirst = (rows: readonly ResultRow[]): ResultRow[] =>
   orderBy(rows, [({ saved }) => saved.minor, (row) => row.actionId ?? row.enterpriseId], ['desc', 'asc']);
 
-/** The savings against every baseline, for the figures by basis. */
+/**
+ * Lists one saving for each baseline of each line, for the figures that show each basis of comparison separately. A
+ * baseline is what the same things would have cost alone.
+ */
 export const savingsByBaseline = (lines: readonly ResultLine[], currency: Currency): SavingChange[] =>
   lines.flatMap(({ action, enterprise, at, comparison }) => {
     if (!comparison || !enterprise) return [];
-    const part = { action, enterprise, recordedAt: at, jointCost: money(comparison.together, currency) };
+    const sharedFields = { action, enterprise, recordedAt: at, jointCost: money(comparison.together, currency) };
     return comparison.baselines.map(({ minor, ...baseline }) => ({
-      ...part,
+      ...sharedFields,
       ...baseline,
       baselineCost: money(minor, currency),
     }));
   });
 
 /**
- * The figures of each member in each joint action at each moment, in a fixed order. An auditor's replay compares them.
+ * Lists the sums of the lines as sorted texts of the form "<action> <enterprise> <time> <amount's name> <sum>". An
+ * auditor's replay compares such lists.
  */
 export function listResults(lines: readonly ResultLine[]): string[] {
   const sums = new Map<string, number>();

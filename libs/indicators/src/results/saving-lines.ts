@@ -1,13 +1,16 @@
 // Calculates what each member saved: the lowest hard baseline, less what its own bill asks for the compared things.
 // A baseline is what these things would have cost alone, and it is hard if it has independent proof. With hard
 // baselines of 1,200 and 1,100 and a bill of 1,000, the saving is 100. All amounts are in minor units.
+//
+// A "use" is a fact `compared`: one purchase, sale or use of a machine by one member, with its baselines.
+// `facts.named(name)` returns all facts of that name, and `facts.about(place, name)` those about one member and part.
 import { clamp, maxBy, minBy, sumBy, uniq } from 'es-toolkit';
 import { campaignSales, Decimal, gatePrice, groupBy, sumMinor } from '@jointly/kernel';
 import type { ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
 import type { ResultLine } from './line';
 import { placeKey, type FactNamed, type StandingFacts } from './standing-facts';
 
-/** A member's bill as it stands, with the sign of its account. */
+/** A member's bill after all corrections. The total is positive if the member pays, and negative if it is credited. */
 interface Bill {
   readonly total: number;
   readonly items: readonly FactNamed<'item'>[];
@@ -19,13 +22,13 @@ interface Comparison {
   readonly enterprise: EnterpriseId;
   readonly at: Instant;
   readonly baselines: readonly AmountAlone[];
-  /** The share of the bill that is for the compared things. */
+  /** The amount of the bill that is for the compared things. */
   readonly compared: number;
   readonly subsidy: number;
   readonly bill: Bill;
 }
 
-/** A place in a joint action that has a member's bill. */
+/** Says where a bill is: the member, and the part of the joint action, such as a booking or a monthly invoice. */
 interface BillPlace {
   readonly enterprise: EnterpriseId;
   readonly action: { readonly part: string | undefined };
@@ -40,7 +43,7 @@ export function savingLines(facts: StandingFacts): ResultLine[] {
 const scale = (minor: number, part: number, whole: number): number =>
   part === whole || whole === 0 ? minor : new Decimal(minor).times(part).div(whole).round().toNumber();
 
-/** A use that was put on a monthly invoice has its bill there. Anything else has it in its own place. */
+/** Returns where the bill for a use is: on a monthly invoice if the use was put on one, or else with the use itself. */
 function locateBill(facts: StandingFacts, use: FactNamed<'compared'>): BillPlace {
   const invoiceId = facts.about(use, 'invoiced')[0]?.invoice;
   return { enterprise: use.enterprise, action: { part: invoiceId ?? use.action.part } };
@@ -51,31 +54,33 @@ function listBilledComparisons(facts: StandingFacts): Comparison[] {
   const usesByBill = groupBy(facts.named('compared'), (use) => placeKey(locateBill(facts, use)));
   const claimedBills = new Set(usesByBill.keys());
   return [...usesByBill.values()].flatMap((uses) => {
-    const billed = sumBy(uses, ({ bill }) => bill);
+    const billedMinor = sumBy(uses, ({ bill }) => bill);
     const corrections = claimCorrections(facts, uses, claimedBills);
-    return uses.map((use) => compareUse(facts, use, billed, corrections));
+    return uses.map((use) => compareUse(facts, use, billedMinor, corrections));
   });
 }
 
 /**
  * Compares one use with its share of the bill. What a dispute takes off a bill is shared among all uses on it.
- * @param billed what all uses on the same bill were billed, before any dispute
+ * @param billedMinor what all uses on the same bill were billed, before any dispute
+ * @param corrections the further invoices that correct this bill
  */
 function compareUse(
   facts: StandingFacts,
   use: FactNamed<'compared'>,
-  billed: number,
+  billedMinor: number,
   corrections: readonly BillPlace[],
 ): Comparison {
   const billPlace = locateBill(facts, use);
   const places = [billPlace, ...corrections];
-  const disputed = sumMinor(places.flatMap((place) => facts.about(place, 'disputed')));
-  const total = billed + disputed + facts.unbilledReduction(billPlace);
+  const changeByDisputes = sumMinor(places.flatMap((place) => facts.about(place, 'disputed')));
+  // What a dispute took off an unused prepayment is added back, since that reduction did not lower the bill.
+  const total = billedMinor + changeByDisputes + facts.unbilledReduction(billPlace);
   const bill = { total, items: places.flatMap((place) => facts.about(place, 'item')) };
   // A use that nobody confirmed and nobody paid for may not have happened, so its saving is soft.
   const isUnproven = facts.about(use, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
   const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
-  const compared = scale(use.compared, bill.total, billed);
+  const compared = scale(use.compared, bill.total, billedMinor);
   return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: 0, bill };
 }
 
@@ -98,6 +103,7 @@ function claimCorrections(
   return corrections;
 }
 
+/** Whether something was billed, and nothing of it is still unpaid (`open`) or was written off (`lost`). */
 const isPaid = ({ items }: Bill): boolean =>
   sumMinor(items) > 0 && items.every(({ open, lost }) => open <= 0 && lost <= 0);
 
@@ -109,10 +115,10 @@ const asSoft = (baseline: AmountAlone): AmountAlone => ({ ...baseline, class: 'S
  */
 function listPooledComparisons(facts: StandingFacts): Comparison[] {
   const [pool] = facts.named('pooled');
-  const [happened] = facts.named('happened');
-  if (!pool || !happened) return [];
+  const [campaignEnd] = facts.named('happened');
+  if (!pool || !campaignEnd) return [];
   const { action, spent, users } = pool;
-  const granted = clamp(sumMinor(facts.named('granted')), 0, spent);
+  const grantedMinor = clamp(sumMinor(facts.named('granted')), 0, spent);
   const contributions = groupBy(
     facts.named('item').filter(({ isContribution }) => isContribution),
     ({ enterprise }) => enterprise,
@@ -123,29 +129,36 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
     return {
       action,
       enterprise,
-      at: happened.at,
+      at: campaignEnd.at,
       baselines: isUser ? pool.baselines : pool.baselines.map((baseline) => ({ ...baseline, minor: 0 })),
       compared: scale(sumMinor(items), pool.compared, spent),
-      subsidy: isUser ? scale(granted, pool.compared, spent * users.length) : 0,
+      subsidy: isUser ? scale(grantedMinor, pool.compared, spent * users.length) : 0,
       bill: { total: sumMinor(items), items },
     };
   });
 }
 
-/** The share of a bill that was written off is no saving, so it is left out of every amount. */
-function toResultLine({ action, enterprise, at, bill, ...part }: Comparison): ResultLine {
-  const whole = Math.abs(bill.total);
-  const lost = clamp(Math.sign(bill.total) * sumBy(bill.items, (item) => item.lost), 0, whole);
-  const withoutWriteOff = (minor: number) => scale(minor, whole - lost, whole);
-  const baselines = part.baselines.map((baseline) => ({ ...baseline, minor: withoutWriteOff(baseline.minor) }));
-  const compared = withoutWriteOff(part.compared);
-  const subsidy = withoutWriteOff(part.subsidy);
+/**
+ * Turns a comparison into a result line. A write-off is no saving. So if a quarter of the bill was written off, the
+ * baselines, the compared amount and the subsidy all shrink by a quarter.
+ */
+function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Comparison): ResultLine {
+  const billMinor = Math.abs(bill.total);
+  const writtenOffMinor = clamp(Math.sign(bill.total) * sumBy(bill.items, (item) => item.lost), 0, billMinor);
+  const withoutWriteOff = (minor: number) => scale(minor, billMinor - writtenOffMinor, billMinor);
+  const baselines = beforeWriteOff.baselines.map((baseline) => ({
+    ...baseline,
+    minor: withoutWriteOff(baseline.minor),
+  }));
+  const compared = withoutWriteOff(beforeWriteOff.compared);
+  const subsidy = withoutWriteOff(beforeWriteOff.subsidy);
   // For a sale or a campaign's sales, the member is credited, so its bill is negative.
   const isIncome = baselines.some(({ basis }) => basis === gatePrice || basis === campaignSales);
   const amounts = isIncome
     ? calculateIncomeAmounts(baselines, -compared)
     : calculateCostAmounts(baselines, compared, subsidy);
-  const deeds = part.baselines.some(({ minor }) => minor > 0) ? 1 : 0;
+  // A deed makes the member a participant. A contributor that got nothing has baselines of 0, and so no deed here.
+  const deeds = beforeWriteOff.baselines.some(({ minor }) => minor > 0) ? 1 : 0;
   const comparison = { baselines, together: isIncome ? -compared : compared + subsidy };
   return { action, enterprise, at, amounts: { ...amounts, deeds }, comparison };
 }

@@ -1,6 +1,9 @@
 import { clamp } from 'es-toolkit';
 import { groupBy, latest, sumMinor, type Instant, type ResultFact } from '@jointly/kernel';
 
+// Looks up the facts from which a joint action's results are computed. Each fact says how something stands, such as a
+// member's bill. A later fact about the same thing replaces it. The facts that remain are the "standing" facts.
+
 type Name = ResultFact['fact'];
 export type FactNamed<Wanted extends Name> = Extract<ResultFact, { readonly fact: Wanted }>;
 
@@ -12,10 +15,10 @@ interface Place {
 
 export const placeKey = ({ enterprise = '', action }: Place): string => `${enterprise}/${action?.part ?? ''}`;
 
-/** Facts of one name about one place share a slot. */
+/** Returns the key that all facts with the same name about the same place share. */
 const slotKey = (fact: ResultFact): string => `${fact.fact}/${placeKey(fact)}`;
 
-/** A fact replaces the earlier one of its joint action that has the same key. */
+/** Returns the key by which a fact replaces an earlier fact of the same joint action. */
 export const standingKey = (fact: ResultFact): string => `${slotKey(fact)}/${'id' in fact ? fact.id : ''}`;
 
 /** The facts about one joint action that no later fact has replaced. */
@@ -41,17 +44,19 @@ export class StandingFacts {
   }
 
   /**
-   * What disputes took off a prepayment beyond the bill. The member would get it back anyway, so it changes no result.
+   * Returns the part of the reductions by disputes that only lowered a prepayment which no bill has used. The member
+   * would get that money back anyway, so this part must change no result. With a reduction of 50 and an unused
+   * prepayment of 30, it is 30.
    */
   unbilledReduction(place: Place): number {
     const reduction = -sumMinor(this.about(place, 'disputed'));
-    const prepaid = sumMinor(this.about(place, 'prepaid'));
-    return clamp(reduction, 0, prepaid);
+    const unusedPrepayment = sumMinor(this.about(place, 'prepaid'));
+    return clamp(reduction, 0, unusedPrepayment);
   }
 
   /**
-   * When a fact counts: at the member's last delivery or use, or when the joint action happened, or else at its own
-   * time.
+   * Returns the time at which a fact counts in the results. That is the member's last delivery or use. Without one, it
+   * is the time at which the goods arrived or the campaign ended. Without that too, it is the fact's own time.
    */
   dateOf(fact: Place & { readonly at: Instant }): Instant {
     const times = this.about(fact, 'tookPart')[0]?.times ?? [];

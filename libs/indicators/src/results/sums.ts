@@ -1,4 +1,5 @@
-// Adds result lines up to one row of savings, participation and kept commitments.
+// Adds result lines up to one row of savings, participation and kept commitments. A result line holds what counts for
+// one member in one joint action at one time, such as a saving.
 import { money, oncePerState, type Currency, type EnterpriseId, type Money } from '@jointly/kernel';
 import { ratio } from '../figure';
 import type { ResultAmounts, ResultLine } from './line';
@@ -7,7 +8,7 @@ import type { ResultRow } from './row-shape';
 /** These fields say which month, kind, joint action or member a row is about. A caller that groups lines sets them. */
 const ungroupedFields = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
 
-/** A running total, which looks at each line once. */
+/** A running total of result lines. */
 export class ResultSums {
   readonly participants = new Set<EnterpriseId>();
   private readonly actions = new Set<string>();
@@ -16,7 +17,7 @@ export class ResultSums {
   add(lines: readonly ResultLine[]): this {
     for (const { action, enterprise, amounts } of lines) {
       this.addAmounts(amounts);
-      // Only a line in which a member did something makes it a participant.
+      // `deeds` counts the times that the member did something, such as receiving goods. Only that is participation.
       if (!amounts.deeds) continue;
       this.actions.add(action.id);
       if (enterprise) this.participants.add(enterprise);
@@ -36,7 +37,10 @@ export class ResultSums {
     for (const name in amounts) this.sums[name] = (this.sums[name] ?? 0) + (amounts[name] ?? 0);
   }
 
-  /** @param members those that could have taken part */
+  /**
+   * Turns the sums into the row that the API shows.
+   * @param members the enterprises that could have taken part, against which participation is measured
+   */
   row(currency: Currency, members: readonly string[] = []): ResultRow {
     const sum = (name: keyof ResultAmounts): number => this.sums[name] ?? 0;
     const gained = sum('incomeTogether') - sum('incomeAlone');
@@ -71,10 +75,11 @@ export class ResultSums {
   }
 }
 
+/** Adds up one list of lines. `oncePerState` caches the result for as long as that same array lives. */
 const sumsOfList = oncePerState((lines: readonly ResultLine[]) => new ResultSums().add(lines));
 
 /**
- * Adds up lists that don't change, such as the lines of joint actions that are over. Each is gone through only once.
+ * Adds up lists of lines that don't change, such as those of finished joint actions. The sums of each list are cached.
  */
 export const addUpLists = (lists: readonly (readonly ResultLine[])[], currency: Currency): ResultRow =>
   lists.reduce((total, lines) => total.include(sumsOfList(lines)), new ResultSums()).row(currency);

@@ -1,4 +1,6 @@
-// What was saved within a period: by month, by joint action and by member.
+// What was saved within a period: by month, by joint action and by member. A saving is measured against a baseline:
+// what the same things would have cost alone. The `basis` says what kind of price the baseline is, and the `class` says
+// whether the baseline has independent proof (HARD) or not (SOFT).
 import { Type, type Static } from '@sinclair/typebox';
 import { difference, omit, orderBy } from 'es-toolkit';
 import {
@@ -63,16 +65,16 @@ export interface SavingChange extends Omit<SavingLine, 'factId' | 'stage' | 'bas
 
 /**
  * Lists what one fact changed, given the states before and after it. A fact states a whole saving, so a correction from
- * 100 to 80 gives two changes: −100 and +80. `evolve` keeps the objects of the lines that it does not change, so
+ * 100 to 80 gives two changes: −100 and +80. Unchanged lines are the same objects in both states, so
  * comparing by identity finds the removed and the added lines.
  */
 export function savingChanges(before: SavingsState, after: SavingsState, recordedAt: Instant): SavingChange[] {
   if (before === after) return [];
   const linesBefore = Object.values(before);
   const linesAfter = Object.values(after);
-  const removed = difference(linesBefore, linesAfter);
-  const added = difference(linesAfter, linesBefore);
-  return [...removed.map(negated), ...added]
+  const removedLines = difference(linesBefore, linesAfter);
+  const addedLines = difference(linesAfter, linesBefore);
+  return [...removedLines.map(negated), ...addedLines]
     .filter(({ stage }) => stage === 'REALISED')
     .map((line) => ({ ...omit(line, ['factId', 'stage', 'baseline', 'quantity']), recordedAt }));
 }
@@ -94,14 +96,14 @@ const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({
 /** @param lines at least one, all in the same currency */
 function sumAmounts(lines: readonly SavingChange[]) {
   const { currency } = orThrow(lines[0], 'the first change of a group').baselineCost;
-  const alone = addUp(lines, ({ baselineCost }) => baselineCost.minor);
-  const saved = addUpSavings(lines);
+  const baselineMinor = addUp(lines, ({ baselineCost }) => baselineCost.minor);
+  const savingMinor = addUpSavings(lines);
   return {
     members: new Set(lines.map(({ enterprise }) => enterprise)).size,
-    baselineCost: money(alone, currency),
+    baselineCost: money(baselineMinor, currency),
     jointCost: money(sumJointCost(lines), currency),
-    saving: money(saved, currency),
-    rate: quotient(new Decimal(saved), new Decimal(alone)),
+    saving: money(savingMinor, currency),
+    rate: quotient(new Decimal(savingMinor), new Decimal(baselineMinor)),
   };
 }
 
@@ -145,7 +147,7 @@ function breakDown({ changes, sums }: ChangeGroup, monthEnds: readonly Instant[]
   };
 }
 
-/** Of the spending that is compared with any baseline, the share that is compared with a hard one. */
+/** Returns the share of all compared spending that has a hard baseline, or null if no spending was compared. */
 export function hardShare(changes: readonly SavingChange[], currency: Currency): string | null {
   // Lines against gate prices and campaign sales hold income, not spending.
   const costs = changes.filter(

@@ -17,6 +17,10 @@ import { computed, count, decimal, quotient, ratio, type Ratio } from '../figure
 import { savedMinor, type SavingsSums } from './savings-sums';
 import type { SavingLine } from './saving-line';
 
+// Defines the savings figures that the API shows, and builds them from stored sums. A saving is measured against a
+// baseline: what the same things would have cost alone. The `basis` says what kind of price the baseline is. Each
+// saving passes through four stages: estimated, contracted, realised and verified.
+
 const stageShape = named(
   'StageSaving',
   'Savings at one stage. Negative ones are shown as they are.',
@@ -35,10 +39,12 @@ const stageShape = named(
 type StageFigure = Static<typeof stageShape>;
 
 /**
- * Leakage is the part of a contracted saving that was not realised. For a purchase, it splits into volume and price:
- * C − R = (b − l_award)·(q_c − q_a) + (l_actual − l_award)·q_a. C and R are the contracted and the realised saving, b
- * is the price of buying alone, l is the joint price with all costs, and q_c and q_a are the committed and the accepted
- * quantity. The volume term is rounded and the price term is the remainder, so that the shown figures add up exactly.
+ * Leakage is the part of a contracted saving that was not realised. For a purchase, it has two causes:
+ * - volume = (price alone − awarded price) × (committed quantity − accepted quantity)
+ * - price = (actual price − awarded price) × accepted quantity
+ *
+ * The awarded and the actual price include all costs. The volume term is rounded and the price term is the remainder,
+ * so that the shown figures add up exactly.
  */
 const leakageShape = named(
   'Leakage',
@@ -129,12 +135,12 @@ function buildLeakage(sums: GroupSums, currency: Currency): Leakage | null {
   const realised = amount('realised');
   const volume = amount('volume');
   const market = amount('market');
-  const leaked = subtractMoney(contracted, realised);
+  const totalLeakage = subtractMoney(contracted, realised);
   // The price accounts for all that volume and market don't explain.
-  const price = subtractMoney(subtractMoney(leaked, volume), market);
+  const price = subtractMoney(subtractMoney(totalLeakage, volume), market);
   return { n: Number(amounts['n']), contracted, realised, volume, price, market };
 }
 
-/** The saving. For a sale, it is the income above that of selling alone. */
+/** Returns a line's saving as money. For a sale, it is the income above that of selling alone. */
 export const calculateSaving = (line: Parameters<typeof savedMinor>[0]): Money =>
   money(savedMinor(line), line.baselineCost.currency);

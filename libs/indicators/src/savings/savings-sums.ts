@@ -11,7 +11,11 @@ import { sortBy } from 'es-toolkit';
 import type { SavingLine } from './saving-line';
 import { actionKey } from '../scope';
 
-/** A whole number. One that a number can't hold exactly is written as text. */
+// Adds up savings into sums that can be stored and updated. A saving is measured against a baseline: what the same
+// things would have cost alone. The `basis` is the baseline's kind of price, and the `class` is HARD or SOFT, by its
+// proof. A saving has one line for each stage that it has reached: ESTIMATED, CONTRACTED, REALISED or VERIFIED.
+
+/** An integer. It is kept as text if it is too large for a JavaScript number to hold exactly. */
 type Whole = number | string;
 
 /** Amounts by their names, such as `saving`. `n` is the number of savings. */
@@ -36,7 +40,7 @@ const toWhole = (exact: bigint | string): Whole => (Number.isSafeInteger(Number(
 const groupKey = ({ basis, class: baselineClass, baselineCost }: SavingLine): string =>
   `${basis} ${baselineClass} ${baselineCost.currency}`;
 
-/** The same for all stages of what one enterprise saves in one joint action, or in a part of it. */
+/** Returns the key that all stages of one saving share: the joint action or its part, and the enterprise. */
 const partKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
 
 /** The sums of one group, by stage, LEAKAGE and BOTH. */
@@ -126,9 +130,10 @@ const toAmounts = (line: SavingLine): Amounts => ({
 function calculateLeakage(contractedLine: SavingLine, realisedLine: SavingLine): Amounts {
   const realisedShare = quantityToDecimal(realisedLine.quantity).div(contractedLine.quantity.value);
   const contracted = savedMinor(contractedLine);
-  // The price of buying alone is fixed when a member commits. That of selling alone changes until goods are handed
-  // over: `market` is what this change costs.
-  const costAloneAtContract =
+  // The price of buying alone is fixed when a member commits, so `market` is 0 for a purchase. A sale is compared with
+  // the gate price, which traders pay. That price changes until the goods are handed over, and `market` is the part of
+  // the gain that this change took away.
+  const baselineAtContractPrice =
     contractedLine.basis === gatePrice
       ? rounded(realisedShare.times(contractedLine.baselineCost.minor))
       : realisedLine.baselineCost.minor;
@@ -137,7 +142,7 @@ function calculateLeakage(contractedLine: SavingLine, realisedLine: SavingLine):
     contracted,
     realised: savedMinor(realisedLine),
     volume: rounded(new Decimal(1).minus(realisedShare).times(contracted)),
-    market: plus(realisedLine.baselineCost.minor, negated(costAloneAtContract)),
+    market: plus(realisedLine.baselineCost.minor, negated(baselineAtContractPrice)),
   };
 }
 

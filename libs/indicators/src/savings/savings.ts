@@ -10,10 +10,12 @@ import { actionKey, type ByParty } from '../scope';
 export type SavingsState = ByParty<SavingLine>;
 
 /**
- * What acting together saved, by basis and stage: estimated at commitment, contracted at award prices, realised at
- * invoiced and accepted quantities, and verified by somebody else. A fact states the whole saving so far for its action
- * (or its part), enterprise, stage and basis, and replaces the previous one. A fact that names the one that it
- * supersedes replaces that one, wherever it was counted.
+ * The indicator of what acting together saved. A saving passes through four stages: it is estimated at commitment,
+ * contracted at the awarded prices, realised at the invoiced and accepted quantities, and verified by somebody else.
+ * Savings are kept apart by basis, which is the kind of price that the joint cost is compared with.
+ *
+ * A fact states the whole saving so far, and replaces the line with the same action, enterprise, stage and basis. A
+ * fact can also name an earlier fact in `supersedes`. The line of that fact is then removed too, whatever its key.
  */
 export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
   name: 'savings',
