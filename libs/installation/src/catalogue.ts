@@ -2,8 +2,8 @@ import { allAggregates, allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 
 /**
- * All aggregates and events of this build. They are checked when this file is loaded, and the main thread and the
- * workers use the same.
+ * All aggregates of this build, and the registry of all its events. The main thread and the worker threads both load
+ * this file, so they know the same definitions.
  */
 export const aggregates = allAggregates;
 export const registry = new EventRegistry(allEvents);

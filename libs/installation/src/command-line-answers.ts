@@ -1,6 +1,6 @@
 // What a server answers to `jointly setup` and `jointly sign-in`. These requests are no part of the API.
 
-/** The paths of these requests begin with this. It can't be an association's path, since their ids have no hyphen. */
+/** The paths of these requests begin with this. No association can have this path, as its id has no hyphen. */
 export const commandLinePath = '/command-line';
 
 export interface ListedOfficer {

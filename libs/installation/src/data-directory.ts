@@ -32,7 +32,10 @@ export function makeDataDirectory(directory: string): void {
   requireUsableDirectory(directory);
 }
 
-/** Checks that this user can write all of it. Nothing is changed. @throws UnusableDataDirectory */
+/**
+ * Checks that this user can write the data directory and the server's files in it. Nothing is changed.
+ * @throws UnusableDataDirectory
+ */
 export function requireUsableDirectory(directory: string): void {
   try {
     accessSync(directory, constants.W_OK | constants.X_OK);
@@ -43,8 +46,9 @@ export function requireUsableDirectory(directory: string): void {
 }
 
 /**
- * A command that was run by root leaves files that the server can't write. A disk that can't be written at all is
- * another fault, which may pass.
+ * Throws if this user lacks the permission to read and write a path, or anything below it. That happens after root has
+ * run a command on the data directory. Other errors are ignored: the path may not exist yet, or the disk may be
+ * read-only for a while.
  */
 function requireWritable(path: string): void {
   try {

@@ -36,7 +36,9 @@ export type Installation = Awaited<ReturnType<typeof openInstallation>>;
 
 /**
  * Opens an installation: log, keys, read models, processes and tokens.
- * @param listening the processes begin to read after this, since they may have much to catch up on
+ * @param log the logger of the server's output; the event log is `store` and `feed`
+ * @param listening resolves when the server accepts requests. The processes begin to read only then, since catching up
+ * would delay the start.
  * @throws UnusableDataDirectory, BucketRefused, UnknownKey, the errors of openLog, ClockInDoubt,
  * LogShortened, ProjectionsFailed
  */
@@ -45,13 +47,16 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   makeDataDirectory(settings.dataDir);
   const { filesOf, bucket } = await openSharedFiles(settings);
   if (settings.eventStoreUrl !== embeddedLog && !settings.papersDir) log.warn(papersNotShared);
-  /** A copy of what a server computed from the log. With it, a new server need not read the whole log. */
+  /**
+   * Opens the "first data", a shared copy of what another server computed from the log. With it, a new server need not
+   * read the whole log. It exists only for a log on EventStoreDB whose servers share a folder or bucket.
+   */
   const openFirstData = (logKeys: Keys): FirstData | undefined =>
     settings.eventStoreUrl === embeddedLog || !settings.papersDir
       ? undefined
       : new FirstData(filesOf('first-data'), logKeys.secrets.firstData, settings.dataDir);
 
-  // The log may be on a server that other API servers use too. This one then reads from a copy of its own.
+  // The log may be on a server that other API servers use too. This API server then reads from a local copy.
   const {
     store,
     feed,
@@ -60,10 +65,10 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     clockAhead,
     markOfPapers,
   } = await openLog(settings, log, openFirstData);
-  // This reads only what is in the directory now. The copy of a log on a server may still be incomplete.
+  // `localFeed` reads only what is in the directory. A local copy of the log may still be incomplete.
   const localFeed = openSqliteFeed(logDirectory);
   await requireOwnKeys(localFeed, keys.store);
-  // Other servers on the log can find this one's keys after this.
+  // This waits until the other servers on the log can find this server's keys.
   await keys.settled();
   // A controlled clock continues at the time of the last event, so it needs the whole log.
   const clock = await openClock(settings, settings.clock === 'wall' ? localFeed : feed, clockAhead);
@@ -73,6 +78,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const { executor, sealer, lostKeys, snapshots } = openExecutor({ store, keys, clock, snapshotsPath, log });
 
   const readDirectory = inDataDir('read');
+  // The start fails with `LogShortened` if the read models have seen events that the log lacks.
   if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
   const rows = new LogRows(logDirectory);
   const countEvents = rows.eventsBetween.bind(rows);
@@ -81,7 +87,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     { logDirectory, readDirectory, snapshotsPath, endAtStart },
     countEvents,
   );
-  const reporting = reportPreparation(projections.status, log);
+  const preparationReporter = reportPreparation(projections.status, log);
   // Queries wait for no particular revision of a stream, so the second argument is undefined.
   const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);
   const channels = openChannels(settings);
@@ -106,17 +112,17 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const readModelNames = readModels.map(({ name }) => name);
   /** Resolves when the read models contain everything that is in the log by now. */
   const waitForReadModels = async () => projections.status.waitFor(readModelNames, await store.head(), maxMoveMs);
-  const running = await runProcesses({
+  const runningProcesses = await runProcesses({
     executor,
     clock,
     feed,
     keys,
     log,
     path: inDataDir('processes.db'),
-    shown: waitForReadModels,
+    waitForReadModels,
     listening,
   });
-  const sharing = shareFirstData({
+  const firstDataSharing = shareFirstData({
     data: openFirstData(keys),
     isComplete: () =>
       store.status().state === 'running' && projections.status.all().every(({ lagEvents }) => lagEvents === 0),
@@ -134,7 +140,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     count: countEvents,
     keys: keys.store,
     projections: projections.status,
-    processes: running.processes,
+    processes: runningProcesses.processes,
   });
   if (bucket) health.others.push(bucket);
   const place = { files: filesOf('bids'), isShared: Boolean(settings.papersDir) };
@@ -144,7 +150,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   return {
     executor,
     /** Executes a command, and answers when its automatic consequences are done too. */
-    carryOut: running.carryOut,
+    carryOut: runningProcesses.carryOut,
     keys,
     filesOf,
     tokens: consistencyTokens(keys.secrets.token, store.identity),
@@ -154,15 +160,15 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     /** The time for everything in this installation. */
     time: clock,
     /** The clock of a demonstration, which can be moved. Undefined with real time. */
-    clock: running.movable,
+    clock: runningProcesses.movable,
     verifier,
     commandLineVerifier: commandLineVerifier(localIssuer),
     health,
-    /** Parts are closed in an order in which no part needs one that is closed already. */
+    /** Closes all parts. Each part is closed before the parts that it needs. */
     async close(): Promise<void> {
-      reporting.stop();
-      await sharing.stop();
-      await running.stop();
+      preparationReporter.stop();
+      await firstDataSharing.stop();
+      await runningProcesses.stop();
       await models.close();
       await projections.stop();
       rows.close();

@@ -7,12 +7,15 @@ import { dirname } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 
-/** By then the start is over, and the functions that it needs are compiled too. */
+/** The cache is saved after this delay. By then the start is over, so the cache includes the functions that it ran. */
 const saveAfterMs = 3_000;
 
 type Bundle = (module: NodeJS.Module, require: NodeJS.Require, filename: string, folder: string) => void;
 
-/** @param file its name has a hash of its content, so that no other version finds its cache */
+/**
+ * Runs a bundle as the module `entry`. The bundle's text evaluates to a function of the type `Bundle`.
+ * @param file the bundle's path. The name contains a hash of the content, so each version has its own cache.
+ */
 export function loadBundle(file: string, entry: NodeJS.Module): void {
   // The tag stands for the version of V8, its options and the processor.
   const cacheFile = `${file}.${cachedDataVersionTag()}.cache`;
@@ -30,14 +33,14 @@ function readCache(cacheFile: string): Buffer | undefined {
   }
 }
 
-/** V8 does not check a cache for damage, so the file gets its name only when it is whole and on disk. */
+/** Saves the compiled code. V8 does not check a cache for damage, so a draft is written in full and then renamed. */
 function saveCache(cacheFile: string, script: Script): void {
-  const draft = `${cacheFile}.${randomUUID()}.cache`;
+  const draftFile = `${cacheFile}.${randomUUID()}.cache`;
   try {
-    writeFileSync(draft, script.createCachedData(), { flush: true });
-    renameSync(draft, cacheFile);
+    writeFileSync(draftFile, script.createCachedData(), { flush: true });
+    renameSync(draftFile, cacheFile);
   } catch {
     // The folder is read-only or the disk is full. The next start compiles the bundle again.
-    rm(draft, () => undefined);
+    rm(draftFile, () => undefined);
   }
 }

@@ -8,6 +8,7 @@ export interface ProjectionsWorkerData {
   readonly logDirectory: string;
   readonly readDirectory: string;
   readonly snapshotsPath: string;
+  /** The position at which the log ended when the server started. */
   readonly endAtStart: Position;
 }
 

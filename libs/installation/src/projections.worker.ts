@@ -15,6 +15,7 @@ void serveProjections({
   directory: readDirectory,
   projections: readModels,
   endAtStart,
+  // All queries need the read model `directory`, so it is rebuilt before the others.
   first: directory.name,
   count: (after, upTo) => rows.eventsBetween(after, upTo),
   // The main thread, which writes the snapshots, reports their faults.

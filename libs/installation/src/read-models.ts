@@ -8,7 +8,10 @@ import { openReadModels as openFiles, type ReadModelFiles, type ReadModels as Qu
 import type { SealedBid } from '@jointly/papers';
 import { LRUCache } from 'lru-cache';
 
-/** @param asOf the end of the log when the request began, if it is known */
+/**
+ * Loads the current state of a stream.
+ * @param asOf the end of the log when the request began, if it is known
+ */
 export type Load = <State>(stream: StreamId, asOf?: Position) => Promise<StreamState<State>>;
 
 /** Everything that a query reads, bound to the association that it is about. */
@@ -28,7 +31,7 @@ export interface SharedSources {
   readonly status: ProjectionStatus;
   /** The current end of the log. */
   readonly head: () => Promise<Position>;
-  /** Current states, for values that are computed and never listed. */
+  /** Loads a stream's current state. It serves computed values, whereas lists come from the read models. */
   readonly load: Load;
   readonly clock: Clock;
   readonly legalIdentityKey: Secrets['legalIdentityKey'];
@@ -41,7 +44,7 @@ export interface SharedSources {
   readonly papers: SharedFiles;
   /** The events themselves, for viewers who may read the log. */
   readonly log: LogRows;
-  /** Records the access of auditors. */
+  /** Executes a command. Queries use it to record that an auditor had access. */
   readonly execute: CommandExecutor['execute'];
   /** Signs checkpoints. */
   readonly signingKey: KeyObject;
@@ -54,23 +57,24 @@ export function openReadModels(
   directory: string,
   { opener, ...parts }: Omit<SharedSources, 'name'> & { readonly opener: Opener },
 ): AllReadModels {
-  // The status says how far the read models are. It is also told of damaged files, so that they are made again.
+  // The status is passed twice, as it has two jobs. It says how far the read models are. It is also told of damaged
+  // files, so that they are made again.
   const files = openFiles(directory, parts.status, parts.status);
-  const shared: SharedSources = {
+  const sharedSources: SharedSources = {
     ...parts,
     name(sealed) {
-      const opened = sealed && opener.openText(sealed.field, sealed.place);
-      return typeof opened === 'string' ? opened : null;
+      const plainText = sealed && opener.openText(sealed.field, sealed.place);
+      return typeof plainText === 'string' ? plainText : null;
     },
   };
   const answers = new AnswerCache(parts.status);
   const bind = (association: AssociationId): ReadModels => ({
     ...files.of(association),
-    ...shared,
+    ...sharedSources,
     association,
     cache: { answer: (projection, question, read) => answers.answer(projection, `${association} ${question}`, read) },
   });
-  // The id of an association may come from anybody's request, so only a limited number is kept.
-  const bound = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
-  return { ...files, ...shared, of: (association) => bound.memo(association) };
+  // The id of an association may come from anybody's request, so the cache of bound read models has a limit.
+  const modelsByAssociation = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
+  return { ...files, ...sharedSources, of: (association) => modelsByAssociation.memo(association) };
 }

@@ -18,7 +18,10 @@ import { aggregates, registry } from './catalogue';
 /** A clock that only moves when somebody moves it. */
 export abstract class MovableClock {
   abstract now(): Instant;
-  /** Every deadline on the way takes effect at its due time. @throws RangeError for an earlier time */
+  /**
+   * Moves the clock forward. Each deadline on the way passes at its due time.
+   * @throws RangeError for an earlier time
+   */
   abstract advance(to: Instant): Promise<void>;
 }
 
@@ -31,19 +34,29 @@ interface ProcessParts {
   /** The file of the processes' database. */
   readonly path: string;
   /** Resolves when the read models contain everything that is in the log by now. */
-  readonly shown: () => Promise<void>;
+  readonly waitForReadModels: () => Promise<void>;
   /** Resolves when the server accepts requests. The processes begin to read only then, or at once if it is absent. */
   readonly listening: Promise<void> | undefined;
 }
 
 /** Starts all processes. They read the log again from where they stopped. */
-export async function runProcesses({ executor, clock, feed, keys, log, path, shown, listening }: ProcessParts) {
+export async function runProcesses({
+  executor,
+  clock,
+  feed,
+  keys,
+  log,
+  path,
+  waitForReadModels,
+  listening,
+}: ProcessParts) {
   const database = new ProcessDatabase(path);
   const timers = new Timers({
     database,
     aggregates,
     clock,
-    // With `0n`, the end of the log is not asked for. Later events arrive in the feed too.
+    // The position `0n` saves asking the log for its end. A state that lacks the newest events does no harm, since the
+    // timers get those events from the feed later.
     load: (stream, atLeast) => executor.load(stream, atLeast, 0n),
     tick: (stream) => executor.recordDueDeadlines(stream),
     onFault: ({ stream, name }, err) => log.error({ err, stream, deadline: name }, 'a deadline could not be recorded'),
@@ -56,24 +69,26 @@ export async function runProcesses({ executor, clock, feed, keys, log, path, sho
     database,
     processes: [
       timers,
+      // Personal data is erased by destroying the key that encrypts it.
       erasure((association, subject) => {
         keys.store.destroy(association, subject);
         return keys.settled();
       }),
       ...consequences.processes,
+      // This process carries out what follows when a member leaves the association.
       consequences.leaving(database),
     ],
     onFault: ({ name }, err) => log.error({ err, process: name }, 'a process has stopped'),
     after: listening,
   });
   timers.start();
-  /** Answers when the automatic consequences are done too. */
+  /** Executes a command, and answers when the automatic commands that follow from it are done too. */
   const carryOut = async (request: CommandRequest) => consequences.of(await executor.execute(request), processes);
   const toMovable = (controlledClock: ControlledClock): MovableClock => ({
     now: () => controlledClock.now(),
     async advance(to) {
       await advance(controlledClock, to, { timers, processes });
-      await shown();
+      await waitForReadModels();
     },
   });
   const movable = clock instanceof ControlledClock ? toMovable(clock) : undefined;

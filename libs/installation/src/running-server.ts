@@ -1,4 +1,5 @@
-// A server leaves its addresses in its data directory, so that commands find it without its settings.
+// A running server writes its addresses to a note, server.json, in its data directory. With the note, the command-line
+// program finds the server without knowing the server's settings.
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -8,12 +9,12 @@ export interface ServerAddresses {
   readonly localUrl: string;
   /** Its JOINTLY_PUBLIC_URL, if it has one. */
   readonly publicUrl?: string | undefined;
-  /** Tells whether its settings were changed after its start. */
+  /** A digest of the settings that the server started with. It shows whether they were changed since. */
   readonly settingsDigest?: string | undefined;
 }
 
 interface Note extends ServerAddresses {
-  /** The inode of the data directory. A copy of the directory has another one, and no server. */
+  /** The inode of the data directory. A copied directory has another inode, so its copy of the note is ignored. */
   readonly directory: string;
 }
 
@@ -21,7 +22,7 @@ const notePath = (dataDir: string): string => join(dataDir, 'server.json');
 
 const readInode = (dataDir: string): string => String(statSync(dataDir, { bigint: true }).ino);
 
-/** Returns the function that removes the note again. @throws the errors of the file system */
+/** Writes the note, and returns the function that removes it again. @throws the errors of the file system */
 export function noteRunningServer(dataDir: string, addresses: ServerAddresses): () => void {
   const note: Note = { ...addresses, directory: readInode(dataDir) };
   writeFileSync(notePath(dataDir), JSON.stringify(note), { mode: 0o600 });
@@ -54,7 +55,7 @@ function readNote(dataDir: string): Note | undefined {
   }
 }
 
-/** The system accepts a connection even while the server is too busy to answer a request. */
+/** Whether something accepts connections at the address. That is so even while a server is too busy to answer. */
 function isListening({ hostname, port }: URL): Promise<boolean> {
   // A URL has an IPv6 address in square brackets, which `connect` does not take.
   const host = hostname.replace(/^\[|\]$/g, '');

@@ -45,8 +45,9 @@ export function addTo<Key>(sums: Map<Key, number>, key: Key, amount: number): vo
 }
 
 /**
- * Computes a result once for each state or other object, and keeps it as long as that lives. Further arguments must
- * follow from the first. All callers share the result.
+ * Wraps `compute` with a cache. The cache's key is the identity of the first argument, which is a state or any other
+ * object that does not change. The result is kept for as long as that object lives, and all callers share it. Further
+ * arguments are not part of the key, so they must be the same whenever the first argument is.
  */
 export function oncePerState<State extends object, Rest extends unknown[], Result>(
   compute: (state: State, ...rest: Rest) => Result,
@@ -62,5 +63,8 @@ export function oncePerState<State extends object, Rest extends unknown[], Resul
   };
 }
 
-/** The options of an LRUCache with a limit on its entries. With `max`, it would take the memory for all of them at once. */
+/**
+ * Returns the options for an LRUCache that holds at most `count` entries. The cache's own option `max` is avoided,
+ * since it allocates the memory for all entries at once.
+ */
 export const upToEntries = (count: number) => ({ maxSize: count, sizeCalculation: () => 1 });

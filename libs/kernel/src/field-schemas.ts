@@ -1,20 +1,22 @@
 // Schemas of fields with what people may read about them: a description, and who may see the value.
 import { Type, type Static, type TSchema, type TUnsafe } from '@sinclair/typebox';
 
-/** Names the field that lists the parts, and the field that is null while the parts can still change. */
+/** Says what a sum adds up, by naming two other fields of the same object. */
 export interface SumOf {
+  /** The field that lists the enterprises' parts of the sum. */
   readonly parts: string;
+  /** The field that is null while the parts can still change, and set once they are final. */
   readonly once: string;
 }
 
 declare module '@sinclair/typebox' {
   interface SchemaOptions {
     /**
-     * The sentence about the one field that uses the schema. `description` is about the thing itself, wherever it is
-     * used.
+     * The description of one field that uses the schema, such as "What the member paid". In contrast, `description`
+     * describes the type itself, such as money, wherever the type is used.
      */
     says?: string;
-    /** The requirement on a value, in words that follow "quantity must". People can't read a pattern. */
+    /** Says in words what a valid value is, since people can't read a pattern. It completes "<field> must …". */
     must?: string;
     /** The field may be null. */
     nullable?: true;
@@ -40,8 +42,8 @@ export const optional = <Schema extends TSchema>(schema: Schema, sentence?: stri
   Type.Optional(sentence === undefined ? schema : described(schema, sentence));
 
 /**
- * Gives a schema a name and a description of its own, wherever it is used: for a part of a command or a thing that is
- * shown.
+ * Gives a schema a type name and a description, which apply wherever the schema is used. It is meant for parts of a
+ * command's input, and for objects that the API shows.
  */
 export const named = <Schema extends TSchema>(title: string, description: string, schema: Schema): Schema => ({
   ...schema,
@@ -80,8 +82,8 @@ export const perEnterprise = <Schema extends TSchema>(schema: Schema, sentence: 
 });
 
 /**
- * Marks the sum of the parts in another field of the same thing. While the parts can change, the sum would reveal by
- * how much they did.
+ * Marks a field as the sum of the enterprises' parts that another field lists. The API withholds the sum where it could
+ * reveal one enterprise's part. For example, while parts can change, watching the sum would reveal each change.
  */
 export const sumOf = <Schema extends TSchema>(parts: SumOf, schema: Schema, sentence: string): Schema => ({
   ...schema,
@@ -97,6 +99,7 @@ export interface WordList<Word extends string> extends TUnsafe<Word> {
   readonly words: Readonly<Record<Word, string>>;
 }
 
+/** Creates the schema of an enum. `sentences` has the allowed words as keys, each with its description. */
 export const enumSchema = <const Word extends string>(
   title: string,
   description: string,

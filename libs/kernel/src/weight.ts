@@ -19,7 +19,9 @@ export interface StateWeight {
   readonly revision: number;
 }
 
-/** Weighing a state is slow. So the previous weight is kept until the stream has grown by half. */
+/**
+ * Returns the weight of a state. Weighing is slow, so the previous weight is reused until the stream has grown by half.
+ */
 export function updatedWeight(previous: StateWeight | undefined, revision: number, state: unknown): StateWeight {
   if (previous && revision < previous.revision * 1.5) return previous;
   return { bytes: bytesPerObject + estimateBytes(state), revision };

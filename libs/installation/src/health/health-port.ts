@@ -12,7 +12,7 @@ export interface Page {
 export interface HealthPortData {
   readonly host: string;
   readonly port: number;
-  /** The milliseconds that it waits for the main thread's answer. */
+  /** The milliseconds that a request waits for the main thread's answer. */
   readonly patience: number;
   /** After this many milliseconds without an answer, the main thread counts as not running. */
   readonly givenUpAfter: number;
@@ -27,17 +27,18 @@ export interface HealthPort {
 /**
  * Answers questions about health on a separate port and thread, with the pages that `read` returns. If the main thread
  * is too busy, its last answer is repeated.
- * @throws errors of listening
+ * @throws the error of the worker if it can't listen on the port
  */
 export async function openHealthPort(
-  where: Pick<HealthPortData, 'host' | 'port'> & Partial<HealthPortData>,
+  options: Pick<HealthPortData, 'host' | 'port'> & Partial<HealthPortData>,
   read: (path: string) => Promise<Page>,
 ): Promise<HealthPort> {
-  const workerData: HealthPortData = { patience: 500, givenUpAfter: 60_000, ...where };
+  const workerData: HealthPortData = { patience: 500, givenUpAfter: 60_000, ...options };
   const worker = new Worker(join(__dirname, 'health-port.worker.js'), { workerData });
-  const port = await new Promise<number>((listening, failed) => {
-    worker.once('message', listening);
-    worker.once('error', failed);
+  // The worker's first message is the port that it listens on. Each later message is a path whose page it needs.
+  const port = await new Promise<number>((resolve, reject) => {
+    worker.once('message', resolve);
+    worker.once('error', reject);
   });
   worker.on('message', (path: string) => {
     void read(path).then((page) => worker.postMessage({ path, page }));

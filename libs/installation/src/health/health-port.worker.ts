@@ -4,7 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { HealthPortData, Page } from './health-port';
 
-// This thread listens on the health port. It asks the main thread for each page, and answers even if that one is busy.
+// This thread listens on the health port. It asks the main thread for each page, and answers even if that thread is
+// busy. A request waits `patience` milliseconds for a fresh page, and otherwise gets the previous page. When the main
+// thread has been silent for `givenUpAfter` milliseconds, the answer is 503.
 const { host, port, patience, givenUpAfter } = workerData as HealthPortData;
 if (!parentPort) throw new Error('The health port runs only in a worker thread.');
 const mainThread = parentPort;
@@ -12,6 +14,7 @@ const paths = ['/health/live', '/health/ready', '/metrics'];
 
 /** The main thread's last answer for each path. It is repeated while that thread is too busy. */
 const lastAnswers = new Map<string, Page>();
+/** Emits a path whenever the main thread has answered for it. */
 const answers = new EventEmitter().setMaxListeners(0);
 /** Since when the main thread has not answered. */
 let silentSince: number | undefined;
@@ -29,8 +32,8 @@ async function askMainThread(path: string): Promise<Page> {
   // Requests for the same path share one question to the main thread.
   if (answers.listenerCount(path) === 0) mainThread.postMessage(path);
   await once(answers, path, { signal: AbortSignal.timeout(patience) }).catch(() => undefined);
-  const isLost = silentSince !== undefined && Date.now() - silentSince > givenUpAfter;
-  if (isLost) return noAnswer;
+  const isMainThreadGone = silentSince !== undefined && Date.now() - silentSince > givenUpAfter;
+  if (isMainThreadGone) return noAnswer;
   return lastAnswers.get(path) ?? noAnswer;
 }
 

@@ -2,7 +2,9 @@ import type { ProcessStatus } from '@jointly/processes';
 
 /** The health of one part of the installation. */
 export interface PartHealth extends Pick<ProcessStatus, 'state' | 'error'> {
-  /** How far it is behind: the copy of a log in seconds, everything else in events; 0 if it is up to date. */
+  /**
+   * How far the part is behind, or 0 if it is up to date. The unit is seconds for the log, and events for the others.
+   */
   readonly lag: number;
   /** Set while a read model is being prepared: how much of that is done, from 0 to 99. */
   readonly percent?: number;

@@ -14,6 +14,7 @@ export interface Watched {
   readonly clock: { status(): Status };
   readonly projections: ProjectionStatus;
   readonly processes: RunningProcesses;
+  /** Counts the events between two positions of the log. */
   readonly count: CountEvents;
   readonly keys: Pick<KeyStore, 'fault'>;
   readonly verifier: Pick<TokenVerifier, 'providerFault'>;
@@ -37,7 +38,8 @@ export class EmbeddedHealth extends Health {
     const clock = { lag: 0, ...this.watched.clock.status() };
     const projections = this.reportProjections();
     const processes = [...this.reportProcesses(), ...this.others.map(({ health }) => health)];
-    // A read model that is made again later, after damage, has an error instead. The others answer meanwhile.
+    // The read models affect readiness only at the start. If one is rebuilt later, after damage, it reports an error,
+    // but the server stays ready because the other read models still answer.
     const ready = logReady && clock.error === undefined && this.watched.projections.hasStarted;
     const heaps = { main: getHeapStatistics().used_heap_size, projections: this.watched.projections.heapBytes };
     const identityProvider = toPartHealth(this.watched.verifier.providerFault());

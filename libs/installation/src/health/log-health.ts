@@ -2,16 +2,16 @@ import type { EventStore, LogStatus, Position } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
 import type { PartHealth } from './health-report';
 
-/** The milliseconds that the log has to return its end. */
+/** The milliseconds within which the log must return its last position. */
 const headPatience = 2_000;
-/** After this many attempts in a row without progress, the fault is reported. */
-const roundsTolerated = 5;
+/** After this many failed attempts in a row, the log counts as not ready. */
+const maxFailedAttempts = 5;
 
 /** Asks the log for its health, within the time that a health check allows. */
 export class LogProbe {
   /** The end of the log at the last question. */
   head: Position = 0n;
-  private asking: Promise<string | undefined> | undefined;
+  private pendingQuestion: Promise<string | undefined> | undefined;
 
   constructor(
     private readonly log: Pick<EventStore, 'head' | 'status'>,
@@ -24,7 +24,7 @@ export class LogProbe {
     const lag = calculateLagSeconds({ state, ...status });
     if (probeError !== undefined && state !== 'stopped')
       return { ready: false, state: 'retrying', lag, error: [probeError, error].filter(Boolean).join(' ') };
-    const ready = state !== 'stopped' && failedAttempts < roundsTolerated;
+    const ready = state !== 'stopped' && failedAttempts < maxFailedAttempts;
     return { ready, state, lag, ...ifSet({ error }) };
   }
 
@@ -34,7 +34,7 @@ export class LogProbe {
    * @returns why there is no answer, or undefined if there is one
    */
   private async askForHead(): Promise<string | undefined> {
-    this.asking ??= this.log
+    this.pendingQuestion ??= this.log
       .head()
       .then(
         (head) => {
@@ -44,13 +44,13 @@ export class LogProbe {
         ({ message }: Error) => message,
       )
       .finally(() => {
-        this.asking = undefined;
+        this.pendingQuestion = undefined;
       });
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<string>((resolve) => {
       timer = setTimeout(resolve, this.patience, `The event log has given no answer for ${this.patience / 1_000} s.`);
     });
-    return Promise.race([this.asking, timeout]).finally(() => clearTimeout(timer));
+    return Promise.race([this.pendingQuestion, timeout]).finally(() => clearTimeout(timer));
   }
 }
 

@@ -10,11 +10,15 @@ import { unwrap, wrap, type Keys, type SharedFiles } from '@jointly/privacy';
 import { projectionPath } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 
+// "First data" lets a new server start without reading a long log from the beginning. A running server uploads a copy
+// of its databases to the folder or bucket that all servers share, compressed and encrypted. A new server downloads it.
+
 const logCopy = join('log-copy', 'log.db');
 
 /**
- * Everything in a data directory that follows from the log. The log is copied last and put in place first, so that
- * nothing is ever ahead of it. The name of a read model has its version, so that another version is not taken for it.
+ * The databases in a data directory that are computed from the log. The log's copy is uploaded last and put in place
+ * first, so that no other database is ever ahead of it. A read model's file name contains its version, so a server
+ * never takes the file of another version.
  */
 const databases = [
   'snapshots.db',
@@ -25,19 +29,19 @@ const databases = [
 
 /** The bytes of a database that are compressed and encrypted at once. */
 const partBytes = 16 * 1_048_576;
-/** A smaller log is read within seconds. */
-const smallestLog = 32 * 1_048_576;
-/** How much the log must have grown since the last copy. So the work for all copies grows only as the log does. */
-const growth = 1.1;
+/** A log below this size in bytes is not shared, since a new server reads it within seconds. */
+const smallestLogBytes = 32 * 1_048_576;
+/** A new copy is made when the log has grown by this factor. So the total work stays proportional to the log's size. */
+const growthFactor = 1.1;
 /** Once a server has begun to write a copy, no server begins another for this long. */
 const turnMs = 3_600_000;
 
-/** What was shared. It is written after all parts, so that it never names a missing one. */
+/** The table of contents of the shared copy. It is written after all parts, so that it never names a missing part. */
 interface Contents {
-  /** An event that follows everything in the copy. A log that holds it holds all of the copy. */
+  /** The log's last event after the upload. A log that holds this event also holds all events in the copy. */
   readonly last: readonly [logId: string, restoreEpoch: number, position: string, eventId: string | undefined];
   readonly logBytes: number;
-  /** The next copy is written to the other folder. */
+  /** The folder with the copy's parts. The next copy is written to the other folder, so this copy stays usable. */
   readonly folder: 'a' | 'b';
   /** Differs for each copy, so that parts of two copies are never mixed. */
   readonly id: string;
@@ -46,23 +50,25 @@ interface Contents {
 }
 
 /**
- * The data with which a new server starts, so that it need not read a long log from the beginning. It is a copy of what
- * another server made from the log, in the place that all servers share, and encrypted.
+ * Uploads this server's databases with `share`, and downloads those of another server with `take`.
  */
 export class FirstData {
-  private readonly draft: string;
+  private readonly draftFolder: string;
 
   constructor(
     private readonly files: SharedFiles,
     private readonly key: Keys['secrets']['firstData'],
     private readonly directory: string,
     /** The size in bytes from which on a log is shared. */
-    private readonly minLogBytes = smallestLog,
+    private readonly minLogBytes = smallestLogBytes,
   ) {
-    this.draft = join(directory, 'first-data.draft');
+    this.draftFolder = join(directory, 'first-data.draft');
   }
 
-  /** Fills a data directory that has no copy of the log yet. @returns whether there was something that fits the log */
+  /**
+   * Downloads the shared databases into a data directory that has no copy of the log yet.
+   * @returns whether it did; false also if nothing was shared, or if the shared copy does not match the log
+   */
   async take(log: Pick<EventFeed, 'identity' | 'eventAt'>): Promise<boolean> {
     if (existsSync(join(this.directory, logCopy))) return false;
     const contents = await this.readContents();
@@ -80,14 +86,16 @@ export class FirstData {
 
   /** Shares this server's data if the log has grown enough and no other server is doing it. @returns whether it did */
   async share(signal: AbortSignal): Promise<boolean> {
-    const before = await this.readContents();
+    const previousContents = await this.readContents();
     const logBytes = statSync(join(this.directory, logCopy)).size;
     const [logId, restoreEpoch] = await this.lastEvent();
-    const [sharedLogId, sharedEpoch] = before?.last ?? [];
-    const isOfThisLog = before !== undefined && sharedLogId === logId && sharedEpoch === restoreEpoch;
-    const neededBytes = isOfThisLog ? Math.max(this.minLogBytes, before.logBytes * growth) : this.minLogBytes;
+    const [sharedLogId, sharedEpoch] = previousContents?.last ?? [];
+    const isOfThisLog = previousContents !== undefined && sharedLogId === logId && sharedEpoch === restoreEpoch;
+    const neededBytes = isOfThisLog
+      ? Math.max(this.minLogBytes, previousContents.logBytes * growthFactor)
+      : this.minLogBytes;
     if (logBytes < neededBytes || !(await this.claimTurn())) return false;
-    const place = { folder: before?.folder === 'a' ? 'b' : 'a', id: randomUUID() } as const;
+    const place = { folder: previousContents?.folder === 'a' ? 'b' : 'a', id: randomUUID() } as const;
     const parts: Record<string, number> = {};
     await this.withDraft(async () => {
       for (const name of databases) parts[name] = await this.upload(name, place, signal);
@@ -97,7 +105,7 @@ export class FirstData {
     return true;
   }
 
-  /** Undefined if nothing was shared, or only for another log, which has another key. */
+  /** Reads the table of contents. It is undefined if there is none, or if it was encrypted with another log's key. */
   private async readContents(): Promise<Contents | undefined> {
     const sealedContents = await this.files.read('contents');
     try {
@@ -107,7 +115,10 @@ export class FirstData {
     }
   }
 
-  /** Writes the present time to the file `turn`, unless it holds a recent one. @returns whether it wrote the time */
+  /**
+   * Claims the right to upload, by writing the present time to the shared file `turn`.
+   * @returns false if the file holds a recent time, which means that a server has claimed the right already
+   */
   private async claimTurn(): Promise<boolean> {
     let isFree = false;
     await this.files.change('turn', (lastClaim) => {
@@ -133,12 +144,12 @@ export class FirstData {
   private async upload(name: string, { folder, id }: Place, signal: AbortSignal): Promise<number> {
     await copyDatabase(join(this.directory, name), this.draftOf(name), () => signal.throwIfAborted());
     let part = 0;
-    // Without its end, even a small file is read into two buffers of the full size.
+    // Without the option `end`, Node.js would allocate two buffers of `partBytes` even for a small file.
     const end = statSync(this.draftOf(name)).size;
     for await (const bytes of createReadStream(this.draftOf(name), { highWaterMark: partBytes, end })) {
       signal.throwIfAborted();
-      const packed = await promisify(gzip)(bytes as Buffer, { level: constants.Z_BEST_SPEED });
-      await this.files.write(`${folder}/${name}/${part}`, wrap(this.key, packed, `${id}/${name}/${part}`));
+      const compressedBytes = await promisify(gzip)(bytes as Buffer, { level: constants.Z_BEST_SPEED });
+      await this.files.write(`${folder}/${name}/${part}`, wrap(this.key, compressedBytes, `${id}/${name}/${part}`));
       part++;
     }
     rmSync(this.draftOf(name));
@@ -164,13 +175,14 @@ export class FirstData {
   }
 
   private draftOf(name: string): string {
-    return join(this.draft, name.replace(/[\\/]/g, '.'));
+    return join(this.draftFolder, name.replace(/[\\/]/g, '.'));
   }
 
+  /** Runs `work` with an empty folder for temporary files, and deletes the folder afterwards. */
   private async withDraft(work: () => Promise<void>): Promise<void> {
-    rmSync(this.draft, { recursive: true, force: true });
-    mkdirSync(this.draft, { recursive: true, mode: 0o700 });
-    await work().finally(() => rmSync(this.draft, { recursive: true, force: true }));
+    rmSync(this.draftFolder, { recursive: true, force: true });
+    mkdirSync(this.draftFolder, { recursive: true, mode: 0o700 });
+    await work().finally(() => rmSync(this.draftFolder, { recursive: true, force: true }));
   }
 }
 

@@ -5,7 +5,8 @@ import type { InstallationSettings } from '../settings';
 import { TrustedClock } from './trusted-clock';
 
 /**
- * Opens the clock of the log. A controlled clock continues at the time of the last event.
+ * Opens the clock that dates new events. The wall clock is real time. A controlled clock is set by hand, and continues
+ * at the time of the last event, or at `clockStart` if that is later.
  * @param ahead the milliseconds by which this machine's clock is ahead of that of the log's server
  * @throws ClockInDoubt
  */
@@ -14,16 +15,24 @@ export async function openClock(
   feed: EventFeed,
   ahead?: () => number,
 ): Promise<TrustedClock | ControlledClock> {
-  const last = await lastRecordedAt(feed);
-  if (clock === 'wall') return trustClock(last, clockConfirmed, ahead);
-  return new ControlledClock(last ? latest(last, clockStart as Instant) : (clockStart as Instant));
+  const lastEventTime = await lastRecordedAt(feed);
+  if (clock === 'wall') return trustClock(lastEventTime, clockConfirmed, ahead);
+  return new ControlledClock(lastEventTime ? latest(lastEventTime, clockStart as Instant) : (clockStart as Instant));
 }
 
-/** Compares real time with the last event's time and with the day that the operator confirmed. @throws ClockInDoubt */
-export function trustClock(last: Instant | undefined, confirmed?: string, ahead?: () => number): TrustedClock {
+/**
+ * Returns the machine's clock, after checking that it is plausible. Its time must be near that of the last event, or
+ * near a day that the operator has confirmed.
+ * @throws ClockInDoubt
+ */
+export function trustClock(
+  lastEventTime: Instant | undefined,
+  confirmedDay?: string,
+  ahead?: () => number,
+): TrustedClock {
   // An empty log has no time to compare with.
-  if (!last) return new TrustedClock([], ahead);
-  const knownTimes = confirmed ? [last, confirmed as Instant] : [last];
+  if (!lastEventTime) return new TrustedClock([], ahead);
+  const knownTimes = confirmedDay ? [lastEventTime, confirmedDay as Instant] : [lastEventTime];
   return new TrustedClock(knownTimes, ahead);
 }
 
@@ -32,8 +41,8 @@ async function lastRecordedAt(feed: EventFeed): Promise<Instant | undefined> {
   if (head === 0n) return undefined;
   // Reads only what follows the position before the end: the last event.
   for await (const { events } of upToHead(feed, head - 1n)) {
-    const last = events.at(-1);
-    if (last) return last.recordedAt;
+    const lastEvent = events.at(-1);
+    if (lastEvent) return lastEvent.recordedAt;
   }
   return undefined;
 }

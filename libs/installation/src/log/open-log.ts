@@ -22,15 +22,16 @@ export interface OpenLog {
   readonly keys: Keys;
   /** The milliseconds by which this machine's clock differs from that of the log's server, if the log is on one. */
   readonly clockAhead?: () => number;
-  /** For a log that several servers share: the name of the file by which they recognise their one store of papers. */
+  /** For a log that several servers share: returns the name of the file that marks their shared place of papers. */
   readonly markOfPapers?: EventStoreDbLog['markOfPapers'];
 }
 
 /**
- * Opens the log that the settings name, and its keys. If there are keys of a log, the log must exist, since creating an
- * empty one would hide its loss.
- * @param firstData returns the ready copy of the log and its read models that another server has shared, if servers share
- * one. A new server starts from it, and need not read the whole log.
+ * Opens the event log that the settings name, and its encryption keys. If the keys have been used, the log must exist,
+ * since creating an empty log would hide that the old one is lost.
+ * @param log the logger of the server's output
+ * @param firstData opens the copy of the log and its read models that another server may have shared. A new server
+ * starts from that copy, and need not read the whole log.
  * @throws LogLocked, LogMissing, ClockMismatch, UnknownLogFormat, InvalidEventStoreUrl, LogUnreachable, LogRefused,
  * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
  */
@@ -62,11 +63,11 @@ export async function openLog(
       log.warn({ err }, 'the data that another server has shared can’t be used; the log is read from the beginning');
     }
   };
-  const opened = await openSharedLog(
+  const sharedLog = await openSharedLog(
     { url, directory, onMended, onDenied, eventTypes, beforeCopy, ...options },
     keyPlace,
   );
-  return { ...opened, directory };
+  return { ...sharedLog, directory };
 }
 
 /** Each event type that this version reads, in each of its versions. */

@@ -5,7 +5,7 @@ import type { FirstData } from './first-data';
 const minutesBetweenChecks = 30;
 
 interface Sharing {
-  /** Undefined if no other server uses this log, or if the servers share no directory. */
+  /** Uploads this server's data. It is undefined for an embedded log, and if the servers share no directory. */
   readonly data: Pick<FirstData, 'share'> | undefined;
   /** Whether this server has caught up with the log. Others don't get data that is only half made. */
   readonly isComplete: () => boolean;
@@ -14,13 +14,17 @@ interface Sharing {
   readonly minute?: number;
 }
 
-/** Looks a minute after the start, and then every half hour, whether this server should share its data with new ones. */
+/**
+ * Regularly offers this server's copy of the log and its read models to new servers, as their "first data". The first
+ * attempt is a minute after the start, and the next ones follow about every half hour. `data.share` decides whether a
+ * new upload is worthwhile.
+ */
 export function shareFirstData({ data, isComplete, log, minute = 60_000 }: Sharing): { stop(): Promise<void> } {
   const stopping = new AbortController();
   const { signal } = stopping;
   const pause = (minutes: number): Promise<void> =>
     sleep(minutes * minute, undefined, { signal, ref: false }).catch(() => undefined);
-  const shareOften = async (): Promise<void> => {
+  const shareUntilStopped = async (): Promise<void> => {
     while (data && !signal.aborted) {
       await pause(1);
       if (signal.aborted || !isComplete()) continue;
@@ -31,11 +35,11 @@ export function shareFirstData({ data, isComplete, log, minute = 60_000 }: Shari
       await pause(minutesBetweenChecks);
     }
   };
-  const running = shareOften();
+  const sharingLoop = shareUntilStopped();
   return {
     async stop() {
       stopping.abort();
-      await running;
+      await sharingLoop;
     },
   };
 }

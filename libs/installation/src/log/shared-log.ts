@@ -22,7 +22,10 @@ interface KeyPlace {
   readonly masterKey: Uint8Array | undefined;
 }
 
-/** Opens a log on EventStoreDB with the keys beside it. @throws the errors of openEventStoreDb and openSharedKeys */
+/**
+ * Opens a log on EventStoreDB, and the encryption keys that its servers share through the same database.
+ * @throws the errors of openEventStoreDb and openSharedKeys
+ */
 export async function openSharedLog(options: Options, place: KeyPlace) {
   // `openEventStoreDb` calls `openKeys` first, which sets this.
   let keys!: SharedKeys;
@@ -30,26 +33,30 @@ export async function openSharedLog(options: Options, place: KeyPlace) {
     ...options,
     async openKeys(records, isNew) {
       keys = await openSharedKeys(records, { ...place, isNew });
-      // There was a log before. An empty one would hide its loss.
+      // Used keys show that there was a log before. Creating an empty log would hide that the old one is lost.
       if (isNew && !keys.unused) throw new LogMissing('the database that JOINTLY_EVENT_STORE_URL names');
       return keys;
     },
     beforeCopy: (remoteLog) => options.beforeCopy(remoteLog, keys),
   });
-  // If there are no keys beside the log yet, all servers will get those of this one. So they must belong to the log.
+  // If the database has no keys yet, all servers will get this server's keys. So these keys must belong to the log.
   if (keys.areFirst) await requireOwnKeys(log, keys.store);
   const store = withKeys(log, keys);
   const clockAhead = (): number => log.clockAhead;
   const markOfPapers = (proposed?: string) => log.markOfPapers(proposed);
-  // `ownFirst` lets each server carry out what follows from its own events. It needs the age of events, which a clock
-  // that is set by hand does not tell.
+  // `ownFirst` holds the events of other servers back for some seconds, so that each server carries out the
+  // consequences of its own events first. It needs the real age of events, so it is not used with a clock that is set
+  // by hand.
   const storeAndFeed = options.clock === 'wall' ? ownFirst(store, log) : { store, feed: log };
   return { keys, clockAhead, markOfPapers, ...storeAndFeed };
 }
 
 const listKeyIds = (events: readonly StoredEvent[]): string[] => events.flatMap(({ data }) => collectKeyIds(data));
 
-/** Events are written after their keys, and read only once their keys are known here. */
+/**
+ * Wraps the log so that events never get ahead of their encryption keys. An append waits until the other servers can
+ * find its keys. A read fetches the keys of its events before it returns them.
+ */
 const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
   identity: log.identity,
   soleWriter: log.soleWriter,
@@ -59,10 +66,11 @@ const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
   // The copy gets an event only after its keys, so none have to be fetched.
   copyAt: (position) => log.copyAt(position),
   async append(append) {
-    const needed = listKeyIds(append.events);
-    await keys.settled(needed);
-    // Another server made a key for the same person at the same time, so the command is decided again with that one.
-    if (!needed.every((id) => keys.store.has(id)))
+    const neededKeyIds = listKeyIds(append.events);
+    await keys.settled(neededKeyIds);
+    // A key is gone if another server made a key for the same person at the same time. Reporting a conflict makes the
+    // executor decide the command again, with the other server's key.
+    if (!neededKeyIds.every((id) => keys.store.has(id)))
       throw new RevisionConflict(append.stream, append.expected, undefined);
     return log.append(append);
   },

@@ -26,12 +26,16 @@ interface Machine {
 const thisMachine: Machine = { wall: () => Date.now(), steady: () => performance.now() };
 
 /**
- * The machine's clock, compared with one that nobody can set and, at the start, with times that are known to have
- * passed. Decisions with a wrong time could not be undone: deadlines pass, and the time of a stream never goes back.
+ * The machine's clock, with checks that refuse an implausible time. A decision with a wrong time could not be undone,
+ * since deadlines pass and the time of a stream never goes back.
+ *
+ * At the start, the clock must be near a known time, such as that of the last event. Afterwards it must keep pace with
+ * the steady clock, which nobody can set, and agree with the clock of the EventStoreDB server.
  */
 export class TrustedClock implements Clock {
   readonly kind = 'wall';
-  private last: { readonly wall: number; readonly steady: number };
+  /** What both clocks showed when the time was last trusted. */
+  private lastReading: { readonly wall: number; readonly steady: number };
 
   /**
    * @param knownTimes the time of the log's last event, and a time that the operator has confirmed
@@ -44,10 +48,10 @@ export class TrustedClock implements Clock {
     private readonly ahead: () => number = () => 0,
     private readonly machine = thisMachine,
   ) {
-    this.last = this.read();
-    const now = this.last.wall;
-    const fits = (time: number): boolean => now > time - toleratedJump && now < time + longestSilence;
-    if (knownTimes.length === 0 || knownTimes.map(Date.parse).some(fits)) return;
+    this.lastReading = this.read();
+    const now = this.lastReading.wall;
+    const isNearNow = (time: number): boolean => now > time - toleratedJump && now < time + longestSilence;
+    if (knownTimes.length === 0 || knownTimes.map(Date.parse).some(isNearNow)) return;
     throw new ClockInDoubt(
       `The machine's clock says ${instant(now)}, and the log’s last event is dated ${knownTimes[0]}. ` +
         'Correct the clock. If it is right, set JOINTLY_CLOCK_CONFIRMED to today’s date and start again.',
@@ -58,8 +62,8 @@ export class TrustedClock implements Clock {
   now(): Instant {
     const reason = this.reasonForDoubt();
     if (reason !== undefined) throw new ClockInDoubt(reason);
-    this.last = this.read();
-    return instant(this.last.wall);
+    this.lastReading = this.read();
+    return instant(this.lastReading.wall);
   }
 
   status(): Status {
@@ -69,10 +73,10 @@ export class TrustedClock implements Clock {
 
   private reasonForDoubt(): string | undefined {
     const { wall, steady } = this.read();
-    const expected = this.last.wall + steady - this.last.steady;
-    if (Math.abs(wall - expected) < toleratedJump) return this.doubtBetweenServers();
+    const expectedWallTime = this.lastReading.wall + steady - this.lastReading.steady;
+    if (Math.abs(wall - expectedWallTime) < toleratedJump) return this.doubtBetweenServers();
     return (
-      `The machine's clock jumped to ${instant(wall)}, and it should be ${instant(expected)}. ` +
+      `The machine's clock jumped to ${instant(wall)}, and it should be ${instant(expectedWallTime)}. ` +
       'Correct the clock. If it is right now, start the server again.'
     );
   }
@@ -87,7 +91,7 @@ export class TrustedClock implements Clock {
     );
   }
 
-  private read(): TrustedClock['last'] {
+  private read(): TrustedClock['lastReading'] {
     return { wall: this.machine.wall(), steady: this.machine.steady() };
   }
 }

@@ -12,8 +12,8 @@ class NoOperator extends NamedError {
 }
 
 /**
- * Makes the holder of `login` an operator of the installation. This runs at every start; if it was done before, the
- * same answer is returned.
+ * Makes the holder of `login` an operator of the installation. This runs at every start. The commands have a fixed
+ * idempotency key, so a repeat records nothing and returns the same person's id.
  * @throws NoOperator
  */
 export async function appointFirstOperator(

@@ -5,14 +5,15 @@ import { NamedError } from '@jointly/kernel';
 class ProviderUnreachable extends NamedError {}
 
 /** The keys are fetched again after 10 minutes: a provider withdraws a key by no longer publishing it. */
-const renewedAfter = 10 * 60_000;
+const renewAfterMs = 10 * 60_000;
 
 /** After a failure, the keys are fetched again when this time is over. */
-const retriedAfter = 60_000;
+const retryAfterMs = 60_000;
 
 /** While the provider can't be reached, the keys fetched last are used for a day. */
-const keptFor = 24 * 3_600_000;
+const keepForMs = 24 * 3_600_000;
 
+/** These errors mean that the token fits no single published key. They don't mean that the provider is unreachable. */
 const faultsOfTheToken = [errors.JWKSNoMatchingKey, errors.JWKSMultipleMatchingKeys, errors.JOSENotSupported];
 
 /** The keys that an identity provider publishes, fetched when they are needed. */
@@ -23,7 +24,7 @@ export class ProviderKeys {
   private lastError: string | undefined;
 
   constructor(url: URL) {
-    this.keys = createRemoteJWKSet(url, { cacheMaxAge: keptFor });
+    this.keys = createRemoteJWKSet(url, { cacheMaxAge: keepForMs });
   }
 
   /** Finds the key of a token. @throws ProviderUnreachable */
@@ -44,20 +45,20 @@ export class ProviderKeys {
     const consequence =
       this.fetchedAt === undefined
         ? 'Nobody can sign in until it answers.'
-        : `Its last known keys are used until ${new Date(this.fetchedAt + keptFor).toISOString()}.`;
+        : `Its last known keys are used until ${new Date(this.fetchedAt + keepForMs).toISOString()}.`;
     return `The identity provider can't be reached at JOINTLY_AUTH_JWKS_URL: ${this.lastError}. ${consequence}`;
   }
 
   private renewIfDue(): void {
     if (Date.now() < this.renewAt) return;
-    this.renewAt = Date.now() + renewedAfter;
+    this.renewAt = Date.now() + renewAfterMs;
     this.keys.reload().then(
       () => {
         this.fetchedAt = Date.now();
         this.lastError = undefined;
       },
       ({ message }: Error) => {
-        this.renewAt = Date.now() + retriedAfter;
+        this.renewAt = Date.now() + retryAfterMs;
         this.lastError = message;
       },
     );

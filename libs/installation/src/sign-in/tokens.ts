@@ -6,8 +6,8 @@ import type { TokenSettings } from '../settings';
 import { ProviderKeys } from './provider-keys';
 
 /**
- * The holder of a token: issuer and subject, which an identity in an association is linked to. It says nothing about
- * what they may do.
+ * The holder of a bearer token, named by the token's issuer and subject. An association links this pair to a person.
+ * The token says nothing about what that person may do.
  */
 export interface TokenHolder {
   readonly issuer: string;
@@ -33,7 +33,7 @@ export const accessTokenPrefix = 'jointly_access.';
 /** A token that is not valid, or not any more. The message tells the person what to do. */
 export class BadToken extends NamedError {}
 
-/** The cache limits the number of tokens and their total length, since one that lists many groups has kilobytes. */
+/** The cache limits the number of tokens and their total length, since a token can be kilobytes long. */
 const cacheOptions = {
   max: 10_000,
   maxSize: 64 * 1_048_576,
@@ -45,7 +45,7 @@ const cacheOptions = {
  * time, even if the log uses a clock that is set by hand.
  */
 export class TokenVerifier {
-  private readonly verified = new LRUCache<string, TokenHolder>(cacheOptions);
+  private readonly holdersByToken = new LRUCache<string, TokenHolder>(cacheOptions);
 
   constructor(
     private readonly key: JWTVerifyGetKey,
@@ -57,13 +57,13 @@ export class TokenVerifier {
 
   /** The holder of a token that was verified before and is still good; undefined when that is not known. */
   known(token: string): TokenHolder | undefined {
-    return this.verified.get(token);
+    return this.holdersByToken.get(token);
   }
 
   /** @throws BadToken */
   async verify(token: string): Promise<TokenHolder> {
-    const known = this.known(token);
-    if (known) return known;
+    const knownHolder = this.known(token);
+    if (knownHolder) return knownHolder;
     if (token.startsWith(accessTokenPrefix)) return this.verifyAccessToken(token);
     const payload = await this.verifyJwt(token).catch((error: unknown) => {
       throw explainError(error);
@@ -74,7 +74,7 @@ export class TokenVerifier {
     const issuedAt = typeof issuedAtMs === 'number' ? issuedAtMs : iat && iat * 1_000;
     const holder = { issuer: iss, subject: sub, ...ifSet({ issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
-    if (ttl > 0) this.verified.set(token, holder, { ttl });
+    if (ttl > 0) this.holdersByToken.set(token, holder, { ttl });
     return holder;
   }
 
@@ -84,7 +84,7 @@ export class TokenVerifier {
     const ttl = Date.parse(session.expiresAt) - Date.now();
     if (ttl <= 0) throw new BadToken('The access token has expired. Get a new one with the refresh token.');
     const holder = holderOfSession(session);
-    this.verified.set(token, holder, { ttl });
+    this.holdersByToken.set(token, holder, { ttl });
     return holder;
   }
 
@@ -97,7 +97,10 @@ export class TokenVerifier {
     }
   }
 
-  /** A provider may publish several keys without `kid`: each of them may be the one that signed. */
+  /**
+   * Tries each key that may have signed the token. A provider may publish several keys without a key id (`kid`). The
+   * library jose then throws an error that can be iterated to get these keys.
+   */
   private async verifyWithAnyKey(keys: errors.JWKSMultipleMatchingKeys, token: string): Promise<JWTPayload> {
     for await (const key of keys) {
       const verified = await jwtVerify(token, key, this.options).catch((error: unknown) => {
@@ -132,7 +135,7 @@ export function tokenVerifier(
 /** The `aud` of the tokens by which `jointly setup` and `jointly sign-in` prove that they have the server's keys. */
 export const commandLineAudience = 'urn:jointly:command-line';
 
-/** Accepts only those tokens. Neither an identity provider nor `jointly token` makes one. */
+/** Verifies only tokens for `commandLineAudience`. Neither an identity provider nor `jointly token` issues those. */
 export const commandLineVerifier = (local: LocalIssuer): TokenVerifier =>
   tokenVerifier({ authAudience: commandLineAudience }, local);
 
