@@ -6,10 +6,13 @@ interface WithTextInfo {
 
 export type Direction = 'ltr' | 'rtl';
 
-/** The direction of writing. `Intl` knows it only for larger languages, so the main language of the script is asked. */
+/**
+ * Returns the direction in which a locale is written. `Intl` knows the direction only for larger languages. So this
+ * asks about the main language of the locale's script, such as Arabic for every language in Arabic script.
+ */
 export function findWritingDirection(locale: string): Direction {
   const { script } = new Intl.Locale(locale).maximize();
   // `und` is the undetermined language. `maximize` replaces it with the most likely language for the script.
-  const main = new Intl.Locale('und', script ? { script } : {}).maximize() as WithTextInfo;
-  return (main.getTextInfo?.() ?? main.textInfo)?.direction ?? 'ltr';
+  const mainLocaleOfScript = new Intl.Locale('und', script ? { script } : {}).maximize() as WithTextInfo;
+  return (mainLocaleOfScript.getTextInfo?.() ?? mainLocaleOfScript.textInfo)?.direction ?? 'ltr';
 }

@@ -25,11 +25,11 @@ export function languageTags(): readonly string[] {
 
 /** The language whose file fits a tag best: "fr" for "fr-SN". Undefined if there is no file in this language. */
 export function findLanguage(tag: string | null | undefined): string | undefined {
-  const wanted = tag?.toLowerCase() ?? '';
-  const related = languageTags().filter((fileTag) => fileTag.split('-')[0] === wanted.split('-')[0]);
+  const wantedTag = tag?.toLowerCase() ?? '';
+  const tagsOfLanguage = languageTags().filter((fileTag) => fileTag.split('-')[0] === wantedTag.split('-')[0]);
   // The tags are sorted, so the last one that fits is the most specific: "pt-BR" comes after "pt".
-  const closest = related.findLast((fileTag) => `${wanted}-`.startsWith(`${fileTag.toLowerCase()}-`));
-  return closest ?? related[0];
+  const closestTag = tagsOfLanguage.findLast((fileTag) => `${wantedTag}-`.startsWith(`${fileTag.toLowerCase()}-`));
+  return closestTag ?? tagsOfLanguage[0];
 }
 
 /** Reads the file of a language. Editors on Windows put a byte-order mark before the text. */

@@ -14,19 +14,23 @@ export class Messages {
     this.locale = this.text('language.locale') ?? language;
   }
 
-  /** The message as it is in the file. An empty message counts as missing, as translation tools write it. */
+  /** The message as it is in the file. Translation tools write a missing one as "", so that gives undefined. */
   text(key: string): string | undefined {
     return (Object.hasOwn(this.texts, key) && this.texts[key]) || undefined;
   }
 
-  /** Values are put in after parsing, so braces and tags in them stay text. Throws if a value is missing. */
+  /**
+   * Returns the message with its values put in, or undefined if the key has no message. The values are put in after
+   * parsing, so braces and tags in them stay text. Throws if a value is missing.
+   */
   format(key: string, values?: object): unknown {
     const text = this.text(key);
     // A text without a placeholder, a tag or ICU's escape character needs no parsing.
     if (text === undefined || !/[{<']/.test(text)) return text;
-    const fitted = values ? fitSmallWords(text, this.language, values) : text;
-    const message = this.parsed.get(fitted) ?? new IntlMessageFormat(fitted, this.locale);
-    this.parsed.set(fitted, message);
+    // Some words depend on the value that follows them, as French "de Anna" becomes "d’Anna".
+    const fittedText = values ? fitSmallWords(text, this.language, values) : text;
+    const message = this.parsed.get(fittedText) ?? new IntlMessageFormat(fittedText, this.locale);
+    this.parsed.set(fittedText, message);
     return message.format(values as never);
   }
 

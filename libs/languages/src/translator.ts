@@ -39,12 +39,13 @@ export interface Translate {
     names: readonly Name[],
   ): Record<Name, string>;
   /**
-   * The sentence of a type of event. Its text asks for the values that it needs, and gets "none" for an absent one.
-   * `<t>code.role.{role}</t>` in it stands for the text of that key.
+   * Returns the sentence that describes an event of this type. `valueOf` is called for each placeholder, and
+   * an empty value becomes "none". The text can include another one: `<t>code.role.{role}</t>` inserts that key's text.
    */
   event(type: string, valueOf: (name: string) => string): string;
+  /** The sentence that pages show for a refusal. For some refusals it is plainer than the API's sentence. */
   refusal(refusal: Refusal): string;
-  /** The API's own sentence in this language. Pages have plainer words for some. */
+  /** The API's own sentence for a refusal, translated into this language. */
   refusalOfApi(refusal: Refusal): string;
 }
 
@@ -104,14 +105,19 @@ function createTranslator(language: string): Translate {
 }
 
 /**
- * `formError.CODE` is what pages say where the API's sentence names its fields, or where the API was not asked.
- * `refusal.CODE` translates the API's sentence, so it is not used in English.
+ * Returns the sentence that pages show for a refusal. A refusal can have two texts:
+ * - `formError.CODE` is a wording for pages. It exists where the API's sentence names the API's fields, and where a
+ *   page refuses without asking the API.
+ * - `refusal.CODE` translates the API's sentence, so it is not used in English.
+ *
+ * The reader's language comes before English. In each language, the wording for pages comes first.
  */
 function writeRefusal(refusal: Refusal, ownMessages: Messages): string {
-  const onPages = (messages: Messages) => messages.tryFormat(`formError.${refusal.code}`, indexValuesByName(refusal));
-  return (onPages(ownMessages) ??
+  const findPageWording = (messages: Messages) =>
+    messages.tryFormat(`formError.${refusal.code}`, indexValuesByName(refusal));
+  return (findPageWording(ownMessages) ??
     translateApiRefusal(refusal, ownMessages) ??
-    onPages(english()) ??
+    findPageWording(english()) ??
     refusal.message) as string;
 }
 

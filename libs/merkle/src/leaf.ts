@@ -20,6 +20,6 @@ export function hashLeaf(body: string): Buffer {
   return hashHidden(place, sha256(rest));
 }
 
-/** The same leaf hash, computed from an event's place and only the hash of the rest. */
-export const hashHidden = (place: string, rest: Uint8Array): Buffer =>
-  sha256(Buffer.concat([leafPrefix, sha256(place), rest]));
+/** Computes the leaf hash of an event whose content is hidden. It needs only the place and the hash of the rest. */
+export const hashHidden = (place: string, hashOfRest: Uint8Array): Buffer =>
+  sha256(Buffer.concat([leafPrefix, sha256(place), hashOfRest]));

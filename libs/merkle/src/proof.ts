@@ -21,17 +21,18 @@ export function inclusionSpans(index: number, size: number): Span[] {
 }
 
 /**
- * The subtrees whose roots prove that the tree of `size` leaves begins with the tree of `first` leaves (RFC 6962,
- * section 2.1.2).
- * @throws RangeError when the first tree is empty or larger than the second
+ * The subtrees whose roots prove that the tree of `size` leaves begins with the tree of `earlierSize` leaves
+ * (RFC 6962, section 2.1.2).
+ * @throws RangeError when the earlier tree is empty or larger than the later one
  */
-export function consistencySpans(first: number, size: number): Span[] {
-  if (!(first > 0 && first <= size)) throw new RangeError(`A tree of ${size} leaves has none of ${first} in it.`);
+export function consistencySpans(earlierSize: number, size: number): Span[] {
+  if (!(earlierSize > 0 && earlierSize <= size))
+    throw new RangeError(`A tree of ${size} leaves has none of ${earlierSize} in it.`);
   const { skipped, reached } = descend(size, {
-    goesLeft: (middle) => first <= middle,
-    isTarget: ({ to }) => to === first,
+    goesLeft: (middle) => earlierSize <= middle,
+    isTarget: ({ to }) => to === earlierSize,
   });
-  // If the whole first tree was reached, its root is known already and is not part of the proof.
+  // If the whole earlier tree was reached, its root is known already and is not part of the proof.
   return reached.from === 0 ? skipped : [reached, ...skipped];
 }
 
@@ -103,8 +104,8 @@ interface Tree {
 export function isConsistent(earlier: Tree, later: Tree, proof: readonly Uint8Array[]): boolean {
   const steps = pairWithHashes(consistencySpans(earlier.size, later.size), proof);
   if (!steps) return false;
-  // Both roots are computed upwards from the last subtree of the earlier tree. Its root is the first hash of the proof,
-  // unless that subtree is the whole earlier tree.
+  // Both roots are computed upwards from the last subtree of the earlier tree. The root of that subtree is the first
+  // hash of the proof, unless the subtree is the whole earlier tree.
   const [firstStep] = steps;
   const startsFromProof = firstStep?.span.to === earlier.size;
   let earlierRoot = startsFromProof ? firstStep.hash : earlier.root;

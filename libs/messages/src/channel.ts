@@ -8,7 +8,7 @@ export interface Letter {
   readonly subject: string;
   /** The body of a mail. */
   readonly text: string;
-  /** The same as a text message of at most two segments. */
+  /** The short form for an SMS, of at most two segments. */
   readonly short: string;
   /** The parts of the text, to fill a template with. */
   readonly parts: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export class AddressRefused extends Error {}
 
 /** A letter was handed over, and must not be sent again. */
 export interface Receipt {
-  /** Why nobody knows whether it was accepted. A provider of text messages would deliver a repeated one twice. */
+  /** Set if it is unknown whether the provider accepted the letter, and says why. A retry could deliver it twice. */
   readonly doubt?: string;
 }
 
@@ -33,8 +33,8 @@ export interface Readiness {
 
 export interface Channel {
   /**
-   * Sends a letter. Throws if it may be sent again. The id is the same whenever a letter is sent again, so that
-   * receivers recognise it.
+   * Sends a letter. If this throws, the caller may send the letter again. The id is the same for each try, so that
+   * receivers recognise a repeated letter.
    */
   (to: string, id: string, letter: Letter): Promise<Receipt>;
   /** Tries the channel without sending anything. Its error says what to do, and contains no secret. */

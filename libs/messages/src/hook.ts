@@ -37,7 +37,10 @@ export function createHookChannel(address: string, secret: string): Channel {
   return Object.assign(send, { check: () => checkConnection(url) });
 }
 
-/** `fetch` refuses an address with a login, and its error would show the password. */
+/**
+ * Splits an address into a URL without the login, and an Authorization header with the login. `fetch` refuses an
+ * address with a login, and its error would show the password.
+ */
 function splitLogin(address: string) {
   const { origin, pathname, search, username, password } = new URL(address);
   const [, decoded] = attempt(() => decodeURIComponent(`${username}:${password}`));
@@ -45,7 +48,7 @@ function splitLogin(address: string) {
   return { url: new URL(origin + pathname + search), login: username || password ? { authorization } : {} };
 }
 
-/** Only opens a connection, since a gateway knows no request but a message. */
+/** Checks that the gateway accepts a connection. Nothing is sent, since a gateway takes every request for a message. */
 async function checkConnection({ protocol, hostname, host, port }: URL): Promise<Readiness> {
   const isSecure = protocol === 'https:';
   // A URL has an IPv6 address in square brackets, which `connect` does not take.

@@ -12,7 +12,7 @@ export interface MailServer {
 
 export type SmtpError = Error & { readonly code?: string; readonly command?: string; readonly response?: string };
 
-/** The error to throw in place of nodemailer's. It has no cause, since a server may repeat the password. */
+/** The error to throw in place of nodemailer's. It has no `cause`, since the original may quote the password. */
 export function explainMailFault(error: SmtpError, server: MailServer): Error {
   const { host, port, user, password } = server;
   // AUTH PLAIN sends the user and the password together, each behind a zero byte.
@@ -26,8 +26,9 @@ export function explainMailFault(error: SmtpError, server: MailServer): Error {
 }
 
 /**
- * Only 5.1.x says that an address does not exist (RFC 3463). 5.1.7 and 5.1.8 are about the sender, which many servers
- * check only now. All other refusals, such as a quota or a denied relay, are faults of the installation.
+ * Whether the server says that the recipient's address does not exist. Only the status codes 5.1.x say so (RFC 3463).
+ * 5.1.7 and 5.1.8 are about the sender, which many servers check only when the recipient is named. All other refusals,
+ * such as a quota or a denied relay, are faults of the installation.
  */
 const isUnknownRecipient = ({ command, response = '' }: SmtpError): boolean =>
   command === 'RCPT TO' && /^5\d\d[ -]#?5\.1\.(?![78]\b)\d+/.test(response);

@@ -53,21 +53,21 @@ export function isMailServer(address: string): boolean {
 
 export function createMailChannel(address: string, settings: MailSettings): Channel {
   const server = readServer(address, settings);
-  const mail = openTransport(server);
+  const transport = openTransport(server);
   const fail = (error: SmtpError): never => {
     throw explainMailFault(error, server);
   };
-  // The check has a connection of its own, so mails wait for it.
+  // The check has a connection of its own, so mails wait for the check. That keeps to `maxConnections`.
   let runningCheck: Promise<unknown> = Promise.resolve();
   const send = async (to: string, id: string, letter: Letter): Promise<Receipt> => {
     // An earlier version recorded addresses such as "hawi,bekele@example.org", whose mail would go to somebody else.
     if (!isEmailAddress(to)) throw new AddressRefused('This is not one e-mail address.');
     await runningCheck;
-    await mail.sendMail({ to, ...composeMail(letter, id, settings.mailFrom ?? '') }).catch(fail);
+    await transport.sendMail({ to, ...composeMail(letter, id, settings.mailFrom ?? '') }).catch(fail);
     return {};
   };
   const check = async (): Promise<Readiness> => {
-    const signingIn = mail.verify();
+    const signingIn = transport.verify();
     runningCheck = signingIn.catch(() => undefined);
     await signingIn.catch(fail);
     const finding = server.user ? 'accepts the sign-in' : 'answers. No user is set';

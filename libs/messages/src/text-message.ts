@@ -3,15 +3,15 @@ import { orThrow } from '@jointly/kernel';
 import { sum } from 'es-toolkit';
 
 /** The characters of GSM-7, the alphabet with which a segment holds the most text. */
-const basic = new Set(
+const basicCharacters = new Set(
   '@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !"#¤%&\'()*+,-./0123456789:;<=>?¡ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà',
 );
 
 /** Each of these takes the room of two characters. */
-const extended = new Set('^{}\\[~]|€');
+const extendedCharacters = new Set('^{}\\[~]|€');
 
 const isGsm = (text: string): boolean =>
-  Array.from(text).every((character) => basic.has(character) || extended.has(character));
+  Array.from(text).every((character) => basicCharacters.has(character) || extendedCharacters.has(character));
 
 /** Signs that GSM-7 lacks, each with its replacement. The first are the invisible marks of the writing direction. */
 const plainSigns: readonly (readonly [signs: RegExp, replacement: string])[] = [
@@ -30,8 +30,8 @@ const withoutAccent = (letter: string): string =>
   isGsm(letter) ? letter : letter.normalize('NFKD').replace(/\p{M}/gu, '');
 
 /**
- * The text with plain signs, and without the accents that GSM-7 lacks. One other character would cut a segment from 160
- * characters to 70. A text that has one anyway, as in Amharic, stays as it is.
+ * Converts a text to GSM-7: it replaces the signs and drops the accents that GSM-7 lacks. A single character outside
+ * GSM-7 would cut a segment from 160 characters to 70. A text that can't be converted, as in Amharic, stays as it is.
  */
 export function inGsm(text: string): string {
   let plain = text.normalize();
@@ -48,17 +48,17 @@ const unicodeLimits = { single: 70, perPart: 67 };
 export function countSmsSegments(text: string): number {
   const usesGsm = isGsm(text);
   const limits = usesGsm ? gsmLimits : unicodeLimits;
-  const sizes = Array.from(text, (character) => (usesGsm && extended.has(character) ? 2 : character.length));
+  const sizes = Array.from(text, (character) => (usesGsm && extendedCharacters.has(character) ? 2 : character.length));
   if (sum(sizes) <= limits.single) return 1;
   // A character that takes the room of two is never split between segments.
   let segments = 1;
-  let used = 0;
+  let usedInSegment = 0;
   for (const size of sizes) {
-    if (used + size > limits.perPart) {
+    if (usedInSegment + size > limits.perPart) {
       segments++;
-      used = 0;
+      usedInSegment = 0;
     }
-    used += size;
+    usedInSegment += size;
   }
   return segments;
 }
@@ -74,9 +74,9 @@ export function textMessage(wordings: readonly string[], end = ''): string {
   const fits = (text: string): boolean => countSmsSegments(text) <= maxSegments;
   const lastWording = orThrow(wordings.at(-1), 'a wording of the text message');
   const letters = Array.from(lastWording).slice(0, maxSegments * gsmLimits.perPart);
-  const cut = (): string => {
+  const shortenLastWording = (): string => {
     while (letters.length > 1 && !fits(withEnd(`${letters.join('')}...`))) letters.pop();
     return withEnd(`${letters.join('')}...`);
   };
-  return wordings.map(withEnd).find(fits) ?? cut();
+  return wordings.map(withEnd).find(fits) ?? shortenLastWording();
 }

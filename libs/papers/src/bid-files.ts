@@ -1,5 +1,5 @@
-// Each invited supplier has a file from the invitation until the opening, whether it bids or not. So nobody can tell
-// from the files who has bid.
+// Until the bids of a tender are opened, each is kept in an encrypted file outside the log. Each invited supplier has a
+// file from the invitation until the opening, whether it bids or not. So nobody can tell from the files who has bid.
 import { areBidsSealed, type SentBid, type Tender } from '@jointly/domain';
 import { NamedError, type AssociationId } from '@jointly/kernel';
 import type { SealedFiles } from '@jointly/privacy';

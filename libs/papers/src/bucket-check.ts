@@ -1,4 +1,5 @@
-// Stores that call themselves S3-compatible differ, and so do the rights of keys. A server tries all that it relies on.
+// Checks at a server's start that a bucket can do all that the server relies on. Stores that call themselves
+// S3-compatible differ, and so do the rights of access keys.
 import { randomUUID } from 'node:crypto';
 import { BucketUnreachable, conflicts, type Answer, type BucketClient } from './bucket-client';
 
@@ -18,13 +19,15 @@ export async function checkStore(client: BucketClient): Promise<void> {
   }
 }
 
+/** Checks that the store refuses a write if the object exists (If-None-Match), or has changed (If-Match). */
 async function probeConditionalWrites(client: BucketClient, name: string): Promise<void> {
-  const ignored = (header: string) =>
+  const refusalForIgnoring = (header: string) =>
     client.refusal(`it ignores ${header}, so that servers could overwrite each other`);
-  if (await tryWrite(client, name, { 'if-none-match': '*' })) throw ignored('If-None-Match');
-  const first = await client.ask('GET', name);
-  await chooseEtags(client, name, first);
-  if (await tryWrite(client, name, client.ifStill(first))) throw ignored('If-Match');
+  if (await tryWrite(client, name, { 'if-none-match': '*' })) throw refusalForIgnoring('If-None-Match');
+  const originalObject = await client.ask('GET', name);
+  await chooseEtags(client, name, originalObject);
+  // `chooseEtags` has changed the object, so a write with the original ETag must be refused.
+  if (await tryWrite(client, name, client.ifStill(originalObject))) throw refusalForIgnoring('If-Match');
 }
 
 /** Changes the object with the first form of its ETag that the store accepts. */
@@ -46,7 +49,10 @@ async function tryWrite(client: BucketClient, name: string, headers: Record<stri
   return (await client.ask('GET', name)).bytes.equals(body);
 }
 
-/** A 403 is never taken for a missing file. A key that lost its rights would then allow endless guesses at codes. */
+/**
+ * Checks that the store does not answer 403 for a missing object. The server can't take a 403 to mean "missing", since
+ * files count the wrong guesses at sign-in codes. If the access key lost its rights, guesses would have no limit.
+ */
 async function checkMissing(client: BucketClient, name: string): Promise<void> {
   const { status } = await client.ask('GET', name, { expected: [403, 404] });
   if (status === 403)

@@ -46,7 +46,7 @@ const maxTries = 5;
 /** 501 says that the store lacks a feature, so asking again won't help. */
 const isTransientStatus = (status: number): boolean => status === dropped || (status >= 500 && status !== 501);
 
-/** Waits longer after each try, up to a second. The time is random, so that servers don't meet again. */
+/** Waits longer after each try, up to a second. The time is random, so that servers don't collide again. */
 export const pauseAfter = (tries: number): Promise<void> => sleep(Math.random() * Math.min(25 * 2 ** tries, 1_000));
 
 /** Describes an answer by its status, and by the error code in its XML if it has one, such as AccessDenied. */
@@ -56,7 +56,7 @@ function describeFailure(method: string, { status, bytes }: Answer): string {
   return errorCode ? `${description} ${errorCode}` : description;
 }
 
-/** Sends signed requests to the one address that it is given, with no other credentials than those in it. */
+/** Sends signed requests to one bucket of an S3-compatible store. It uses only the credentials in the given address. */
 export class BucketClient {
   readonly address: URL;
   /** Why the last request failed, if it did. */
@@ -85,7 +85,7 @@ export class BucketClient {
     });
   }
 
-  /** The condition that an object is still as this answer showed it, or still missing. */
+  /** Returns the header that allows a write only if the object is still as this answer showed it, or still missing. */
   ifStill({ ok, headers }: Answer): Record<string, string> {
     if (!ok) return { 'if-none-match': '*' };
     const etag = headers.get('etag') ?? '';
@@ -97,11 +97,12 @@ export class BucketClient {
   }
 
   /**
-   * Sends the request again after a passing fault, so the store may carry it out twice.
+   * Sends a request about the object with this name, and returns the answer. The request is repeated after a temporary
+   * fault, so the store may carry it out twice.
    * @throws BucketUnreachable, BucketRefused
    */
   async ask(method: string, name: string, options: Options = {}): Promise<Answer> {
-    // `fetch` has a time limit too, but it can lose it when Node.js cleans its memory.
+    // `fetch` gets a timeout signal too, but garbage collection in Node.js can drop it. So this timer is needed.
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_resolve, reject) => {
       timer = setTimeout(() => reject(new Error('It is too late.')), this.patience);

@@ -5,7 +5,8 @@ import { BucketClient, BucketUnreachable, conflicts, dropped, pauseAfter, type A
 
 /**
  * An object's metadata has the random ids of its last 100 changes, the newest first. A server whose answer was lost
- * looks for its id there. The content could not tell it, since another server may have written the same bytes.
+ * looks for the id of its change there, to learn whether the write worked. Comparing the content would not be enough,
+ * since another server may have written the same bytes.
  */
 const changeIdsHeader = 'x-amz-meta-changes';
 const keptIds = 100;
@@ -13,10 +14,13 @@ const keptIds = 100;
 /** Returns ids of eight characters each, joined without a separator. */
 const randomIds = (count: number): string => randomBytes(6 * count).toString('base64url');
 
-/** A new object gets a full list, so that the list does not show how often a sealed bid was changed. */
+/**
+ * Returns the object's list of change ids with this id in front, and without the oldest id. A new object starts with a
+ * full list of random ids, so that the length of the list does not show how often a sealed bid was changed.
+ */
 function prependChangeId(id: string, { headers }: Answer): string {
-  const earlier = headers.get(changeIdsHeader) ?? randomIds(keptIds);
-  return id + earlier.slice(0, -id.length);
+  const earlierIds = headers.get(changeIdsHeader) ?? randomIds(keptIds);
+  return id + earlierIds.slice(0, -id.length);
 }
 
 type Change = (before: Buffer | undefined) => Buffer;
@@ -46,7 +50,7 @@ export class Bucket implements SharedFiles {
     return this.client.keepsVersions;
   }
 
-  /** What the last request for any paper has shown. */
+  /** The state of the store for the health page, judged by the last request to any folder of the bucket. */
   get health() {
     const { fault } = this.client;
     const part = { name: 'papers', lag: 0 };
@@ -111,7 +115,7 @@ export class Bucket implements SharedFiles {
     }
   }
 
-  /** Returns true if the file is known to have the bytes now. After false, only reading it again tells. */
+  /** Writes the file unless it has changed since `current`. False means that the write failed or may have failed. */
   private async put(name: string, current: Answer, body: Buffer, id: string): Promise<boolean> {
     // A bucket with versioning would keep the same bytes once more.
     if (current.ok && current.bytes.equals(body)) return true;

@@ -16,13 +16,13 @@ export const paperScheme = 'evidence:';
 export const listScheme = 'evidence-list:';
 
 /**
- * Marks a paper that is stored here, so that only people who run the association can look at it. The reference to a
- * paper that is stored elsewhere stays as it is.
+ * Turns the reference to a paper into a reference to a signed list. Only people who run the association can look at
+ * such a list. The reference to a paper that is stored elsewhere stays as it is.
  */
 export const asSignedList = ({ uri, sha256 }: Evidence): Evidence =>
   uri === `${paperScheme}${sha256}` ? { uri: `${listScheme}${sha256}`, sha256 } : { uri, sha256 };
 
-/** The type is recognised by the first bytes of the file, whatever the sender says. */
+/** The first bytes of a file of each accepted type. They decide its type, whatever the sender says. */
 const signatures: Readonly<Record<string, RegExp>> = {
   'application/pdf': /^%PDF-/,
   'image/jpeg': /^\xff\xd8\xff/,
@@ -46,7 +46,7 @@ export function buildPaperReference(bytes: Buffer): Evidence {
   return { uri: `${paperScheme}${sha256}`, sha256 };
 }
 
-/** Resolves once the paper is stored. @throws UnsupportedPaper */
+/** Stores a paper under its hash, and returns the reference to it. @throws UnsupportedPaper */
 export async function storeEvidence(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
   const evidence = buildPaperReference(bytes);
   await files.write(paperFileName(association, evidence.sha256), bytes);

@@ -43,13 +43,15 @@ function readPhoto(bytes: Buffer, index: number): Photo {
 const stream = (entries: string, data: Buffer): Buffer =>
   Buffer.concat([Buffer.from(`<<${entries}/Length ${data.length}>>\nstream\n`), data, Buffer.from('\nendstream')]);
 
-/** The page, its content and its photo. They are the objects from the number `first` on. */
-function buildPageObjects({ bytes, width, height, colours, turn }: Photo, first: number): Buffer[] {
+/** Builds the three PDF objects of a page: the page, its content and its photo. They have consecutive numbers. */
+function buildPageObjects({ bytes, width, height, colours, turn }: Photo, pageObjectNumber: number): Buffer[] {
   const pageHeight = Math.ceil((pageWidth * height) / width);
   const page = `/Type/Page/Parent 2 0 R/MediaBox[0 0 ${pageWidth} ${pageHeight}]/Rotate ${turn}`;
   const photo = `/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/${colours}/BitsPerComponent 8`;
   return [
-    Buffer.from(`<<${page}/Contents ${first + 1} 0 R/Resources<</XObject<</Photo ${first + 2} 0 R>>>>>>`),
+    Buffer.from(
+      `<<${page}/Contents ${pageObjectNumber + 1} 0 R/Resources<</XObject<</Photo ${pageObjectNumber + 2} 0 R>>>>>>`,
+    ),
     stream('', Buffer.from(`${pageWidth} 0 0 ${pageHeight} 0 0 cm /Photo Do`)),
     stream(`/Type/XObject${photo}/Filter/DCTDecode`, bytes),
   ];
@@ -57,12 +59,12 @@ function buildPageObjects({ bytes, width, height, colours, turn }: Photo, first:
 
 function buildPdf(photos: readonly Photo[]): Buffer {
   // The objects 1 and 2 are the catalogue and the list of pages. Three objects follow for each page.
-  const numberOfPage = (index: number): number => 3 + index * 3;
-  const pages = photos.map((_, index) => `${numberOfPage(index)} 0 R`).join(' ');
+  const objectNumberOfPage = (index: number): number => 3 + index * 3;
+  const pages = photos.map((_, index) => `${objectNumberOfPage(index)} 0 R`).join(' ');
   const objects = [
     Buffer.from('<</Type/Catalog/Pages 2 0 R>>'),
     Buffer.from(`<</Type/Pages/Kids[${pages}]/Count ${photos.length}>>`),
-    ...photos.flatMap((photo, index) => buildPageObjects(photo, numberOfPage(index))),
+    ...photos.flatMap((photo, index) => buildPageObjects(photo, objectNumberOfPage(index))),
   ].map((object, index) => Buffer.concat([Buffer.from(`${index + 1} 0 obj\n`), object, Buffer.from('\nendobj\n')]));
   const head = Buffer.from('%PDF-1.4\n');
   let offset = head.length;

@@ -8,8 +8,11 @@ export interface PaperSettings {
 }
 
 /**
- * What all servers of an installation share beside the log: papers, sealed bids, how often codes were guessed, and a
- * copy of what was computed from the log, with which a new server starts.
+ * Returns one kind of the files that all servers of an installation share:
+ * - `evidence`: uploaded papers.
+ * - `bids`: sealed bids.
+ * - `sign-in`: how often sign-in codes were guessed.
+ * - `first-data`: a copy of what was computed from the log, with which a new server starts.
  */
 export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;
 

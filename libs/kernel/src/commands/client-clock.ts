@@ -6,8 +6,9 @@ import { decide, type AnyCommandDefinition, type Command, type Decision, type St
 export const clockTolerance = 5 * 60_000;
 
 /**
- * Like `decide`, but a time that a rule refuses for being slightly ahead is replaced by the time of recording. So no
- * rule needs a tolerance of its own, and no event says that something happened after it was recorded.
+ * Decides on a command, as `decide` does. If a rule refuses a time that is only slightly in the future, that time is
+ * replaced by the server's time, and the command is decided again. So no rule needs a tolerance of its own, and no
+ * event says that something happened after it was recorded.
  * @returns the command with the times that were used, and the decision on it
  */
 export function decideByServerClock(

@@ -100,9 +100,9 @@ export interface Deadline {
 }
 
 /**
- * What a command does, for people who use the API. It has to say that a second person is needed, or why one is enough.
- * A command of the system, and the second person's own step, say so with their first words. `docs/reference/permissions.md`
- * lists all answers.
+ * What a command does, for people who use the API. This type forces the text to say whether a second person has to
+ * approve, or why one person is enough. A command that the system sends begins with "The system", and the second
+ * person's own step begins with "Another". `docs/reference/permissions.md` lists the answer for each command.
  */
 export type CommandDescription =
   | `${'The system' | 'Another'} ${string}`
@@ -121,17 +121,18 @@ export interface CommandDefinition<
   /** Whether the command may name an earlier time at which it happened. */
   readonly mayBeRecordedLater?: true | undefined;
   /**
-   * Fields that the server looks up, such as the present members. The mutation's input leaves them out, and a repeat
-   * may have other values in them. A process's command also lists the fields that earlier releases did not send.
+   * Fields that the server fills in, such as the present members. The mutation's input omits them. They are ignored
+   * when a repeated command is compared with the first one. For that reason, a command that a process sends also lists
+   * the fields that earlier releases did not send.
    */
   readonly foundByServer?: readonly string[] | undefined;
   /** Set if people send it only as a step of something else, such as deciding on a proposal. It has no mutation. */
   readonly isStep?: true | undefined;
   /** The commands by which a second person decides on this one. The catalogue lists them with it. */
   readonly steps?: readonly AnyCommandDefinition[];
-  /** For a command that rejects a proposal: who entered it, while it waits. That person may send the command too. */
+  /** For a command that rejects a proposal: returns who made the waiting proposal. That person may reject it too. */
   readonly findProposer?: ((state: State, data: Data) => PersonId | undefined) | undefined;
-  /** For such a command: the type of the one that approves the same proposal, if both are declared together. */
+  /** For a command that rejects a proposal: the type of the command that approves it, if both are declared together. */
   readonly approvedBy?: string | undefined;
   /** The stream that the command decides on. */
   stream(command: Command<Data>): StreamId;
@@ -143,9 +144,9 @@ export interface CommandDefinition<
    */
   lookups?(command: Command<Data>): { readonly [Name in keyof Lookups]: StreamId };
   /**
-   * More such streams, which the command's own stream names, such as the price list of an order round. They may follow
-   * only from parts of the state that never change, or the decision must do without them. `data` is absent where only
-   * the rules are checked, so streams that it names are for the decision alone.
+   * Like `lookups`, for streams whose ids are found in the state, such as the price list of an order round. Either the
+   * ids come from parts of the state that never change, or the decision must work without these streams. `data` is
+   * absent where only the rules are checked. So only `decide` may rely on a stream whose id comes from `data`.
    */
   lookupsOf?:
     | ((state: State, association: AssociationId, data?: JsonObject) => Readonly<Record<string, StreamId>>)
@@ -203,8 +204,8 @@ export interface Aggregate<State = unknown, E extends DomainEvent = DomainEvent>
   /** Present where a stream may grow so long that folding all of it would take noticeable time. */
   readonly snapshot?: SnapshotForm<State>;
   /**
-   * Returns a state that takes less memory, and gives the same answers in every fold, decision and query. Only those
-   * who keep states for long call it. An audit does not.
+   * Returns a state that takes less memory, and gives the same answers in every fold, decision and query. Caches call
+   * it, since they keep states for long. An audit does not call it.
    */
   compact?(state: State, now: Instant): State;
 }
@@ -214,7 +215,7 @@ export type AnyAggregate = Aggregate<any, DomainEvent>;
 
 const compactEvery = 100;
 
-/** The state after an event, as a cache should keep it. */
+/** Returns the state that a cache should keep after an event. After every hundredth event, that state is compacted. */
 export const compactedIfDue = (aggregate: AnyAggregate, state: unknown, event: RecordedEvent): unknown =>
   aggregate.compact && event.revision % compactEvery === 0 ? aggregate.compact(state, event.recordedAt) : state;
 
@@ -230,17 +231,17 @@ export function decide(
   state: unknown,
   known: Record<string, StreamState>,
 ): Decision {
-  const refused =
+  const ruleRefusal =
     command.occurredAt > command.now
       ? refusal('OCCURRED_IN_THE_FUTURE')
       : firstRefusal(definition.policies, command, state, known);
-  return refused ? refuse(refused) : definition.decide(command, state, known);
+  return ruleRefusal ? refuse(ruleRefusal) : definition.decide(command, state, known);
 }
 
-/** The earliest deadline that is due. They are recorded one at a time, since one may set or clear others. */
+/** Returns the earliest deadline that is due. Deadlines are recorded one at a time, since one may change others. */
 export function nextDue({ deadlines }: AnyAggregate, state: unknown, now: Instant): Deadline | undefined {
-  const due = (deadlines?.(state) ?? []).filter((deadline) => deadline.due <= now);
-  return due.sort(byTimeThenName)[0];
+  const dueDeadlines = (deadlines?.(state) ?? []).filter((deadline) => deadline.due <= now);
+  return dueDeadlines.sort(byTimeThenName)[0];
 }
 
 function byTimeThenName(a: Deadline, b: Deadline): number {

@@ -15,7 +15,7 @@ import type { DomainEvent, RecordedEvent, Refusal } from '../events/event';
 import { LookupsMissing, unlessLookupsAreMissing, withFurther } from './further-lookups';
 import { deadlineEventId, parseStreamId, systemActor, type StreamId } from '../values/ids';
 
-/** Thrown when a rule reads a field that has no value yet. There is only one, since creating an error is slow. */
+/** Thrown when a rule reads a field that has no value yet. One error is reused, since creating one is slow. */
 const missingField = new Error('This field has no value yet.');
 
 /** Wraps an incomplete object. Reading a field that it lacks calls `missing`, which returns a value or throws. */
@@ -58,7 +58,7 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   const streamsNamedByData = unlessFieldIsMissing(() => lookups?.({ ...draft, data: dataForLookups }) ?? {});
   const streams = Object.entries<StreamId>({ ...streamsNamedByData, ...lookupsOf?.(state, draft.association) });
   const namedStates = await Promise.all(streams.map(async ([name, stream]) => [name, await load(stream)] as const));
-  let loaded: Record<string, StreamState> = Object.fromEntries(namedStates);
+  let loadedLookups: Record<string, StreamState> = Object.fromEntries(namedStates);
   // If the lookups need a missing field, their streams are not loaded, and rules that read them are skipped.
   const readMissingLookup = (): void => {
     if (!streamsNamedByData) throw missingField;
@@ -67,10 +67,10 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   // A rule may ask for further streams. They are loaded, and the rules run again.
   const skippablePolicies = policies.map(skipIfFieldIsMissing);
   for (;;) {
-    const known = withFallback<Lookups>(loaded as Partial<Lookups>, readMissingLookup);
+    const known = withFallback<Lookups>(loadedLookups as Partial<Lookups>, readMissingLookup);
     const answer = unlessLookupsAreMissing(() => firstRefusal(skippablePolicies, command, state, known));
     if (!(answer instanceof LookupsMissing)) return answer;
-    loaded = withFurther(loaded, await Promise.all(answer.streams.map((stream) => load(stream))));
+    loadedLookups = withFurther(loadedLookups, await Promise.all(answer.streams.map((stream) => load(stream))));
   }
 }
 
@@ -95,14 +95,14 @@ export function* futureStates(
   state: unknown,
   limit: number,
 ): Generator<FutureState> {
-  let current = state;
+  let currentState = state;
   for (let count = 0; count < limit; count++) {
-    const next = nextDue(aggregate, current, endOfTime);
-    if (!next) return;
-    const events = aggregate.passDeadline?.(current, next, next.due);
+    const nextDeadline = nextDue(aggregate, currentState, endOfTime);
+    if (!nextDeadline) return;
+    const events = aggregate.passDeadline?.(currentState, nextDeadline, nextDeadline.due);
     for (const event of orThrow(events, 'the events of a deadline'))
-      current = aggregate.evolve(current, deadlineEvent(event, stream, next));
-    yield { due: next.due, state: current };
+      currentState = aggregate.evolve(currentState, deadlineEvent(event, stream, nextDeadline));
+    yield { due: nextDeadline.due, state: currentState };
   }
 }
 

@@ -1,5 +1,6 @@
-// Some streams are known only once a command was tried, such as those of the members whose bills it would change. A
-// rule asks for them, and whoever runs the rule loads them and runs it again.
+// Lookups are the other streams that a decision reads. Some are known only once a command was tried, such as the
+// streams of the members whose bills it would change. A rule asks for them with `lookUpFurther`, which throws
+// `LookupsMissing` at first. The code that runs the rule catches this, loads the streams, and runs the rule again.
 import { NamedError } from '../named-error';
 import type { StreamId } from '../values/ids';
 import type { StreamState } from './decision';
@@ -29,13 +30,13 @@ export const withFurther = <Lookups extends Known>(known: Lookups, loaded: reado
 export function lookUpFurther<State = unknown>(known: Known, streams: Readonly<Record<string, StreamId>>) {
   const lookupsByStream = new Map(Object.values(known).map((lookup) => [lookup.stream, lookup]));
   const find = (stream: StreamId) => lookupsByStream.get(stream) ?? known[further]?.get(stream);
-  const missing = Object.values(streams).filter((stream) => !find(stream));
-  if (missing.length > 0) throw new LookupsMissing(missing);
+  const missingStreams = Object.values(streams).filter((stream) => !find(stream));
+  if (missingStreams.length > 0) throw new LookupsMissing(missingStreams);
   const statesByName = Object.fromEntries(Object.entries(streams).map(([name, stream]) => [name, find(stream)]));
   return { ...statesByName, [further]: known[further] } as unknown as Record<string, StreamState<State>>;
 }
 
-/** The answer, or the streams that have to be loaded before it can be given. */
+/** Runs `ask` and returns its answer. If it throws `LookupsMissing`, that error is returned as a value. */
 export function unlessLookupsAreMissing<Answer>(ask: () => Answer): Answer | LookupsMissing {
   try {
     return ask();

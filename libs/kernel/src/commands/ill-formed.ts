@@ -17,16 +17,16 @@ export function inputRefusals(schema: TSchema, data: JsonObject): readonly Refus
 /**
  * At most this many wrong fields are named at once, so that a long list of wrong values costs no more than a short one.
  */
-const mostNamed = 50;
+const maxNamedFields = 50;
 
-/** If a field breaks several rules, only the first is named. */
+/** Turns a schema's errors into one refusal for each field. If a field has several errors, the first one is named. */
 function schemaRefusals(errors: Iterable<ValueError>): readonly Refusal[] {
   const byField = new Map<string, Refusal>();
   for (const error of errors) {
     // The path "/quantity/value" becomes the field "quantity.value".
     const field = error.path.slice(1).replaceAll('/', '.');
     if (!byField.has(field)) byField.set(field, inputRefusal(field, `must ${describeRequirement(error)}`));
-    if (byField.size === mostNamed) break;
+    if (byField.size === maxNamedFields) break;
   }
   return [...byField.values()];
 }
@@ -35,6 +35,7 @@ function schemaRefusals(errors: Iterable<ValueError>): readonly Refusal[] {
 function describeRequirement({ type, schema, message }: ValueError): string {
   if (type === ValueErrorType.ObjectRequiredProperty) return 'be given';
   if (type === ValueErrorType.ObjectAdditionalProperties) return 'be left out';
+  // A schema can give these words itself, in its option `must`.
   if (schema.must !== undefined) return schema.must;
   const bounds: StringOptions & IntegerOptions & ArrayOptions = schema;
   const { minLength = 0, maxLength, minimum, maximum, minItems = 0, maxItems, uniqueItems } = bounds;

@@ -51,9 +51,9 @@ export interface EventMetadata {
   readonly deadline?: string;
   /** Present on every event that a refused command left. */
   readonly refusal?: Refusal;
-  /** Everything that follows from one request has the same one. */
+  /** All events that follow from one request have the same correlation id. */
   readonly correlationId: string;
-  /** The id of the event that caused this one. Without such an event, the id of its command or its own. */
+  /** The id of the event that caused this one. Otherwise it is the command's id, or else this event's own id. */
   readonly causationId: string;
   readonly clock: ClockKind;
   /** 16 random bytes as base64url. Without them, the hash of an event could be found by guessing its content. */
@@ -70,7 +70,7 @@ export interface DomainEvent<Type extends string = string, Data = JsonObject> {
 export type DecidedEvent<E extends DomainEvent = DomainEvent> = E & {
   /** The names of the command's lookups that this event relies on. Absent where it relies on all of them. */
   readonly reliesOn?: readonly string[];
-  /** When it happened, if it carries out an earlier command that said so. */
+  /** Replaces the command's `occurredAt`. It is set if the event carries out an earlier command that named a time. */
   readonly occurredAt?: Instant;
 };
 

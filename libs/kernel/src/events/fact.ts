@@ -1,3 +1,6 @@
+// Facts say what an event means for participation, savings or reliability, in words that all kinds of joint action
+// share. For example, an enterprise is `invited`, has `responded`, and has `committed` itself. What it then has to do
+// is an obligation: `obligationDue` announces it, and `obligationDischarged` says how well it was kept.
 import type { Instant } from '../values/clock';
 import type { AssociationId, EnterpriseId } from '../values/ids';
 import type { Money } from '../values/money';
@@ -47,7 +50,7 @@ export type FactBody =
       readonly quantity?: Quantity;
       /** The most that the enterprise binds itself to pay; null where no money is involved. */
       readonly value: Money | null;
-      /** False when the earlier commitment (see `supersedes`) was withdrawn. */
+      /** False when this fact withdraws an earlier commitment, which `Fact.supersedes` names. */
       readonly binding: boolean;
     }
   | {
@@ -63,7 +66,7 @@ export type FactBody =
       readonly value: Money | null;
       /** For a payment: the minor units that are open or were written off. Absent if there are none. */
       readonly unpaid?: number;
-      /** The part of them that was written off. Absent if there is none. */
+      /** The part of `unpaid` that was written off. Absent if there is none. */
       readonly writtenOff?: number;
       /** Present if the enterprise could get the money back: a prepayment that is not billed yet, or use of its own asset. */
       readonly unbilled?: true;
@@ -78,7 +81,7 @@ export type FactBody =
       /** The amount of the bill, in minor units. */
       readonly billed?: number;
     }
-  /** A debt that is in no figure, such as dues. While it is overdue, the enterprise has no good record. */
+  /** A debt that no indicator counts, such as dues. While it is overdue, the enterprise has no good record. */
   | {
       readonly fact: 'otherDebt';
       readonly obligation: string;
@@ -87,7 +90,7 @@ export type FactBody =
       readonly value: Money;
       /** The minor units that are open or were written off. */
       readonly unpaid: number;
-      /** The part of them that was written off. Absent if there is none. */
+      /** The part of `unpaid` that was written off. Absent if there is none. */
       readonly writtenOff?: number;
     }
   | {
@@ -110,8 +113,8 @@ export type FactBody =
       readonly obligation: string;
       readonly enterprise: EnterpriseId;
       /**
-       * If true, it is excused: what was not kept of it or of its parts does not count from here on. If false, it counts.
-       * The id of a part begins with the id of the whole.
+       * If true, the obligation is excused: a failure to keep it does not count from here on. If false, it counts. This
+       * also holds for the parts of the obligation, whose ids begin with the obligation's id.
        */
       readonly aside: boolean;
       /** Present while a dispute about it is open. This changes no figure. */

@@ -1,6 +1,7 @@
-// The keys of sealed fields as all servers on one log share them.
+// Personal fields in the log are encrypted, with one key for each person or enterprise. Several servers on one log must
+// share these keys. These are the types of the records through which they do so.
 
-/** A key, wrapped by the master key. It is a type alias because TypeScript accepts no interface as a JsonObject. */
+/** A key, wrapped (encrypted) by the master key. It is a type alias because an interface would be no JsonObject. */
 export type KeyRecord = {
   readonly association: string;
   /** The person or enterprise whose data the key seals. */
@@ -9,13 +10,13 @@ export type KeyRecord = {
   readonly id: string;
   /** In base64; null once the key was destroyed. */
   readonly wrapped: string | null;
-  /** Names the master key that wraps it. */
+  /** Identifies the master key that encrypts this key. */
   readonly by: string;
 };
 
 export interface KeyPage {
   readonly records: readonly KeyRecord[];
-  /** The number of the record after them. */
+  /** The number at which the next page begins. Records are numbered in the order in which they were added. */
   readonly next: number;
 }
 

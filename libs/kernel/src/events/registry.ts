@@ -32,7 +32,7 @@ export class UnknownEvent extends NamedError {
  */
 export class EventRegistry {
   /** The schemas of events as the log stores them, by event type. Each is made when it is first needed. */
-  private readonly stored = new Map<string, TSchema>();
+  private readonly storedSchemas = new Map<string, TSchema>();
   private readonly definitions = new Map<string, EventDefinition>();
 
   /** @throws Error with the first type that is declared twice or lacks an upcaster */
@@ -57,13 +57,13 @@ export class EventRegistry {
 
   /** Checks an event before it is sealed and written. @throws InvalidEvent, UnknownEvent */
   validate(event: DomainEvent): void {
-    const invalid = findSchemaViolation(event, this.definition(event.type).schema);
-    if (invalid) throw invalid;
+    const violation = findSchemaViolation(event, this.definition(event.type).schema);
+    if (violation) throw violation;
   }
 
   /** Why an event of the log, after upcasting, does not fit its schema; undefined if it fits. @throws UnknownEvent */
   schemaError(event: DomainEvent): string | undefined {
-    const schema = getOrAdd(this.stored, event.type, () => asStored(this.definition(event.type).schema));
+    const schema = getOrAdd(this.storedSchemas, event.type, () => asStored(this.definition(event.type).schema));
     return findSchemaViolation(event, schema)?.message;
   }
 

@@ -22,11 +22,14 @@ interface MemberFacts {
   tookPart: { times: readonly Instant[]; isUnconfirmed?: boolean };
   /** `bill` is the member's whole bill before disputes. `compared` is the part of it that the `baselines` cover. */
   compared: { bill: number; compared: number; baselines: readonly AmountAlone[]; at: Instant };
-  /** The bill of this part is on a monthly invoice, which is another part of the joint action. */
+  /** The bill for a part of the action, such as a booking, is on a monthly invoice. That invoice is another part. */
   invoiced: { invoice: string };
-  /** A correction of that bill is on the monthly invoice with this id. */
+  /** A correction of an invoiced bill is on the monthly invoice with this id. */
   invoicedAgain: { id: string };
-  /** A bill or a credit on its account. `lost` was written off. A contribution buys a share or joins a funding. */
+  /**
+   * A bill or a credit on the member's account. `open` is the amount that is not settled, and `lost` is the amount that
+   * was written off. A contribution is money with which the member buys a share or joins a funding.
+   */
   item: {
     id: string;
     heading: AccountHeading;
@@ -38,7 +41,7 @@ interface MemberFacts {
   };
   /** The amount that the member was asked to pay ahead, and that no bill has used yet. */
   prepaid: { minor: number };
-  /** A decision on a dispute changed its bill. */
+  /** A decision on a dispute changed the member's bill. */
   disputed: { id: string; minor: number };
 }
 

@@ -1,3 +1,6 @@
+// Personal fields of events are sealed: each is encrypted with the key of its subject, the person or enterprise whose
+// data it is. Destroying that key erases the data, although the log itself never changes. This file has the types and
+// schemas of sealed fields. The encryption is in libs/privacy.
 import { Type, type TSchema, type Static } from '@sinclair/typebox';
 import type { EventDefinition } from './event';
 import type { EventId, KeyedHash, StreamId } from '../values/ids';
@@ -16,7 +19,7 @@ export type SealedField = {
    * other.
    */
   readonly fieldKeyId: string;
-  /** The path of the field when it was sealed. Upcasters may move the envelope, but never change this. */
+  /** The path of the field when it was sealed. Upcasters may move the sealed field, but never change this. */
   readonly path: string;
   readonly schemaVersion: number;
   /** base64url */
@@ -76,7 +79,10 @@ export interface SealedAt {
   readonly place: SealPlace;
 }
 
-/** @throws TypeError for a plain value, since personal fields are sealed before an event is written */
+/**
+ * Pairs a sealed field with the event that it was sealed into.
+ * @throws TypeError for a plain value, since personal fields are sealed before an event is written
+ */
 export function sealedAt(value: unknown, { stream, eventId }: SealPlace): SealedAt {
   if (!isSealed(value)) throw new TypeError(`A personal field of event ${eventId} in ${stream} is not sealed.`);
   return { field: value, place: { stream, eventId } };

@@ -70,13 +70,13 @@ function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<
     const product = units * weight;
     return { id, floor: product / totalWeight, remainder: product % totalWeight, rank: calculateTieRank(tie, id) };
   });
-  const unitsLeft = units - sumBigInts(quotas.map(({ floor }) => floor));
+  const leftoverUnits = units - sumBigInts(quotas.map(({ floor }) => floor));
   const byRemainder = quotas.toSorted((a, b) => compare(b.remainder, a.remainder) || compare(a.rank, b.rank));
-  const roundedUp = new Set(byRemainder.slice(0, Number(unitsLeft)));
+  const quotasToRoundUp = new Set(byRemainder.slice(0, Number(leftoverUnits)));
 
   const parts = new Map<string, bigint>();
   for (const quota of quotas) {
-    const part = roundedUp.has(quota) ? quota.floor + 1n : quota.floor;
+    const part = quotasToRoundUp.has(quota) ? quota.floor + 1n : quota.floor;
     parts.set(quota.id, sign * part);
   }
   return parts;

@@ -53,16 +53,17 @@ const isCalendarDay = (text = ''): boolean => new Date(text).getUTCDate() === Nu
 
 export const later = (from: Instant, milliseconds: number): Instant => instant(Date.parse(from) + milliseconds);
 
-/** Negative if `until` is the earlier one. */
+/** The time from `from` to `until`. It is negative if `until` is earlier. */
 export const millisecondsBetween = (from: string, until: string): number => Date.parse(until) - Date.parse(from);
 
+/** Returns this many days in milliseconds. */
 export const days = (count: number): number => count * 86_400_000;
 
 /** The days from a due date to a later time. A day that has begun counts. */
 export const countDaysLate = (dueAt: string, at: string): number =>
   Math.max(0, Math.ceil(millisecondsBetween(dueAt, at) / days(1)));
 
-/** These days have 24 hours each, whatever the clocks of a time zone do. */
+/** Returns the time this many days later. Each day has 24 hours, whatever the clocks of a time zone do. */
 export const daysAfter = (from: Instant, count: number): Instant => later(from, days(count));
 
 export const daysBefore = (from: Instant, count: number): Instant => daysAfter(from, -count);
@@ -71,7 +72,7 @@ export const earliest = (a: Instant, b: Instant): Instant => (a < b ? a : b);
 
 export const latest = (a: Instant, b: Instant): Instant => (a > b ? a : b);
 
-/** A request reads the clock many times within a millisecond, and writing the time as text is slow. */
+/** Caches the time as text. A request reads the clock many times within a millisecond, and formatting is slow. */
 let lastReading = { time: NaN, text: '' as Instant };
 
 function readWallClock(): Instant {

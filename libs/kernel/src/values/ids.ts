@@ -64,10 +64,12 @@ const derive = (...parts: readonly string[]): string => uuidV5(utf8.encode(canon
 export type KeyedHash = (text: string) => Uint8Array;
 
 /**
- * The id of a command. It is the same when the same person repeats the same operation on the same subject, such as a
- * stream, with the same idempotency key. The subject is part of it because people use one key for two subjects, and
- * both commands' events would otherwise get the same ids. People also write names into keys, so the id is a keyed hash:
- * its first 16 bytes, as a UUID of version 8.
+ * Derives the id of a command. The id is the same when the same person repeats the same operation on the same subject,
+ * such as a stream, with the same idempotency key.
+ *
+ * The subject is included because people reuse one idempotency key for two subjects. The events of both commands would
+ * otherwise get the same ids. People also write names into idempotency keys, so the id is made with a keyed hash. The
+ * first 16 bytes of the hash are written as a UUID of version 8.
  */
 export function commandId(
   hash: KeyedHash,

@@ -3,10 +3,10 @@
  * states leave out: `{ amount, ...ifSet({ dueAt }) }`. 0, '' and false are kept.
  */
 export function ifSet<Fields extends object>(fields: Fields): { [Name in keyof Fields]?: NonNullable<Fields[Name]> } {
-  const set: ReturnType<typeof ifSet<Fields>> = {};
+  const presentFields: ReturnType<typeof ifSet<Fields>> = {};
   for (const name in fields) {
     const value = fields[name];
-    if (value !== undefined && value !== null) set[name] = value;
+    if (value !== undefined && value !== null) presentFields[name] = value;
   }
-  return set;
+  return presentFields;
 }

@@ -78,7 +78,7 @@ function isInOrder(value: unknown): boolean {
 
 function canonicalString(value: string, path: string): string {
   if (plainText.test(value)) return `"${value}"`;
-  for (const [part, why] of misleadingText) if (part.test(value)) throw new NotCanonical(path, why);
+  for (const [pattern, why] of misleadingText) if (pattern.test(value)) throw new NotCanonical(path, why);
   return JSON.stringify(value);
 }
 

@@ -29,14 +29,14 @@ export class InvalidMoney extends NamedError {}
 
 /**
  * ISO 4217 codes without a minor unit ("N.A."): metals, bond units, accounting units, and the codes for tests and for
- * no currency. Nobody pays in them. The package says 0 decimals for them, as for currencies that really have none.
+ * no currency. Nobody pays in them. The package `currency-codes` lists them with 0 decimals, like real currencies.
  */
 const codesNotPaidIn: ReadonlySet<Currency> = new Set('XAG XAU XPD XPT XBA XBB XBC XBD XDR XSU XUA XTS XXX'.split(' '));
 
 /** Currencies of ISO 4217 that are newer than the package's list of 2024. */
 const newerCurrencies: readonly (readonly [Currency, number])[] = [['XCG', 2]];
 
-/** Stored amounts depend on the decimals: those of a currency never change. */
+/** The number of decimals of each currency. It must never change, since amounts are stored in minor units. */
 const digitsByCurrency: ReadonlyMap<Currency, number> = new Map(
   [...currencyCodes.data.map(({ code, digits }) => [code, digits] as const), ...newerCurrencies].filter(
     ([code]) => !codesNotPaidIn.has(code),

@@ -20,22 +20,22 @@ export const shareDecimals = 6;
 export const paymentOutcome = (dueAt: Instant, paidAt: Instant, graceDays: number): string =>
   lateOutcome(dueAt, paidAt, days(graceDays));
 
-/** The same for anything that can be late. */
+/** The outcome of anything that can be late. For example, 3 days late with 12 days of grace gives "0.75". */
 export function lateOutcome(dueAt: Instant, at: Instant, graceMs: number): string {
   const msLate = Date.parse(at) - Date.parse(dueAt);
   if (msLate <= 0) return '1';
-  return outcome(new Decimal(1).minus(new Decimal(msLate).div(graceMs)));
+  return toOutcomeText(new Decimal(1).minus(new Decimal(msLate).div(graceMs)));
 }
 
-/** min(1, taken / committed), or 1 if nothing was committed. */
+/** The outcome of a promise to take a quantity: the share taken, at most 1. It is 1 if nothing was promised. */
 export function quantityOutcome(taken: Quantity, committed: Quantity): string {
   const whole = quantityToDecimal(committed);
-  return whole.isZero() ? '1' : outcome(quantityToDecimal(taken).div(whole));
+  return whole.isZero() ? '1' : toOutcomeText(quantityToDecimal(taken).div(whole));
 }
 
 /** The share of an obligation's value that a part of it discharges, for `obligationDischarged.share`. */
 export const shareOfValue = (part: Money, whole: Money): string =>
-  whole.minor === 0 ? '1' : outcome(moneyToDecimal(part).div(moneyToDecimal(whole)));
+  whole.minor === 0 ? '1' : toOutcomeText(moneyToDecimal(part).div(moneyToDecimal(whole)));
 
 /**
  * The time at which the outcome of an obligation is known: at discharge, or at the due time plus the grace period if
@@ -44,12 +44,12 @@ export const shareOfValue = (part: Money, whole: Money): string =>
 export const observedAt = (dueAt: Instant, dischargedAt: Instant, graceDays: number): Instant =>
   observedWithin(dueAt, dischargedAt, days(graceDays));
 
-/** The same with a grace period in milliseconds. */
+/** Like `observedAt`, with the grace period in milliseconds. */
 export function observedWithin(dueAt: Instant, dischargedAt: Instant, graceMs: number): Instant {
   const graceEndsAt = later(dueAt, graceMs);
   return dischargedAt < graceEndsAt ? dischargedAt : graceEndsAt;
 }
 
 /** Limits a value to the range from 0 to 1, and writes it as outcomes are stored. */
-const outcome = (value: Decimal): string =>
+const toOutcomeText = (value: Decimal): string =>
   Decimal.max(0, Decimal.min(1, value)).toDecimalPlaces(shareDecimals).toFixed();

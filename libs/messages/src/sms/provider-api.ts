@@ -49,7 +49,8 @@ export class ProviderApi {
       const answer = await this.exchange<Body>(path, form);
       const { status, retryAfterMs } = answer;
       if (status === 401) throw this.fault('refuses the sign-in', 'Check JOINTLY_SMS_ACCOUNT and JOINTLY_SMS_SECRET.');
-      // The message may have gone out. But without another try, an outage would lose every warning.
+      // After a server error the message may have gone out. It is still sent again later, since otherwise every warning
+      // would be lost during an outage.
       if (status >= 500) throw this.fault(`is out of service (${status})`, 'Wait until it is back.');
       if (status !== 429) return answer;
       // Unless the provider names a time, the pause is 0.5 to 1 s after the first try, and doubles with each try.
@@ -76,12 +77,15 @@ export class ProviderApi {
     return new OutcomeUnknown(`${this.provider} ${problem}. Look at its status page and its list of sent messages.`);
   }
 
-  /** Each request has a new connection. So it is known whether the provider can have got it. Redirects are not followed. */
+  /**
+   * Sends one request over a new connection, and does not follow redirects. After a failure before the connection was
+   * made, the provider can't have got the request. After a later failure, the outcome is unknown.
+   */
   private exchange<Body>(path: string, form?: Record<string, string>): Promise<Answer<Body>> {
     const url = new URL(this.account.url.replace(/\/+$/, '') + path);
     const isSecure = url.protocol === 'https:';
-    const type = form && { 'content-type': 'application/x-www-form-urlencoded' };
-    const headers = { ...this.headers, ...type, accept: 'application/json' };
+    const contentTypeHeader = form && { 'content-type': 'application/x-www-form-urlencoded' };
+    const headers = { ...this.headers, ...contentTypeHeader, accept: 'application/json' };
     const options = { method: form ? 'POST' : 'GET', headers, agent: false, signal: AbortSignal.timeout(patience) };
     return new Promise((resolve, reject) => {
       let isConnected = false;

@@ -29,7 +29,8 @@ export function createSmsChannel(name: SmsProvider, settings: SmsSettings): Chan
   const { smsAccount = '', smsSecret: secret = '', smsFrom: from } = settings;
   const account = { url: chooseSmsApiUrl(name, settings), name: smsAccount, secret, from };
   const provider = name === 'twilio' ? new Twilio(account) : new AfricasTalking(account);
-  // Neither provider recognises a repeated message, such as the copy of a warning whose mail is tried again.
+  // Neither provider recognises a repeated message, so the receipts are remembered here. A message is repeated, for
+  // example, when a warning goes out by both mail and SMS, and the mail has to be tried again.
   const receipts = new LRUCache<string, Receipt>(upToEntries(10_000));
   const send = async (to: string, id: string, { short }: Letter): Promise<Receipt> => {
     const key = `${id} ${to}`;
@@ -40,6 +41,7 @@ export function createSmsChannel(name: SmsProvider, settings: SmsSettings): Chan
   return Object.assign(send, { check: () => provider.check() });
 }
 
+/** Turns an unknown outcome into a receipt, so that the message is not sent twice. Other errors are thrown again. */
 function asDoubt(error: unknown): Receipt {
   if (error instanceof OutcomeUnknown) return { doubt: error.message };
   throw error;
