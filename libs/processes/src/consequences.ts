@@ -1,3 +1,5 @@
+// A consequence is a command that a process sends because of an event, usually to another stream. A client should see
+// the consequences of its own command when it gets the answer. So the answer waits for them for a short time.
 import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome, Position, StreamReader } from '@jointly/event-store';
 import type { RecordedEvent } from '@jointly/kernel';
@@ -7,7 +9,7 @@ import type { ProcessDatabase } from './process-database';
 import type { RunningProcesses } from './run';
 
 /** The milliseconds that an answer waits for the consequences of its command. Slower ones continue without it. */
-const patience = 2_000;
+const maxWaitMs = 2_000;
 
 type Execute = (request: CommandRequest) => Promise<Outcome>;
 
@@ -42,13 +44,14 @@ export class Consequences {
   /** Waits for the consequences of a command. Returns its outcome, with the position at which they can be read. */
   async of(outcome: Outcome, { reached }: Pick<RunningProcesses, 'reached'>): Promise<Outcome> {
     const { events, position, repeated } = outcome;
-    // A repeated command returns no events, but consequences of the first one may still be under way.
+    // A repeated command returns no events, but consequences of its first run may still be under way.
     if (!hasConsequences(events, this.managers) && !repeated) return outcome;
     const correlationId = events.at(-1)?.metadata.correlationId ?? (await this.firstCorrelationId(outcome));
-    // The end moves on with every consequence, since consequences can have consequences too.
-    const end = (): Position => latest(position, this.lastPositions.get(correlationId));
-    await reached(end, patience);
-    return { ...outcome, position: end() };
+    // `reached` waits until the processes have handled the log up to a position. The position is passed as a function,
+    // since it moves on with every consequence, and consequences can have consequences too.
+    const lastPosition = (): Position => latest(position, this.lastPositions.get(correlationId));
+    await reached(lastPosition, maxWaitMs);
+    return { ...outcome, position: lastPosition() };
   }
 
   /** Reads the correlation id that a repeated command had the first time, from its last event in the log. */
@@ -58,6 +61,7 @@ export class Consequences {
     return '';
   }
 
+  /** Executes a command that follows from an event, and notes its log position for the answer that waits. */
   private async carryOut(request: CommandRequest): Promise<Outcome> {
     const outcome = await this.execute(request);
     const { correlationId } = request;

@@ -33,7 +33,7 @@ export class Follower {
    * Whether all parked events were tried again since this process last caught up with the log. After that, they are
    * tried whenever something happens in their association.
    */
-  private retried = false;
+  private hasRetriedParked = false;
   private caughtUp = false;
   private failure: { readonly state: 'retrying' | 'stopped'; readonly error: string } | undefined;
 
@@ -118,7 +118,7 @@ export class Follower {
     this.failure = { state: 'retrying', error: message };
   }
 
-  /** An event that this build can't read is not ignored, so that `handle` parks it. */
+  /** Whether the process skips the event. An event that this build can't read is not skipped, so `handle` parks it. */
   private isIgnored(event: StoredEvent): boolean {
     try {
       return this.process.ignores?.(this.registry.upcast(event)) ?? false;
@@ -141,26 +141,27 @@ export class Follower {
 
   /**
    * Continues each parked stream from the event where it stopped, until an event fails again. While a long log is read
-   * from its beginning, this is done only at its end.
+   * from its beginning, the retries wait until the end of the log is reached.
    */
   private async retryParked({ events, caughtUp }: FeedBatch, signal: AbortSignal): Promise<void> {
     if (!caughtUp) {
-      this.retried = false;
+      this.hasRetriedParked = false;
       return;
     }
     const changedAssociations = new Set(events.map(({ association }) => association));
     const shouldRetry = ([first]: readonly Parked[]): boolean =>
-      !this.retried || changedAssociations.has(orThrow(first, 'the first parked event of a stream').event.association);
+      !this.hasRetriedParked ||
+      changedAssociations.has(orThrow(first, 'the first parked event of a stream').event.association);
     for (const parkedEvents of this.parking.all.filter(shouldRetry))
       for (const parked of parkedEvents) {
         const fault = await this.handleOnce(parked.event, signal);
         if (fault) break;
         await this.retryUntilDone(() => this.parking.release(parked), signal);
       }
-    this.retried = true;
+    this.hasRetriedParked = true;
   }
 
-  /** @returns the error, if the event can't be handled */
+  /** Lets the process handle an event, with retries after temporary faults. Returns any other error as a value. */
   private async handleOnce(event: StoredEvent, signal: AbortSignal): Promise<Error | undefined> {
     try {
       const upcastEvent = this.registry.upcast(event);

@@ -9,11 +9,14 @@ type Dispatch = (request: CommandRequest) => Promise<Outcome>;
 export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'MembershipEnded';
 
 /**
- * Tells every joint action in which a member takes part that it has left. The member's own stream does not list them,
- * so this process notes them as it reads the log. Each command decides on the present state, and can be repeated.
+ * Makes the process that tells joint actions that one of their members has left the association.
+ *
+ * The member's own stream does not list its joint actions. So this process collects them as it reads the log: for an
+ * event that shows a member taking part, `commandOnLeaving` returns the command to send if that member ever leaves.
+ * These commands are stored, and sent when the membership ends. Each decides on the present state, and can be repeated.
  */
 export function leaving(database: ProcessDatabase, dispatch: Dispatch): Process {
-  /** The commands to send when an enterprise leaves, as JSON, each with its enterprise. They are not on disk yet. */
+  /** The commands to send when an enterprise leaves, until they are saved. Maps a command's JSON to its enterprise. */
   const unsavedCommands = new Map<string, string>();
   /**
    * The enterprises that have left. A member's command that was decided just before its leaving can be recorded after

@@ -3,7 +3,7 @@ import { upToEntries, type EventId } from '@jointly/kernel';
 import { ChangeSignal, type EventFeed, type EventStore, type FeedBatch } from '@jointly/event-store';
 
 /** The milliseconds that other servers have to carry out what follows from their own events. */
-const patience = 3_000;
+const headStartMs = 3_000;
 const maxOwnEvents = 10_000;
 
 /**
@@ -14,12 +14,12 @@ const maxOwnEvents = 10_000;
 export function ownFirst(store: EventStore, feed: EventFeed, now = Date.now): { store: EventStore; feed: EventFeed } {
   const ownEvents = new LRUCache<EventId, true>(upToEntries(maxOwnEvents));
   const ownAppends = new ChangeSignal();
-  /** Only a batch at the end of the log that has no event of this server is held back. */
+  /** Returns how long to hold a batch back. That is 0 unless it is at the end of the log and has no own event. */
   const calculateDelay = ({ events, caughtUp }: FeedBatch): number => {
     const last = events.at(-1);
     if (!last || !caughtUp || events.some(({ eventId }) => ownEvents.has(eventId))) return 0;
     const ageMs = Math.max(0, now() - Date.parse(last.recordedAt));
-    return Math.max(0, patience - ageMs);
+    return Math.max(0, headStartMs - ageMs);
   };
   return {
     store: {

@@ -67,7 +67,7 @@ export class ProcessDatabase {
   private readonly upsertCheckpoint: Statement<[string, string, number, string, EventId]>;
   private readonly selectNextTimer: Statement<[string, string, string], Timer>;
 
-  /** Replaces the timers of these streams by their next one. Later timers follow from the state at that time. */
+  /** Stores the next deadline of each of these streams as its only timer. A stream without one loses its timer. */
   readonly replaceTimers: (next: NextByStream) => void;
 
   constructor(path: string) {
@@ -101,7 +101,7 @@ export class ProcessDatabase {
     this.upsertCheckpoint.run(process, logId, restoreEpoch, position.toString(), eventId);
   }
 
-  /** Writes several rows at once. A transaction takes ten times as long as a row. */
+  /** Runs several writes in one transaction. That saves time, since a transaction takes ten times as long as a row. */
   inTransaction(write: () => void): void {
     this.db.transaction(write)();
   }
@@ -123,13 +123,17 @@ export class ProcessDatabase {
     this.db.prepare('DELETE FROM parked WHERE id = ?').run(id);
   }
 
-  /** Keeps commands for the time when their enterprise leaves. @param commands each with its enterprise */
+  /**
+   * Stores commands that are to be sent when an enterprise leaves the association.
+   * @param commands maps the JSON of each command to its enterprise
+   */
   noteOnLeaving(commands: ReadonlyMap<string, string>): void {
     if (commands.size === 0) return;
     const insert = this.db.prepare('INSERT OR IGNORE INTO on_leaving VALUES (?, ?)');
     this.inTransaction(() => commands.forEach((enterprise, command) => insert.run(enterprise, command)));
   }
 
+  /** Returns the JSON of the commands that are to be sent when this enterprise leaves. */
   onLeaving(enterprise: string): string[] {
     return this.db
       .prepare<[string], string>('SELECT command FROM on_leaving WHERE enterprise = ?')
@@ -150,7 +154,7 @@ export class ProcessDatabase {
   }
 
   private prepareReplaceTimers(): (next: NextByStream) => void {
-    // A timer that stays the same is not written again, as after most events of a stream.
+    // Most events leave their stream's timer as it is. These two statements then write nothing.
     const clearOthers = this.db.prepare<[StreamId, string | null, string | null]>(
       'DELETE FROM timers WHERE stream = ? AND (name IS NOT ? OR due IS NOT ?)',
     );

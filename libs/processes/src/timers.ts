@@ -52,7 +52,7 @@ export class Timers implements Process {
   private readonly failedStreams = new Set<StreamId>();
   private readonly stopping = new AbortController();
   private alarm: NodeJS.Timeout | undefined;
-  // Refreshes of the table run one after the other, and so do calls of `runDue`. These are the last of each.
+  // Refreshes of the table run one after the other, and so do calls of `runDue`. These promises end each queue.
   private refreshing: Promise<unknown> = Promise.resolve();
   private firing: Promise<void> = Promise.resolve();
 
@@ -133,8 +133,8 @@ export class Timers implements Process {
 
   /**
    * Loads these streams, stores the earliest deadline of each as its timer, and returns all their deadlines. Only one
-   * refresh runs at a time. Of two that overlap, the one that read an older state could write last.
-   * @param streams each with the least revision to load
+   * refresh runs at a time. If two overlapped, the one that read an older state could write last.
+   * @param streams maps each stream to the revision that its state must have at least
    */
   private refresh(streams: ReadonlyMap<StreamId, number>): Promise<ReadonlyMap<StreamId, readonly Deadline[]>> {
     const turn = this.refreshing.then(async () => {

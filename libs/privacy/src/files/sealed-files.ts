@@ -8,7 +8,7 @@ const fileBytes = 7 * 1_048_576;
 
 /** Encrypted values that are kept beside the log until they are opened together, such as the bids of a tender. */
 export class SealedFiles<Value extends object> {
-  /** The files that this process has touched, or is touching. */
+  /** The finished or running call of `touch`, by the name of the file. */
   private readonly touched = new Map<string, Promise<void>>();
 
   constructor(
@@ -16,7 +16,10 @@ export class SealedFiles<Value extends object> {
     private readonly key: KeyObject,
   ) {}
 
-  /** Files are made before there is anything to keep in them, so that a lost file is not taken for an empty one. */
+  /**
+   * Creates a file with an empty value, unless it exists. Files are created before there is anything to keep in them,
+   * so that a lost file is not taken for an empty one.
+   */
   make(name: string): Promise<void> {
     return this.files.change(name, (before) => before ?? this.seal(name, {}));
   }
@@ -26,7 +29,7 @@ export class SealedFiles<Value extends object> {
   }
 
   /**
-   * Resolves once the change is stored. A file is written again even if nothing changes.
+   * Changes the value in a file, and resolves once it is stored. A file is written again even if nothing changes.
    * @throws Error if the file is lost
    */
   change(name: string, change: (value: Value) => Value = (value) => value): Promise<void> {
@@ -34,8 +37,8 @@ export class SealedFiles<Value extends object> {
   }
 
   /**
-   * Writes a file again as it is, so that nobody can see from outside whether it was changed or only read. Where all
-   * versions are kept, a process does this only once for each file.
+   * Writes a file again as it is, so that nobody can see from outside whether it was changed or only read. If the store
+   * keeps all versions of a file, each write takes up room. A process then does this only once for each file.
    * @throws Error if the file is lost
    */
   touch(name: string): Promise<void> {
@@ -51,17 +54,18 @@ export class SealedFiles<Value extends object> {
   }
 
   /**
-   * Reads a file that is no longer secret, and writes it again. A change that another server makes at the same time is
-   * then either included, or called again so that it can refuse.
+   * Returns the value in a file once it need not stay secret. The file is also written again, in case another server
+   * is changing it at this moment. Either that server's change comes first and is included here, or that server has to
+   * run its `change` function again, which can then refuse.
    * @throws Error if the file is lost
    */
   async open(name: string): Promise<Value> {
-    let opened: Value | undefined;
+    let content: Value | undefined;
     await this.change(name, (value) => {
-      opened = value;
+      content = value;
       return value;
     });
-    return orThrow(opened, `the content of the sealed file ${name}`);
+    return orThrow(content, `the content of the sealed file ${name}`);
   }
 
   remove(name: string): Promise<void> {

@@ -60,7 +60,7 @@ export class SharedFolder implements SharedFiles {
     return this.turns.take(work);
   }
 
-  /** A file is either complete and on disk, or as it was. */
+  /** Writes a draft and renames it to the file's name. So the file is either complete and on disk, or as it was. */
   private async replace(name: string, bytes: Buffer, draftName: string): Promise<void> {
     const path = this.pathOf(name);
     const draft = `${path}.${draftName}`;

@@ -28,8 +28,8 @@ export interface KeyStore {
    */
   destroy(association: AssociationId, subject: string): void;
   /**
-   * Why nothing can be written, such as a full disk; undefined if writing works. After a write has failed, each call
-   * tries another one.
+   * Returns why nothing can be written, such as a full disk, or undefined if writing works. After a write has failed,
+   * each call makes a test write to see whether the fault is over.
    */
   fault(): string | undefined;
   close(): void;
@@ -59,8 +59,8 @@ export function newDataKey(): DataKey {
 }
 
 /**
- * The hash of a key is its id, so that an id in the log can belong to one key only. AES-GCM alone does not guarantee
- * this.
+ * Returns the id of a key, which is its hash. So the id beside a ciphertext fits one key only. AES-GCM alone does not
+ * guarantee that only one key can decrypt a ciphertext.
  */
 export const keyIdOf = (secret: KeyObject): string =>
   createHash('sha256').update('jointly/1/key-id').update(secret.export()).digest('base64url');

@@ -22,6 +22,6 @@ export interface Row {
   readonly wrapped: Buffer | null;
 }
 
-/** The data that binds a wrapped key to its row: it opens in no other row. */
+/** Returns the text that is authenticated when a key is encrypted. A key copied to another row can't be decrypted. */
 export const rowBinding = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
   canonicalJson([association, subject, id]);

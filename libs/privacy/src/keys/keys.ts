@@ -59,6 +59,7 @@ export function rotateMasterKey(
 export const openStore = (directory: string, masterKey: Uint8Array, options?: KeyStoreOptions): SqliteKeyStore =>
   new SqliteKeyStore(keyDatabasePath(directory), wrappingKey(masterKey), options);
 
+/** Derives from the master key the key that wraps (encrypts) all stored keys. */
 export function wrappingKey(masterKey: Uint8Array) {
   if (masterKey.length !== masterKeyBytes)
     throw new UnusableMasterKey('given in the settings', `it has ${masterKey.length} bytes, not ${masterKeyBytes}`);
@@ -69,7 +70,7 @@ export function wrappingKey(masterKey: Uint8Array) {
 export function readOrCreateMasterKey(directory: string): Buffer {
   const path = masterKeyPath(directory);
   if (existsSync(nextMasterKeyPath(directory))) finishRotation(directory);
-  // Creating a new key beside an existing store would hide the mistake and lose everything that was sealed.
+  // Creating a new master key beside an existing store would hide the mistake and lose everything that was sealed.
   if (existsSync(keyDatabasePath(directory)) && !existsSync(path))
     throw new UnusableMasterKey(
       path,

@@ -101,13 +101,14 @@ export function deriveSecrets(logSecret: Uint8Array): Secrets {
 /** Crockford's 32 characters, without I, L, O and U. */
 const codeLetters = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
-/** This must never change, nor may the purposes from which keys are derived: ids in the log depend on them. */
+/** Keeps only the letters and digits, in upper case. This must never change, since ids in the log depend on it. */
 const normalRegistrationNumber = (number: string): string =>
   number
     .normalize('NFKC')
     .toUpperCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
+/** Derives the key for one purpose. The text of a purpose must never change, since ids in the log depend on it. */
 export const deriveKey = (secret: Uint8Array, purpose: string): KeyObject =>
   createSecretKey(Buffer.from(hkdfSync('sha256', secret, '', `jointly/1/${purpose}`, 32)));
 

@@ -1,4 +1,5 @@
-// The keys of servers that share one log. They are kept beside it: on the same EventStoreDB, but not in the log.
+// The keys of servers that share one log. Each server has a copy of the keys in its own directory. The servers exchange
+// new and destroyed keys through records "beside the log": on the same EventStoreDB, but not in the log.
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { NamedError, type KeyPage, type KeyRecord, type KeyRecords } from '@jointly/kernel';
@@ -27,8 +28,8 @@ class KeysMissing extends NamedError {
 }
 
 /**
- * This server's file of keys was made for another log, or before the master key was changed, or it lacked keys of other
- * servers when the master key was changed here.
+ * This server's file of keys does not fit the log. There are three causes: the file was made for another log, it was
+ * made before the master key was changed, or it lacked keys of other servers when the master key was changed here.
  */
 export class OtherKeys extends NamedError {
   constructor(path: string) {
@@ -50,7 +51,7 @@ export class SharedKeys implements Keys {
   /** Whether there were no keys beside the log yet. */
   readonly areFirst: boolean;
   /** Changes that were made here and are not beside the log yet, by the id of the key. */
-  private readonly waiting = new Map<string, KeyRecord>();
+  private readonly unsharedRecords = new Map<string, KeyRecord>();
   private turn: Promise<unknown> = Promise.resolve();
 
   /**
@@ -66,10 +67,10 @@ export class SharedKeys implements Keys {
     this.areFirst = existing.length === 0;
     this.next = next;
     store.take(existing);
-    const shared = new Set(existing.map(describeKeyState));
+    const sharedKeyStates = new Set(existing.map(describeKeyState));
     for (const record of store.records())
-      if (!shared.has(describeKeyState(record))) this.waiting.set(record.id, record);
-    store.onChange = (record) => void this.waiting.set(record.id, record);
+      if (!sharedKeyStates.has(describeKeyState(record))) this.unsharedRecords.set(record.id, record);
+    store.onChange = (record) => void this.unsharedRecords.set(record.id, record);
   }
 
   /** The number that the next record beside the log will have. */
@@ -79,9 +80,9 @@ export class SharedKeys implements Keys {
     return this.store.isEmpty;
   }
 
-  /** Resolves when these keys are beside the log. Without ids, this holds for every change that was made here. */
+  /** Resolves when these keys are beside the log. Without ids, it waits for every change that was made here. */
   async settled(ids?: readonly string[]): Promise<void> {
-    if (!ids || ids.some((id) => this.waiting.has(id))) await this.inTurn(() => this.share());
+    if (!ids || ids.some((id) => this.unsharedRecords.has(id))) await this.inTurn(() => this.share());
   }
 
   /** Makes sure that keys which another server has just made are known here. */
@@ -100,24 +101,30 @@ export class SharedKeys implements Keys {
     return done;
   }
 
+  /** Appends the unshared records beside the log. If another server has appended first, its records are read first. */
   private async share(): Promise<void> {
-    while (this.waiting.size > 0) {
-      const batch = [...this.waiting.values()].slice(0, maxRecordsPerAppend);
+    while (this.unsharedRecords.size > 0) {
+      const batch = [...this.unsharedRecords.values()].slice(0, maxRecordsPerAppend);
       if (await this.sharedRecords.append(this.next, batch)) {
         this.next += batch.length;
         // A key that was changed again during the append has a new record, which still has to be shared.
-        for (const record of batch) if (this.waiting.get(record.id) === record) this.waiting.delete(record.id);
+        for (const record of batch)
+          if (this.unsharedRecords.get(record.id) === record) this.unsharedRecords.delete(record.id);
       } else await this.catchUp();
     }
   }
 
-  /** Where two servers made a key for one subject at once, the key that is beside the log counts. */
+  /**
+   * Takes over the records that other servers have added. If two servers made a key for one subject at once, the key
+   * that is beside the log counts. It replaces this server's key, which then needs no sharing.
+   */
   private async catchUp(): Promise<void> {
     const { records, next } = await readFrom(this.sharedRecords, this.next);
     this.next = next;
     this.store.take(records);
     // The store keeps the log's secret apart from its keys, so `has` does not find it.
-    for (const id of this.waiting.keys()) if (!isLogSecret({ id }) && !this.store.has(id)) this.waiting.delete(id);
+    for (const id of this.unsharedRecords.keys())
+      if (!isLogSecret({ id }) && !this.store.has(id)) this.unsharedRecords.delete(id);
   }
 }
 
@@ -144,35 +151,35 @@ export interface SharedKeysOptions {
 }
 
 /**
- * Opens this server's copy of the keys, or makes it from the records beside the log. `settled` then writes beside the
- * log what is missing there: the keys of an earlier version, which kept them in its own directory alone, or all keys
- * once the master key was changed in the directory.
+ * Opens this server's copy of the keys, or makes it from the records beside the log. A later call of `settled` shares
+ * the keys that only this server has. That is needed after an upgrade from a version that kept keys only in its own
+ * directory, and after the master key was changed in the directory.
  * @throws MasterKeyMissing, UnusableMasterKey, WrongMasterKey, KeysMissing, OtherKeys
  */
 export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedKeysOptions): Promise<SharedKeys> {
   const { directory, isNew } = options;
   const existing = await readFrom(sharedRecords, 0);
   const { records } = existing;
-  const secret = records.findLast(isLogSecret);
+  const logSecretEntry = records.findLast(isLogSecret);
   const hasLocalKeys = existsSync(keyDatabasePath(directory));
-  if (secret && !options.masterKey && !existsSync(masterKeyPath(directory))) throw new MasterKeyMissing();
-  if (!secret && !hasLocalKeys && !isNew) throw new KeysMissing();
+  if (logSecretEntry && !options.masterKey && !existsSync(masterKeyPath(directory))) throw new MasterKeyMissing();
+  if (!logSecretEntry && !hasLocalKeys && !isNew) throw new KeysMissing();
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const masterKey = options.masterKey ?? readOrCreateMasterKey(directory);
   const masterKeyId = keyIdOf(wrappingKey(masterKey));
 
   // Usually the keys beside the log are wrapped by this server's master key.
-  if (secret?.by === masterKeyId)
-    return new SharedKeys(openCopy(directory, masterKey, secret), sharedRecords, existing);
+  if (logSecretEntry?.by === masterKeyId)
+    return new SharedKeys(openCopy(directory, masterKey, logSecretEntry), sharedRecords, existing);
   if (hasLocalKeys) {
     const store = openStore(directory, masterKey);
     // The keys in this directory count if none are beside the log yet, or if the master key was changed here.
     const isNewMasterKey = !records.some((record) => isLogSecret(record) && record.by === masterKeyId);
-    const usesLocalKeys = !secret || (isNewMasterKey && records.some(({ id }) => store.has(id)));
+    const usesLocalKeys = !logSecretEntry || (isNewMasterKey && records.some(({ id }) => store.has(id)));
     if (usesLocalKeys) return adoptLocalKeys(store, sharedRecords, existing, directory);
     store.close();
   }
-  if (secret) throw new WrongMasterKey('The log on EventStoreDB');
+  if (logSecretEntry) throw new WrongMasterKey('The log on EventStoreDB');
 
   // The log is new, so it gets a secret. If another server is first, its secret counts.
   await sharedRecords.append(0, [logSecretRecord(randomBytes(32), wrappingKey(masterKey))]);
@@ -195,11 +202,11 @@ function adoptLocalKeys(
 
 /**
  * Opens or creates this server's copy of the keys, and checks that it belongs to the log.
- * @param secret the record of the log's secret
+ * @param logSecretEntry the record of the log's secret
  * @throws OtherKeys
  */
-function openCopy(directory: string, masterKey: Uint8Array, secret: KeyRecord): SqliteKeyStore {
-  const logSecret = openLogSecret(secret, wrappingKey(masterKey));
+function openCopy(directory: string, masterKey: Uint8Array, logSecretEntry: KeyRecord): SqliteKeyStore {
+  const logSecret = openLogSecret(logSecretEntry, wrappingKey(masterKey));
   try {
     const store = openStore(directory, masterKey, { logSecret });
     if (store.logSecret.equals(logSecret)) return store;

@@ -1,3 +1,5 @@
+// Stores the keys that encrypt personal data, one for each subject (a person or an enterprise). To "wrap" a key is to
+// encrypt it for storage. Destroying a key erases its subject's data, so no copy of it may stay in the file.
 import { createSecretKey, randomBytes, type KeyObject } from 'node:crypto';
 import { chmodSync, existsSync } from 'node:fs';
 import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
@@ -123,11 +125,13 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   createKeys(association: AssociationId, subjects: readonly string[]): void {
-    const missing = subjects.filter((subject) => !this.bySubject.get(association, subject));
-    if (missing.length === 0) return;
-    const insertAll = this.db.transaction(() => missing.forEach((subject) => this.insertKey(association, subject)));
+    const subjectsWithoutKey = subjects.filter((subject) => !this.bySubject.get(association, subject));
+    if (subjectsWithoutKey.length === 0) return;
+    const insertAll = this.db.transaction(() =>
+      subjectsWithoutKey.forEach((subject) => this.insertKey(association, subject)),
+    );
     this.write(() => insertAll.immediate());
-    for (const subject of missing) this.announce(association, subject);
+    for (const subject of subjectsWithoutKey) this.announce(association, subject);
   }
 
   find(keyId: string): DataKey | 'destroyed' {
@@ -214,8 +218,9 @@ export class SqliteKeyStore implements KeyStore {
     return { ...row, wrapped: wrapped && wrapped.toString('base64'), by: keyIdOf(this.wrapping) };
   }
 
+  /** Runs a write, and notes for `fault` whether it failed. */
   private write(work: () => void): void {
-    // It stays set if `work` throws.
+    // The flag stays set if `work` throws.
     this.lastWriteFailed = true;
     work();
     this.lastWriteFailed = false;
@@ -242,8 +247,8 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   /**
-   * The write-ahead log contains the old pages until it is truncated. SQLite can't truncate it while another connection
-   * reads, and returns `busy` instead of an error: then it is tried again until it works.
+   * Truncates the write-ahead log, whose old pages may still contain a destroyed key. SQLite can't truncate it while
+   * another connection reads, and returns `busy` instead of an error. A timer then tries again until it works.
    */
   private emptyWriteAheadLog(): void {
     clearTimeout(this.retry);

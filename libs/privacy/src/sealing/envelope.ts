@@ -25,7 +25,11 @@ export interface Sealing {
   readonly place: SealPlace;
 }
 
-/** `nonce` is passed only when golden files are written. @throws NotCanonical */
+/**
+ * Encrypts a value with a key of its own, and returns it in the form that the log stores.
+ * @param nonce passed only when the tests' golden files are written, which must be the same each time
+ * @throws NotCanonical
+ */
 export function sealValue(value: JsonValue, sealing: Sealing, nonce = newNonce()): SealedField {
   const { secret, path, schemaVersion, place } = sealing;
   const header = { v: 1, keyId: keyIdOf(secret), path, schemaVersion } as const;
@@ -39,7 +43,11 @@ export function sealValue(value: JsonValue, sealing: Sealing, nonce = newNonce()
   };
 }
 
-/** @param key the key of this field, which opens no other @throws BrokenSeal */
+/**
+ * Decrypts a sealed field.
+ * @param key the key of this one field, as `fieldKey` derives it
+ * @throws BrokenSeal
+ */
 export function openField(field: SealedField, key: KeyObject, place: SealPlace): JsonValue {
   if (keyIdOf(key) !== field.fieldKeyId) throw new BrokenSeal(field, place);
   try {

@@ -13,10 +13,10 @@ export class UnsealableSchema extends NamedError {
 type Seal = (value: JsonValue, subject: string, path: string) => JsonObject;
 
 /**
- * Walks through data along its schema. Values without personal data are returned unchanged. `scopes` are the
- * surrounding objects.
+ * Returns a value with the personal fields in it sealed. `outerObjects` are the objects that contain the value, the
+ * outermost first. One of them holds the id of the subject, the person or enterprise whose data it is.
  */
-type Step = (value: JsonValue, path: string, scopes: readonly JsonObject[], seal: Seal) => JsonValue;
+type Step = (value: JsonValue, path: string, outerObjects: readonly JsonObject[], seal: Seal) => JsonValue;
 
 type Plan = (data: JsonObject, seal: Seal) => JsonObject;
 
@@ -49,12 +49,13 @@ function compile(type: string, schema: TSchema, path: string, outerSchemas: read
 
 function compileField(type: string, schema: TSchema, path: string, outerSchemas: readonly TSchema[]): Step {
   // The schema names the field that holds the subject's id. The nearest object with such a field counts.
-  const subject = String(schema['subject']);
-  const depth = outerSchemas.findLastIndex((object) => subject in (object['properties'] as object));
-  if (depth < 0) throw new UnsealableSchema(type, path, `no field "${subject}" beside or around it says whose it is`);
-  return (value, valuePath, scopes, seal) => {
-    const subjectId = scopes[depth]?.[subject];
-    if (typeof subjectId !== 'string') throw new UnsealableSchema(type, valuePath, `its "${subject}" is missing`);
+  const subjectField = String(schema['subject']);
+  const depth = outerSchemas.findLastIndex((object) => subjectField in (object['properties'] as object));
+  if (depth < 0)
+    throw new UnsealableSchema(type, path, `no field "${subjectField}" beside or around it says whose it is`);
+  return (value, valuePath, outerObjects, seal) => {
+    const subjectId = outerObjects[depth]?.[subjectField];
+    if (typeof subjectId !== 'string') throw new UnsealableSchema(type, valuePath, `its "${subjectField}" is missing`);
     return seal(value, subjectId, valuePath);
   };
 }
@@ -71,12 +72,13 @@ function compileObject(
     return step ? [{ name, step }] : [];
   });
   if (steps.length === 0) return undefined;
-  return (value, valuePath, scopes, seal) => {
+  return (value, valuePath, outerObjects, seal) => {
     const object = value as JsonObject;
     const sealedObject: Record<string, JsonValue> = { ...object };
     for (const { name, step } of steps) {
       const inner = object[name];
-      if (inner !== undefined) sealedObject[name] = step(inner, `${valuePath}/${name}`, [...scopes, object], seal);
+      if (inner !== undefined)
+        sealedObject[name] = step(inner, `${valuePath}/${name}`, [...outerObjects, object], seal);
     }
     return sealedObject;
   };
@@ -85,13 +87,16 @@ function compileObject(
 function compileArray(type: string, items: TSchema, path: string, outerSchemas: readonly TSchema[]): Step | undefined {
   const step = compile(type, items, `${path}/*`, outerSchemas);
   if (!step) return undefined;
-  return (value, valuePath, scopes, seal) => {
+  return (value, valuePath, outerObjects, seal) => {
     const array = value as readonly JsonValue[];
-    return array.map((item, index) => step(item, `${valuePath}/${index}`, scopes, seal));
+    return array.map((item, index) => step(item, `${valuePath}/${index}`, outerObjects, seal));
   };
 }
 
-/** If the value fits several variants, one that seals comes first, so that personal data is never left unsealed. */
+/**
+ * Returns the step for a union. Only the variants with personal fields are tried. So a value that also fits a variant
+ * without any is still sealed.
+ */
 function compileUnion(
   type: string,
   variants: TSchema[],
@@ -103,9 +108,9 @@ function compileUnion(
     return step ? [{ step, variant }] : [];
   });
   if (steps.length === 0) return undefined;
-  return (value, valuePath, scopes, seal) => {
+  return (value, valuePath, outerObjects, seal) => {
     const fitting = steps.find(({ variant }) => checkOf(variant).Check(value));
-    return fitting ? fitting.step(value, valuePath, scopes, seal) : value;
+    return fitting ? fitting.step(value, valuePath, outerObjects, seal) : value;
   };
 }
 

@@ -1,3 +1,5 @@
+// Seals (encrypts) the personal fields of events, and opens them again. Each field has a subject: the person or
+// enterprise whose data it is. Each subject has a key of its own, and destroying that key erases the subject's data.
 import type { KeyObject } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import {
@@ -19,7 +21,7 @@ import { hmac, type Secrets } from '../keys/secrets';
 export const erased = Object.freeze({ erased: true });
 type Erased = typeof erased;
 
-/** The most texts of one subject that stay open. A member has a name or two, and some dozen payments a year. */
+/** The most decrypted texts that are cached for one subject. A member has some dozen payments a year. */
 const maxCachedTexts = 50;
 
 export interface Opener {
@@ -43,6 +45,8 @@ export function createSealer(
   secrets: Pick<Secrets, 'hash' | 'fingerprint'>,
   onLostKey: (keyId: string) => void = () => undefined,
 ): Sealer & Opener {
+  // A plan is a function that seals the personal fields of one type of event. `oncePerState` caches results by any
+  // object, so each event definition gets its plan only once.
   const planOf = oncePerState(sealPlan);
   const findKey: FindKey = (keyId) => {
     try {
@@ -64,7 +68,9 @@ export function createSealer(
       });
     },
     hash: secrets.hash,
-    // A fingerprint depends on the keys of the recorded data. Once one is destroyed, nobody can guess the input from it.
+    // A fingerprint is a keyed hash of a command's input. It shows whether a repeated command has the same input.
+    // The input may contain personal data, so the hash also uses the key of each subject in the command's events.
+    // Once one of these keys is destroyed, nobody can check a guess at the erased data against the fingerprint.
     fingerprint(input, recordedData) {
       const keys = uniq(recordedData.flatMap(collectKeyIds)).sort().map(findKey);
       let digest = secrets.fingerprint(input);
@@ -83,7 +89,8 @@ function createOpener(findKey: FindKey): Opener {
     const key = findKey(field.keyId);
     return key === 'destroyed' ? undefined : fieldKey(field, key.secret, place);
   };
-  // The opened texts of a key stay in memory as long as the key. They are not shown any more once it is destroyed.
+  // Caches decrypted texts by their subject's key. Once a key is destroyed, `findKey` does not return it, so its cached
+  // texts can't be reached.
   const openedTexts = new WeakMap<DataKey, Map<string, string>>();
   return {
     keyTo,
@@ -95,7 +102,7 @@ function createOpener(findKey: FindKey): Opener {
       const key = findKey(field.keyId);
       if (key === 'destroyed') return erased;
       const texts = openedTexts.get(key) ?? new Map<string, string>();
-      // The text depends on all of these.
+      // The cache key has all that decryption checks, so that an altered or moved field is not found in the cache.
       const cacheKey = [...Object.values(field), place.stream, place.eventId].join(' ');
       const cachedText = texts.get(cacheKey);
       if (cachedText !== undefined) return cachedText;

@@ -11,8 +11,8 @@ import {
 import { unwrap, wrap } from '../gcm';
 
 /**
- * What a calendar feed shows: the person whose rights it is read with, the calendar, the reason for access, and its
- * end.
+ * The access that the address of a calendar feed gives. The feed shows the calendar of the asset or enterprise in `of`,
+ * and is read with the rights of `person`.
  */
 export interface FeedGrant {
   readonly association: AssociationId;
@@ -55,8 +55,8 @@ const asJson: Codec<SessionGrant> = {
 };
 
 /**
- * All servers of an installation share the key, so each can read what another issued. A token can only be read for the
- * `purpose` that it was issued for.
+ * Makes the functions that encrypt a grant into a token and decrypt it again. All servers of an installation share the
+ * key, so each can read what another issued. A token can only be read for the `purpose` that it was issued for.
  */
 function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read }: Codec<Grant>): GrantTokens<Grant> {
   return {
@@ -71,11 +71,14 @@ function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read
   };
 }
 
-/** Some calendar programs take addresses of 255 characters at most, so the 32 digits of an id are written as 16 bytes. */
+/**
+ * Writes a feed's grant as its values with spaces between them. Some calendar programs take addresses of 255 characters
+ * at most, so the 32 hexadecimal digits of an id are packed into 16 bytes.
+ */
 const asShortText: Codec<FeedGrant> = {
   write: ({ association, person, of, under, expiresAt }) => {
-    const until = Date.parse(expiresAt).toString(36);
-    const fields = [association, person, of.kind, of.id, until];
+    const expiryText = Date.parse(expiresAt).toString(36);
+    const fields = [association, person, of.kind, of.id, expiryText];
     if (under) fields.push(under.enterpriseId, under.mandateId);
     // A zero byte marks the start of each packed id.
     const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
@@ -88,7 +91,7 @@ const asShortText: Codec<FeedGrant> = {
     const text = bytes
       .toString('latin1')
       .replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
-    const [association, person, kind, id, until, enterpriseId, mandateId] = text.split(' ') as [
+    const [association, person, kind, id, expiryText, enterpriseId, mandateId] = text.split(' ') as [
       AssociationId,
       PersonId,
       FeedGrant['of']['kind'],
@@ -101,7 +104,7 @@ const asShortText: Codec<FeedGrant> = {
       association,
       person,
       of: { kind, id },
-      expiresAt: instant(parseInt(until, 36)),
+      expiresAt: instant(parseInt(expiryText, 36)),
       ...(enterpriseId && mandateId && { under: { enterpriseId, mandateId } }),
     };
   },

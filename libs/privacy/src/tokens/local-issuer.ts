@@ -47,7 +47,7 @@ export async function openLocalIssuer(directory: string, keys?: Keys): Promise<L
   return {
     publicKey: (await importJWK(jwk, 'EdDSA')) as CryptoKey,
     mint: (subject, ttlSeconds, audience = 'jointly') =>
-      // `iat` has whole seconds, which can't tell a token from just before a sign-out from one just after it.
+      // `iat` has only whole seconds. `iat_ms` shows whether a token was issued just before or just after a sign-out.
       new SignJWT({ iat_ms: Date.now() })
         .setProtectedHeader({ alg: 'EdDSA' })
         .setIssuer(localIssuerName)
@@ -61,18 +61,19 @@ export async function openLocalIssuer(directory: string, keys?: Keys): Promise<L
 
 const keyPairPath = (directory: string): string => join(directory, 'token-key.json');
 
-/** Makes all servers on a log sign with one key pair. That of the first server counts, and the others replace theirs. */
+/** Makes all servers on a log sign with one key pair. Later servers replace their pair by the first server's. */
 async function shareKeyPair(directory: string, keys: SharedKeys): Promise<void> {
   const { d } = await readOrCreateKeyPair(directory);
   const secret = createSecretKey(Buffer.from(orThrow(d, 'the private part of the token key'), 'base64url'));
-  // The key is stored like that of a person. No association has an empty id.
+  // The private key is shared through the key store, like a person's key. It is filed under an empty id, which no
+  // association has. The first `keyFor` offers this server's key, and the second returns the key that counts.
   const noAssociation = '' as AssociationId;
   keys.store.keyFor(noAssociation, 'token-key', { id: keyIdOf(secret), secret });
   await keys.settled();
-  const shared = signingKey(keys.store.keyFor(noAssociation, 'token-key').secret).export({ format: 'jwk' });
-  if (shared.d === d) return;
+  const sharedKeyPair = signingKey(keys.store.keyFor(noAssociation, 'token-key').secret).export({ format: 'jwk' });
+  if (sharedKeyPair.d === d) return;
   rmSync(keyPairPath(directory));
-  makeOnce(keyPairPath(directory), JSON.stringify(shared));
+  makeOnce(keyPairPath(directory), JSON.stringify(sharedKeyPair));
 }
 
 async function readOrCreateKeyPair(directory: string): Promise<JWK> {
@@ -82,8 +83,8 @@ async function readOrCreateKeyPair(directory: string): Promise<JWK> {
   const newKeyPair = await exportJWK(privateKey);
   // If a server and a command line start at the same time, both use the file that was created first.
   makeOnce(path, JSON.stringify(newKeyPair));
-  // A file that this user may not read is not damaged. The error of the file system is shown, so that nobody deletes
-  // the file.
+  // The file is read outside the `try`. A file that this user may not read is not damaged, and nobody should be told to
+  // delete it.
   const text = readFileSync(path, 'utf8');
   try {
     return JSON.parse(text) as JWK;

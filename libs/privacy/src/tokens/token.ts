@@ -20,7 +20,7 @@ interface Content extends LogEpoch {
   readonly position: string;
 }
 
-/** All servers of an installation share the key, so each can read what another issued. */
+/** Encrypts log positions into tokens and back. All servers share the key, so each can read what another issued. */
 export const consistencyTokens = (key: KeyObject, log: LogEpoch): ConsistencyTokens => ({
   encode: (association, position) => {
     const content = { logId: log.logId, restoreEpoch: log.restoreEpoch, position: position.toString() };
@@ -28,10 +28,10 @@ export const consistencyTokens = (key: KeyObject, log: LogEpoch): ConsistencyTok
   },
   decode: (association, token) => {
     const content = read(key, association, token);
-    if (!content) return refused('INVALID_TOKEN', 'is not one that this association was given; leave it out');
-    if (content.logId !== log.logId) return refused('TOKEN_OF_ANOTHER_LOG', 'belongs to another log; leave it out');
+    if (!content) return refuseToken('INVALID_TOKEN', 'is not one that this association was given; leave it out');
+    if (content.logId !== log.logId) return refuseToken('TOKEN_OF_ANOTHER_LOG', 'belongs to another log; leave it out');
     if (content.restoreEpoch !== log.restoreEpoch)
-      return refused(
+      return refuseToken(
         'TOKEN_BEFORE_RESTORE',
         'is from before the log was restored from a backup; check what you last wrote',
       );
@@ -48,8 +48,9 @@ function read(key: KeyObject, association: AssociationId, token: string): Conten
   }
 }
 
-const refused = (code: string, why: string): { readonly refusal: Refusal } => ({
+const refuseToken = (code: string, why: string): { readonly refusal: Refusal } => ({
   refusal: { code, message: `The consistency token ${why}.`, remedy: 'REFRESH' },
 });
 
+/** The text that is authenticated with a token, so that it can't be decrypted for another association. */
 const boundTo = (association: AssociationId): string => canonicalJson(['consistency-token', association]);
