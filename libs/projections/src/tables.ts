@@ -32,6 +32,7 @@ export interface RowTable<Row extends { [Column in keyof Row]: SqlValue }> {
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- it fits all types, which TypeScript can only write with any
 export type AnyTable = DocumentTable<any> | RowTable<any>;
 
+/** Declares a table of documents. */
 export const documents = <Document extends object, Column extends string = never>({
   columns,
   indexes = [],
@@ -41,6 +42,7 @@ export const documents = <Document extends object, Column extends string = never
   indexes,
 });
 
+/** Declares a table of rows. */
 export const rows = <Row extends { [Column in keyof Row]: SqlValue }>(
   definition: Omit<RowTable<Row>, 'kind' | '__row'>,
 ): RowTable<Row> => ({ kind: 'rows', ...definition });
@@ -86,8 +88,8 @@ export interface Changed<Document> {
 }
 
 /**
- * Keeps totals of a table. It is called once for each changed document before it is written, however many events have
- * changed the document, and writes other tables than its own.
+ * Functions that keep totals of a table in other tables, by the name of the table that is summed. A function is called
+ * once for each changed document before that is written, however many events have changed the document.
  */
 export type Totals<Tables> = {
   readonly [Name in keyof Tables]?: Tables[Name] extends {
@@ -135,7 +137,7 @@ export const listColumns = (table: AnyTable): string[] =>
     ? ['key', 'association', 'sequence', 'document', ...Object.keys(table.columns)]
     : ['association', 'sequence', ...table.columns];
 
-/** Columns have no declared type, so that SQLite stores each value unchanged. */
+/** Returns the statement that creates a table. Columns have no type, so that SQLite stores each value unchanged. */
 export function tableDdl(name: string, table: AnyTable): string {
   const columns = listColumns(table).map((column) => (column === 'key' ? 'key PRIMARY KEY' : quote(column)));
   return `CREATE TABLE ${quote(name)} (${columns.join(', ')});`;

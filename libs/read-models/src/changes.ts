@@ -9,7 +9,7 @@ import type { Reader } from './reader';
 export interface Bookmark {
   /** The number of the last event that changed a document that was read. */
   readonly sequence: number;
-  /** All documents that appeared before this event are posted, rejected or issued. They are not looked at again. */
+  /** An event's number. Documents that appeared before it are posted, rejected or issued, and are not read again. */
   readonly since: number;
   /** The number of the last event that changed the financial years. */
   readonly years?: number;
@@ -32,14 +32,15 @@ interface Row {
 const columns = ['key', 'sequence', sql<number>`since`.as('since'), 'status'] as const;
 
 /**
- * The next bookmark begins at the first row that still waits, since only such rows can change again.
+ * Returns the ids of the rows that changed after the bookmark `before`, and the next bookmark. The next bookmark begins
+ * at the first row that still has the `waitingStatus`, since only such rows can change again.
  * @param rows the rows from the bookmark on, the earliest first
  */
 function toChanges(rows: readonly Row[], waitingStatus: string, keyPrefix: string, before: Bookmark): Changes {
-  const changed = rows.filter(({ sequence }) => sequence > before.sequence);
+  const changedRows = rows.filter(({ sequence }) => sequence > before.sequence);
   const { since } = rows.find(({ status }) => status === waitingStatus) ?? rows.at(-1) ?? before;
-  const sequence = changed.reduce((last, row) => Math.max(last, row.sequence), before.sequence);
-  return { ids: changed.map(({ key }) => key.slice(keyPrefix.length)), bookmark: { ...before, sequence, since } };
+  const sequence = changedRows.reduce((last, row) => Math.max(last, row.sequence), before.sequence);
+  return { ids: changedRows.map(({ key }) => key.slice(keyPrefix.length)), bookmark: { ...before, sequence, since } };
 }
 
 const isNewOrWaiting = ({ since, sequence }: Bookmark, waitingStatus: string) =>
@@ -49,15 +50,15 @@ export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   /**
-   * Lists the items that were entered, decided on or given another date after the bookmark. An item that they take back
-   * is not listed.
+   * Lists the items that were entered, decided on or given another date after the bookmark. A reversal is listed, but
+   * the item that it takes back is not.
    */
   async after(bookmark: Bookmark): Promise<Changes> {
     const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
     const { years } = await lastChange.executeTakeFirstOrThrow();
-    // Reopening a year moves the dates of items of any age.
-    const rewound = { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
-    const start = years === bookmark.years ? bookmark : rewound;
+    // Reopening a year moves the dates of items of any age. So after a change of the years, old items are searched too.
+    const rewoundBookmark = { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
+    const start = years === bookmark.years ? bookmark : rewoundBookmark;
     const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
     const rows = await items.select(columns).orderBy('since').execute();
     return toChanges(rows, 'ENTERED', this.reader.key(''), start);

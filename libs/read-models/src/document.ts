@@ -16,7 +16,7 @@ export const currency = described(nameSchema, 'The currency of all its amounts, 
 
 export const bookId = nullable(idSchema, 'The consortium in whose book it is. Null for the association’s own.');
 
-/** The id of a consortium's joint action ends in the consortium's id. */
+/** Returns the consortium's id with which a joint action's id ends, or null for an action of the association itself. */
 export function bookIdOf(actionId: string): string | null {
   const book = bookOf(actionId);
   return book === associationBook ? null : book;
@@ -25,7 +25,7 @@ export function bookIdOf(actionId: string): string | null {
 /** The type of a stored document of this shape. Sealed fields stay sealed until somebody may read them. */
 export type DocumentOf<Shape extends TSchema> = WithSealPlaces<Static<Shape>>;
 
-/** The same for a document that lists show in the order in which it appeared. */
+/** Like `DocumentOf`, with the field `since`, by which lists show documents in the order in which they appeared. */
 export type ListedDocumentOf<Shape extends TSchema> = DocumentOf<Shape> & Listed;
 
 /**

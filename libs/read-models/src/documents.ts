@@ -42,7 +42,7 @@ export const parseDocument = <Document>(row: { readonly document: string }): Doc
 
 /**
  * Parses the document in a row once for all callers, so nobody may change it. This works because a read model returns
- * the same row objects for the same query until its file changes.
+ * the same row objects for the same query until its file changes, and `oncePerState` caches a result for each object.
  */
 export const parseShared = oncePerState(parseDocument) as typeof parseDocument;
 
@@ -68,7 +68,7 @@ export const withSealPlaces = <Data>(data: Data, place: SealPlace): WithSealPlac
   return Object.fromEntries(fields) as WithSealPlaces<Data>;
 };
 
-/** The same for all data of an event. */
+/** Returns an event's data, with each sealed field paired with the event's stream and id, which opening it needs. */
 export const dataWithSealPlaces = <E extends SealPlace & { readonly data: unknown }>(event: E) =>
   withSealPlaces<E['data']>(event.data, event);
 
@@ -81,7 +81,7 @@ export type FoldsInto<Tables, E extends DomainEvent> = {
 
 /** A document's new values after an event, by event type. */
 type Changes<Event, Document, Type extends string> = {
-  readonly [EachType in Type]: (event: Extract<Event, { type: EachType }>, known: Document) => Partial<Document>;
+  readonly [EachType in Type]: (event: Extract<Event, { type: EachType }>, document: Document) => Partial<Document>;
 };
 
 /**
@@ -97,7 +97,7 @@ export const changeFolds =
   <Type extends Event['type']>(changes: Changes<Event, Document, Type>) => {
     const folds = {} as Record<Type, (event: Event, tables: Tables) => void>;
     for (const type in changes)
-      folds[type] = (event, tables) => update(event, tables, (known) => changes[type](event as never, known));
+      folds[type] = (event, tables) => update(event, tables, (document) => changes[type](event as never, document));
     return folds;
   };
 

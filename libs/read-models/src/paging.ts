@@ -45,10 +45,11 @@ export const mapPage = <Entry, Mapped>(page: Page<Entry>, map: (entry: Entry) =>
 interface PageOrder {
   /** The column with the event numbers to which `after` refers. */
   readonly by: string;
-  /** Columns that are compared before it, and the rows in which their values for `after` are looked up. */
+  /** Sorts by other columns first, such as the day. Their values at the cursor `after` are looked up in `rows`. */
   readonly sorted?: { readonly by: readonly string[]; readonly rows: Expression<unknown> };
 }
 
+/** Sorts a query, and reads the page that begins after the cursor `after`. */
 export async function readPage<Schema, Table extends keyof Schema, Row>(
   query: SelectQueryBuilder<Schema, Table, Row>,
   { first, after, backward }: PageRequest,
@@ -58,9 +59,9 @@ export async function readPage<Schema, Table extends keyof Schema, Row>(
   let page = query.limit(first + 1);
   for (const column of columns) page = page.orderBy(column, backward ? 'desc' : 'asc');
   if (after !== undefined) {
-    const place = sql.join(columns);
-    const start = sorted ? sql`(SELECT ${place} FROM ${sorted.rows} WHERE ${sql.ref(by)} = ${after})` : after;
-    page = page.where(sql`(${place})`, backward ? '<' : '>', start);
+    const sortKey = sql.join(columns);
+    const cursorSortKey = sorted ? sql`(SELECT ${sortKey} FROM ${sorted.rows} WHERE ${sql.ref(by)} = ${after})` : after;
+    page = page.where(sql`(${sortKey})`, backward ? '<' : '>', cursorSortKey);
   }
   return firstPage((await page.execute()) as Row[], first);
 }

@@ -92,7 +92,7 @@ const modelsOfActions: readonly AnyProjection[] = [
   fundings,
 ];
 
-/** The read models of one joint action, for a replay. */
+/** Holds the read models of one joint action in memory. A replay folds its events into them, and then queries them. */
 export class ActionInMemory {
   private readonly folded = new Map<AnyProjection, ProjectionInMemory<AnyProjection>>();
 
@@ -101,13 +101,13 @@ export class ActionInMemory {
   }
 
   queries(association: AssociationId): Partial<ReadModels> {
-    const bound = Object.entries(queries)
+    const queryGroups = Object.entries(queries)
       .filter(([, [model]]) => modelsOfActions.includes(model))
       .map(([name, [model, Queries]]) => {
         const reader = new Reader<AnyProjection>(model, this.tablesOf(model).read(), association);
         return [name, new Queries(reader as never)];
       });
-    return Object.fromEntries(bound) as Partial<ReadModels>;
+    return Object.fromEntries(queryGroups) as Partial<ReadModels>;
   }
 
   private tablesOf(model: AnyProjection) {
@@ -137,11 +137,11 @@ export function openReadModels(
   const fileFor = (model: AnyProjection) => files.get(model) as never;
   return {
     of(association) {
-      const bound = Object.entries(queries).map(([name, [model, Queries]]) => {
+      const queryGroups = Object.entries(queries).map(([name, [model, Queries]]) => {
         const reader = new Reader(model, fileFor(model), association, cache);
         return [name, new Queries(reader as never)];
       });
-      return Object.fromEntries(bound) as ReadModels;
+      return Object.fromEntries(queryGroups) as ReadModels;
     },
     acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks)),
     async close() {

@@ -26,8 +26,9 @@ const hasOneOfKeys = 'key IN (SELECT value FROM json_each(?))';
 export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<SchemaOf<Model>, Name, object>;
 
 /**
- * Several callers may get the same document or list, so nobody may change one. The SQL for documents is put together
- * here, since Kysely takes longer to build such a query than SQLite takes to answer it.
+ * Reads one association's documents and rows from a read model. Answers are cached and shared, so no caller may change
+ * a document or a list. The SQL for documents is put together by hand, since Kysely takes longer to build such a query
+ * than SQLite takes to answer it.
  */
 export class Reader<Model extends ReadModel> {
   /** The readers of all associations share the database, with its prepared statements, and the cache. */
@@ -40,7 +41,7 @@ export class Reader<Model extends ReadModel> {
 
   /**
    * Keeps an answer until the read model changes. `question` is the name of the query, followed by its arguments.
-   * @param version keeps it until this changes instead
+   * @param version if it is given, the answer is kept until this version changes, even if the read model does
    */
   cached<Answer extends object>(
     question: readonly unknown[],
@@ -54,7 +55,7 @@ export class Reader<Model extends ReadModel> {
     return documentKey(this.association, id);
   }
 
-  /** Without an id, it is the document about the association itself. */
+  /** Returns the document with this id. Without an id, it returns the document about the association itself. */
   async get<Name extends Table<Model>>(table: Name, id = wholeAssociation): Promise<Document<Model, Name> | undefined> {
     return (await this.documents(table, 'key = ?', [this.key(id)]))[0];
   }
@@ -72,7 +73,10 @@ export class Reader<Model extends ReadModel> {
     return (id: string): string | undefined => rowByKey.get(this.key(id))?.text ?? undefined;
   }
 
-  /** @param rest SQL that follows the conditions on the columns: `AND …`, `ORDER BY …` or `LIMIT …` */
+  /**
+   * Returns the documents whose columns have these values.
+   * @param rest SQL that follows the conditions on the columns: `AND …`, `ORDER BY …` or `LIMIT …`
+   */
   find<Name extends Table<Model>>(
     table: Name,
     columns: Columns = {},
@@ -124,7 +128,7 @@ export class Reader<Model extends ReadModel> {
     );
   }
 
-  /** The same in the order of the keys, which needs no index on the association. */
+  /** Begins a query on all of the association's rows, ordered by key. It needs no index on `association`. */
   fromKeys<Name extends Table<Model>>(table: Name): Select<Model, Name> {
     // Keys begin with the association and "/", and "0" follows "/" in ASCII.
     return this.wholeTable(table)
@@ -169,9 +173,11 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
   const parameters: unknown[] = [];
   for (const [column, value] of Object.entries(columns)) {
     if (value === undefined) continue;
-    const allowed: readonly unknown[] = Array.isArray(value) ? value : [value];
-    conditions.push(value === null ? `"${column}" IS ?` : `"${column}" IN (${allowed.map(() => '?').join(', ')})`);
-    parameters.push(...allowed);
+    const allowedValues: readonly unknown[] = Array.isArray(value) ? value : [value];
+    conditions.push(
+      value === null ? `"${column}" IS ?` : `"${column}" IN (${allowedValues.map(() => '?').join(', ')})`,
+    );
+    parameters.push(...allowedValues);
   }
   return { text: conditions.join(' AND '), parameters };
 }
@@ -187,6 +193,6 @@ export const unindexed = (condition: RawBuilder<unknown>): RawBuilder<boolean> =
 export function allOf(
   conditions: readonly (RawBuilder<unknown> | false | '' | null | undefined)[],
 ): RawBuilder<boolean> {
-  const present = conditions.flatMap((condition) => condition || []);
-  return sql<boolean>`${sql.join([sql`1`, ...present], sql` AND `)}`;
+  const presentConditions = conditions.flatMap((condition) => condition || []);
+  return sql<boolean>`${sql.join([sql`1`, ...presentConditions], sql` AND `)}`;
 }

@@ -5,7 +5,7 @@ import { sql } from 'kysely';
 export const selectFields = (names: readonly string[]) =>
   sql<string>`json_extract(document, ${sql.join(names.map((name) => sql.lit(`$.${name}`)))})`;
 
-/** A field that the document lacks is null. */
+/** Turns the JSON list from `selectFields` into an object. A field that the document lacks is null. */
 export function parseFields<Fields>(names: readonly (keyof Fields)[], selected: string): Fields {
   const values = JSON.parse(selected) as Fields[keyof Fields][];
   const fields: Partial<Fields> = {};

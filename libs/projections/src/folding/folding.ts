@@ -13,7 +13,7 @@ const noStates: StreamStates = { before: undefined, after: undefined };
 /** Folds events into the tables of one projection's file. Changed documents stay in memory until `flush`. */
 export class Folding {
   private readonly tables: Readonly<Record<string, TableWriter>>;
-  /** The place of the event that is being folded. The tables' writers store it with each change. */
+  /** The association and number of the current event. The writers share this object, and store it with each change. */
   private readonly place: Place = { association: '' as AssociationId, sequence: 0 };
   /** The categories of the streams that the projection folds. */
   private readonly foldedCategories: ReadonlySet<string>;
@@ -30,6 +30,7 @@ export class Folding {
   }
 
   /**
+   * Passes the events to the projection's fold. Events of categories that it does not fold are skipped.
    * @throws FoldFailed at the first event that can't be folded. Errors that may pass by themselves, and
    * damage of the file, are thrown unchanged.
    */
@@ -38,8 +39,8 @@ export class Folding {
     for (let index = 0; index < events.length; index++) {
       const { event, category, error, states = noStates, stateError } = orThrow(events[index], 'an event of the batch');
       if (!this.foldedCategories.has(category)) continue;
-      const unreadable = error ?? (this.categoriesWithStates.has(category) ? stateError : undefined);
-      if (unreadable) throw new FoldFailed(index, unreadable);
+      const preparationError = error ?? (this.categoriesWithStates.has(category) ? stateError : undefined);
+      if (preparationError) throw new FoldFailed(index, preparationError);
       try {
         this.place.association = event.association;
         this.place.sequence = event.sequence;
@@ -51,8 +52,8 @@ export class Folding {
   }
 
   /** The number of documents that wait to be written. */
-  get waiting(): number {
-    return sumBy(this.writers, (writer) => writer.waiting);
+  get waitingCount(): number {
+    return sumBy(this.writers, (writer) => writer.waitingCount);
   }
 
   /** Writes the waiting documents. Must be called inside a transaction. */

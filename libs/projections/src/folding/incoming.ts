@@ -38,6 +38,7 @@ interface Folded {
   readonly state: unknown;
   /** The aggregate could not fold an event of this stream, so that its state is unknown from there on. */
   readonly error?: unknown;
+  /** An estimate of the memory that the state takes, by which the cache limits its size. */
   readonly weight?: StateWeight;
 }
 
@@ -116,11 +117,14 @@ export class Preparation {
     return { event, category, error, states: { before: before.state, after: after.state }, stateError: after.error };
   }
 
-  /** @param event returns the event, or throws if this build can't read it */
-  private evolve(aggregate: AnyAggregate, folded: Folded, event: () => RecordedEvent): Folded {
+  /**
+   * Folds one event into a stream's state. An error is kept in the result, and later events then change nothing.
+   * @param readEvent returns the event, or throws if this build can't read it
+   */
+  private evolve(aggregate: AnyAggregate, folded: Folded, readEvent: () => RecordedEvent): Folded {
     if (folded.error) return folded;
     try {
-      const upcastEvent = event();
+      const upcastEvent = readEvent();
       const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, upcastEvent), upcastEvent);
       return { ...folded, revision: upcastEvent.revision, state };
     } catch (error) {

@@ -17,7 +17,7 @@ export interface Checkpoint {
   readonly lastEvent?: { readonly position: Position; readonly id: string };
 }
 
-/** The checkpoint of a projection that has folded `events`, the last ones up to `through`. */
+/** Returns the checkpoint after a batch that has these events and covers the log up to `through`. */
 export function checkpointAt(through: Position, events: readonly PreparedEvent[]): Checkpoint {
   const last = events.at(-1)?.event;
   if (!last) return { position: through };
@@ -42,8 +42,8 @@ const checkpointTable = `
     error TEXT
   ) STRICT;`;
 
-/** The `user_version` of a file that has only a part of what it has to show. */
-const incomplete = 1;
+/** SQLite's `user_version` has this value until the file has reached the end of the log for the first time. */
+const incompleteMarker = 1;
 
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
@@ -67,8 +67,8 @@ export class ProjectionFile {
     return openDisposable(path, (database) => {
       database.pragma('journal_mode = WAL');
       database.pragma('synchronous = NORMAL');
-      // A busy transaction changes pages of every member. They stay in memory (8 MB at most), and are copied from the
-      // write-ahead log only after several transactions (24 MB).
+      // A large transaction changes database pages for every member. The first setting keeps up to 8 MB of pages in
+      // memory. With the second, the write-ahead log grows to 24 MB before its pages are copied into the file.
       database.pragma('cache_size = -8000');
       database.pragma('wal_autocheckpoint = 6000');
       const findCheckpointTable = database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'checkpoint'`).pluck();
@@ -77,7 +77,7 @@ export class ProjectionFile {
           if (findCheckpointTable.get()) return;
           createTables(database, projection, identity);
           createIndexes(database, projection);
-          database.pragma(`user_version = ${incomplete}`);
+          database.pragma(`user_version = ${incompleteMarker}`);
         })
         .immediate();
       const file = new ProjectionFile(database, path, projection);
@@ -100,7 +100,7 @@ export class ProjectionFile {
 
   /** Whether the file has ever reached the end of the log. */
   get isComplete(): boolean {
-    return this.database.pragma('user_version', { simple: true }) !== incomplete;
+    return this.database.pragma('user_version', { simple: true }) !== incompleteMarker;
   }
 
   markComplete(): void {
@@ -109,8 +109,8 @@ export class ProjectionFile {
 
   /**
    * Writes the changes of `events` and the new checkpoint in one transaction. The transaction first moves the
-   * checkpoint from where the caller expects it. So of two projectors only one can continue, and no event is ever
-   * folded twice.
+   * checkpoint, which fails unless it is still at `from`. So of two projectors only one can continue, and no event is
+   * ever folded twice.
    * @throws OwnershipLost, FoldFailed, SqliteError; nothing is written then
    */
   commit(from: Position, to: Checkpoint, events: readonly PreparedEvent[]): void {
@@ -135,10 +135,10 @@ export class ProjectionFile {
 
   /** Creates one of the indexes that the file lacks. Returns false if it has all. */
   addMissingIndex(): boolean {
-    const present = this.database.prepare(`SELECT name FROM sqlite_schema WHERE type = 'index'`).pluck().all();
-    const missing = listAllIndexes(this.projection).find(({ name }) => !present.includes(name));
-    if (missing) this.database.exec(missing.ddl);
-    return missing !== undefined;
+    const existingNames = this.database.prepare(`SELECT name FROM sqlite_schema WHERE type = 'index'`).pluck().all();
+    const missingIndex = listAllIndexes(this.projection).find(({ name }) => !existingNames.includes(name));
+    if (missingIndex) this.database.exec(missingIndex.ddl);
+    return missingIndex !== undefined;
   }
 
   /** Stores a fault for people who look at the file while no projector runs. */

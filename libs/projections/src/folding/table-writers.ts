@@ -32,7 +32,7 @@ export interface Place {
  */
 export interface TableWriter {
   /** The number of waiting documents. */
-  readonly waiting: number;
+  readonly waitingCount: number;
   /** The waiting documents in the order of the events that changed them last, with the place of that event. */
   changes(): Iterable<Changed<object> & Place>;
   /** Writes the waiting documents. Called inside the transaction. */
@@ -54,7 +54,7 @@ type Waiting<Document> = { readonly document: () => Document } & Readonly<Place>
 
 class DocumentWriter<Document extends object> implements Documents<Document>, TableWriter {
   /** Documents that wait to be written. */
-  private readonly changed = new Map<string, Waiting<Document>>();
+  private readonly waitingDocuments = new Map<string, Waiting<Document>>();
   /** A cache of documents as the file contains them. False stands for one that it does not contain. */
   private readonly cache = new LRUCache<string, Document | false>(upToEntries(maxCachedDocuments));
   private readonly select: Statement<[string], string>;
@@ -80,13 +80,13 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     );
   }
 
-  get waiting(): number {
-    return this.changed.size;
+  get waitingCount(): number {
+    return this.waitingDocuments.size;
   }
 
   get(id: DocumentId): Document | undefined {
     const key = this.key(id);
-    return this.changed.get(key)?.document() ?? this.stored(key);
+    return this.waitingDocuments.get(key)?.document() ?? this.stored(key);
   }
 
   getOrThrow(id: DocumentId): Document {
@@ -104,18 +104,22 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   }
 
   putLazily(id: DocumentId, document: () => Document): void {
-    this.changed.set(this.key(id), { document, association: this.place.association, sequence: this.place.sequence });
+    this.waitingDocuments.set(this.key(id), {
+      document,
+      association: this.place.association,
+      sequence: this.place.sequence,
+    });
   }
 
   *changes(): Generator<Changed<Document> & Place> {
     // oxlint-disable-next-line jointly/no-hand-written-idiom -- a rebuild sorts every changed document, and sortBy does more work for each comparison
-    const inOrder = [...this.changed].sort(([, a], [, b]) => a.sequence - b.sequence);
+    const inOrder = [...this.waitingDocuments].sort(([, a], [, b]) => a.sequence - b.sequence);
     for (const [key, { document, ...place }] of inOrder)
       yield { before: this.stored(key), after: document(), ...place };
   }
 
   flush(): void {
-    for (const [key, { document: makeDocument, association, sequence }] of this.changed) {
+    for (const [key, { document: makeDocument, association, sequence }] of this.waitingDocuments) {
       const document = makeDocument();
       const columns = this.extract.map((extractColumn) => extractColumn(document));
       this.upsert.run(key, association, sequence, JSON.stringify(document), ...columns);
@@ -124,11 +128,11 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   }
 
   afterCommit(): void {
-    this.changed.clear();
+    this.waitingDocuments.clear();
   }
 
   afterRollback(): void {
-    this.changed.clear();
+    this.waitingDocuments.clear();
     this.cache.clear();
   }
 
@@ -146,7 +150,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
 }
 
 class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows<Row>, TableWriter {
-  readonly waiting = 0;
+  readonly waitingCount = 0;
   private readonly statement: Statement<SqlValue[]>;
 
   constructor(

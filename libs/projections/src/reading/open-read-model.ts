@@ -14,7 +14,7 @@ export type SchemaOf<P> = Schema<TablesOf<P>>;
 
 type Connection = DatabaseConnection & { close(): unknown };
 
-/** Kysely's own driver lets one query in at a time. SQLite answers at once, so here no query waits for another. */
+/** A driver that gives every query the same connection at once. Kysely's own driver would make queries take turns. */
 const readingDriver = (file: Connection): Driver =>
   Object.assign(new DummyDriver(), {
     acquireConnection: async () => file,
@@ -37,6 +37,7 @@ export function openReadModel<P extends Pick<Projection, 'name' | 'foldVersion' 
   return readWith(new ReadModelFile(path, projection.name, repairs));
 }
 
+/** Returns a Kysely instance whose queries run on this connection. */
 export function readWith<Database>(file: Connection): Kysely<Database> {
   const database = new Kysely<Database>({
     dialect: {
@@ -65,6 +66,7 @@ export class AnswerCache {
   }
 
   /**
+   * Returns the cached answer to a question if its data has not changed. Otherwise it calls `read`, and caches that.
    * @param question the name of the query and its arguments, as text
    * @param version the version of the data that the answer depends on, if that is not the whole projection
    */

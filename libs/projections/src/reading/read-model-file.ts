@@ -6,7 +6,10 @@ import { isDamage, type Position } from '@jointly/event-store';
 import { getOrAdd } from '@jointly/kernel';
 import type { ProjectionStatus } from './status';
 
-/** Where readers report damage of a file, and learn how far it is and whether it was made again. */
+/**
+ * A reader's link to the projector, which writes the file. Through it, the reader reports damage, and learns how far
+ * the log is folded and whether the file was made again.
+ */
 export type Repairs = Pick<ProjectionStatus, 'position' | 'isReadable' | 'waitFor' | 'reportDamage' | 'timesRemade'>;
 
 const maxCachedStatements = 500;
@@ -16,7 +19,7 @@ const maxWaitMs = 2_000;
 /** After a query that took longer, other requests are answered first. */
 const slowQueryMs = 10;
 
-/** The number of characters that are kept of a file's answers, and of one answer. A longer one is always read again. */
+/** The most characters that are cached for all answers of a file, and for one answer. A longer answer is not cached. */
 const answerCacheLimits = { maxSize: 1_000_000, maxEntrySize: 100_000 };
 
 /** What was read, and the version of the file at that time. */
@@ -71,8 +74,9 @@ export class ReadModelFile implements DatabaseConnection {
   }
 
   /**
-   * SQLite changes this number when the projector commits. The projector then reports its new position. SQLite is only
-   * asked again after that, or each time if no projector runs in this process.
+   * Returns SQLite's `data_version`, a number that changes when the projector commits. After a commit, the projector
+   * reports a new position. So SQLite is only asked again when the position has changed. If no projector runs in this
+   * process, SQLite is asked each time.
    */
   private currentVersion(): unknown {
     const position = this.repairs?.position(this.projection);
@@ -113,8 +117,8 @@ function countCharacters({ rows }: Answer, question: string): number {
 }
 
 /**
- * SQLite opens the write-ahead log by its name at the first read. So the file is read at once: if it were replaced before
- * that, the old file would be read with the log of the new one.
+ * Opens the file and reads from it at once. SQLite opens the write-ahead log by its name only at the first read. If the
+ * file were replaced before that read, the old file would be read with the write-ahead log of the new one.
  */
 function openFile(path: string): Database {
   const database = openDatabase(path, { readonly: true, fileMustExist: true });

@@ -1,4 +1,6 @@
-// Knows how far projections have come, while a server runs.
+// Knows how far projections have come, while a server runs. They are folded in another thread, which reports its
+// progress here. A projection is "being prepared" while it first catches up with the log, or while its file is made
+// again after damage. It can't be read during that time.
 import type { Position } from '@jointly/event-store';
 import { orThrow } from '@jointly/kernel';
 import { withoutGaps, type CountEvents } from '../running/count-events';
@@ -38,21 +40,24 @@ const mostEventsPerMs = 10;
 export class ProjectionStatus {
   private readonly progressByName = new Map<string, ProjectionProgress>();
   private readonly waiters = new Set<Waiter>();
-  /** The position from which each projection can be read: the log's end at the start, or the highest that it has had. */
+  /**
+   * The position that each projection must have before it can be read. At first it is the end that the log had at the
+   * start. Then it follows the projection's position, so that a file that is made again is unreadable until it is back.
+   */
   private readonly readableFrom = new Map<string, Position>();
   /** Projections that have not been readable since the start, and have not stopped. */
-  private readonly starting = new Set<string>();
+  private readonly startingProjections = new Set<string>();
   /** Projections whose file is damaged and was not made again yet. */
-  private readonly damaged = new Set<string>();
+  private readonly damagedProjections = new Set<string>();
   /** How often the file of each projection was made again. */
-  private readonly remade = new Map<string, number>();
+  private readonly remakeCounts = new Map<string, number>();
   private head: Position = 0n;
   /** The bytes in use on the heap of the folding thread, by its last report. */
   heapBytes = 0;
 
   /**
    * @param onDamage called for a projection whose file must be made again
-   * @param onWait called when a reader waits, and after each report that did not have what it waits for
+   * @param onWait called when a reader waits, and after each report that leaves a reader waiting
    */
   constructor(
     projections: readonly { readonly name: string; readonly foldVersion: number }[],
@@ -63,16 +68,16 @@ export class ProjectionStatus {
     for (const { name, foldVersion: version } of projections) {
       this.progressByName.set(name, { projection: name, version, position: 0n, state: 'catching-up' });
       this.readableFrom.set(name, log.endAtStart);
-      this.starting.add(name);
+      this.startingProjections.add(name);
     }
   }
 
   /** Whether every projection has reached the end that the log had at the start, or has stopped on the way. */
   get hasStarted(): boolean {
-    return this.starting.size === 0;
+    return this.startingProjections.size === 0;
   }
 
-  /** Whether this server has all events that the log had at the start. A copy of a log may still be filled. */
+  /** Whether this server has all events that the log had at the start. A local copy may still lack some. */
   get hasWholeLog(): boolean {
     return this.head >= this.log.endAtStart;
   }
@@ -91,8 +96,8 @@ export class ProjectionStatus {
 
   /** A reader found damage in the file of this projection. The file is made again. */
   reportDamage(projection: string): void {
-    if (this.damaged.has(projection)) return;
-    this.damaged.add(projection);
+    if (this.damagedProjections.has(projection)) return;
+    this.damagedProjections.add(projection);
     const progress = { ...this.progress(projection), position: 0n };
     this.progressByName.set(projection, { ...progress, state: 'catching-up', error: beingMadeAgain });
     this.onDamage(projection);
@@ -100,14 +105,14 @@ export class ProjectionStatus {
 
   /** How often the file of this projection was made again. After each time, readers must open it again. */
   timesRemade(projection: string): number {
-    return this.remade.get(projection) ?? 0;
+    return this.remakeCounts.get(projection) ?? 0;
   }
 
   /** The projector has ended, and all projections keep their last state. */
   stopped(reason: string): void {
     for (const [name, progress] of this.progressByName)
       this.progressByName.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
-    this.starting.clear();
+    this.startingProjections.clear();
     this.notify();
   }
 
@@ -121,7 +126,7 @@ export class ProjectionStatus {
       const lagEvents = this.log.count(position, this.neededPosition(projection, this.head));
       const percent = this.percentPrepared(projection);
       if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
-      // The projector may be at the end of a copy that is still being filled.
+      // The projector says `running` at the end of its local copy of the log, even if that copy is still being filled.
       return { ...progress, state: state === 'running' ? 'catching-up' : state, lagEvents, percent };
     });
   }
@@ -135,8 +140,8 @@ export class ProjectionStatus {
   async waitFor(names: readonly string[], position: Position, withinMs: number, signal?: AbortSignal): Promise<void> {
     if (this.hasReached(names, position)) return;
     if (signal?.aborted || !names.every((name) => this.isReadable(name))) {
-      const behind = this.behindError(names, position);
-      if (signal?.aborted || behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
+      const behindError = this.behindError(names, position);
+      if (signal?.aborted || behindError.lagEvents > withinMs * mostEventsPerMs) throw behindError;
     }
     await new Promise<void>((resolve, reject) => {
       const settle = (error?: Error): void => {
@@ -158,21 +163,21 @@ export class ProjectionStatus {
   private noteProgress(progress: ProjectionProgress, wasReplaced: boolean): void {
     const { projection, position, state, hasLastGoodState } = progress;
     // This report was sent before the projector knew of the damage.
-    if (this.damaged.has(projection) && position > 0n) return;
-    const wasDamaged = this.damaged.delete(projection);
+    if (this.damagedProjections.has(projection) && position > 0n) return;
+    const wasDamaged = this.damagedProjections.delete(projection);
     // A position that goes back also means that the file was made again.
     if (wasDamaged || wasReplaced || position < this.position(projection))
-      this.remade.set(projection, this.timesRemade(projection) + 1);
+      this.remakeCounts.set(projection, this.timesRemade(projection) + 1);
     this.progressByName.set(projection, progress);
     if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
-    if (this.isReadable(projection) || state === 'stopped') this.starting.delete(projection);
+    if (this.isReadable(projection) || state === 'stopped') this.startingProjections.delete(projection);
   }
 
   private firstReadablePosition(projection: string): Position {
     return orThrow(this.readableFrom.get(projection), 'the position from which a projection can be read');
   }
 
-  /** The position that a reader waits for. */
+  /** The position that a reader has to wait for: the one that it asks for, but at least the first readable one. */
   private neededPosition(projection: string, position: Position): Position {
     const leastPosition = this.firstReadablePosition(projection);
     return leastPosition > position ? leastPosition : position;
@@ -198,21 +203,21 @@ export class ProjectionStatus {
 
   /** @throws ProjectionFaulted */
   private hasReached(names: readonly string[], position: Position): boolean {
-    const missing = names
+    const laggingProjections = names
       .map((name) => this.progress(name))
       .filter((progress) => progress.position < this.neededPosition(progress.projection, position));
-    for (const { projection, state, error } of missing)
+    for (const { projection, state, error } of laggingProjections)
       if (state === 'stopped')
         throw new ProjectionFaulted(projection, orThrow(error, 'the reason why a projection has stopped'));
-    return missing.length === 0;
+    return laggingProjections.length === 0;
   }
 
   private behindError(names: readonly string[], position: Position): ProjectionBehind {
     const slowest = names.map((name) => this.progress(name)).reduce((a, b) => (a.position <= b.position ? a : b));
     const lagEvents = this.log.count(slowest.position, this.neededPosition(slowest.projection, position));
     const percent = this.percentPrepared(slowest.projection);
-    const retry = percent === undefined ? retryAfterMs : retryWhilePreparingMs;
-    return new ProjectionBehind(slowest.projection, lagEvents, retry, percent);
+    const retryMs = percent === undefined ? retryAfterMs : retryWhilePreparingMs;
+    return new ProjectionBehind(slowest.projection, lagEvents, retryMs, percent);
   }
 
   private progress(projection: string): ProjectionProgress {

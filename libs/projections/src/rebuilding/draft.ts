@@ -44,7 +44,7 @@ export class Draft {
     } catch (error) {
       throw error instanceof FoldFailed ? new ProjectionFaulted(this.projection.name, error.message) : error;
     }
-    if (this.folding.waiting > this.heldDocuments) this.write();
+    if (this.folding.waitingCount > this.heldDocuments) this.write();
   }
 
   /** Completes the file: creates the indexes, which is cheaper at the end, and writes everything to disk. */

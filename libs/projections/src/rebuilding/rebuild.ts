@@ -12,7 +12,7 @@ interface RebuildProgress {
   readonly head: Position;
 }
 
-/** Batches are small, so that few events are still in use when the garbage collector runs. Only those cost it time. */
+/** Small batches make garbage collection fast, since its time depends on how many events are still in use. */
 const rebuildBatchSize = 500;
 
 const rebuildHeldDocuments = 20_000;
@@ -54,7 +54,7 @@ export async function rebuildProjections(options: RebuildOptions): Promise<void>
 const draftPath = (directory: string, projection: AnyProjection): string =>
   `${projectionPath(directory, projection)}.rebuild`;
 
-/** @returns the end of the log when the fold began, or a later position */
+/** Folds the log into the drafts, at least up to the end that it has at this call. Returns the checkpoint reached. */
 async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Promise<Checkpoint> {
   const { feed, registry, projections, batchSize = rebuildBatchSize, onProgress } = options;
   const preparation = new Preparation(
@@ -63,15 +63,15 @@ async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Pr
     projections.flatMap(({ aggregates = [] }) => aggregates),
   );
   const head = await feed.head();
-  let reached: Checkpoint = { position: 0n };
-  if (head === 0n) return reached;
+  let checkpoint: Checkpoint = { position: 0n };
+  if (head === 0n) return checkpoint;
   const stopping = new AbortController();
   for await (const batch of feed.subscribe({ after: 0n, signal: stopping.signal, batchSize })) {
     const events = await preparation.prepare(batch);
     for (const draft of drafts) draft.fold(events);
-    reached = { ...reached, ...checkpointAt(batch.through, events) };
+    checkpoint = { ...checkpoint, ...checkpointAt(batch.through, events) };
     onProgress?.({ position: batch.through, head });
     if (batch.through >= head) stopping.abort();
   }
-  return reached;
+  return checkpoint;
 }

@@ -20,37 +20,52 @@ const nearBatches = 5;
 
 /**
  * Folds until the signal aborts. Projectors that are far behind the others read the log in a lane of their own, and
- * join the others at its end.
+ * join the others at the end of the log.
  */
 export async function followInLanes(projectors: readonly Projector[], options: LaneOptions): Promise<void> {
-  const { count = withoutGaps, batchSize = defaultBatchSize, endAtStart = 0n, first, signal } = options;
-  const foremost = listRunningPositions(projectors).reduce((a, b) => (a > b ? a : b));
-  const late = projectors.filter(({ position }) => count(position, foremost) > nearBatches * batchSize);
+  const {
+    count = withoutGaps,
+    batchSize = defaultBatchSize,
+    endAtStart = 0n,
+    first: firstNeededName,
+    signal,
+  } = options;
+  const highestPosition = listRunningPositions(projectors).reduce((a, b) => (a > b ? a : b));
+  const lateProjectors = projectors.filter(
+    ({ position }) => count(position, highestPosition) > nearBatches * batchSize,
+  );
   // The late ones catch up in two groups: first the projection that all readers need, and then the others.
-  const urgent = late.filter(({ projection }) => projection.name === first);
-  const lessUrgent = late.filter(({ projection }) => projection.name !== first);
+  const urgent = lateProjectors.filter(({ projection }) => projection.name === firstNeededName);
+  const lessUrgent = lateProjectors.filter(({ projection }) => projection.name !== firstNeededName);
   const lateGroups = [urgent, lessUrgent].filter((group) => group.length > 0);
 
   const head = await options.feed.head();
   const end = head > endAtStart ? head : endAtStart;
-  for (const projector of projectors) projector.aimAt(end, { defersIndexes: late.length === 0 });
+  // Deferred indexes are made in one go, which blocks the thread. That would hold up projectors that are up to date.
+  for (const projector of projectors) projector.aimAt(end, { defersIndexes: lateProjectors.length === 0 });
 
-  let current = projectors.filter((projector) => !late.includes(projector));
+  let upToDateProjectors = projectors.filter((projector) => !lateProjectors.includes(projector));
   for (const group of lateGroups) {
-    await catchUpBeside(current, group, options);
-    current = projectors.filter((projector) => current.includes(projector) || group.includes(projector));
+    await catchUpBeside(upToDateProjectors, group, options);
+    upToDateProjectors = projectors.filter(
+      (projector) => upToDateProjectors.includes(projector) || group.includes(projector),
+    );
   }
-  await keepUp(current, options, signal);
+  await keepUp(upToDateProjectors, options, signal);
 }
 
 /**
  * Runs two lanes until the late projectors have reached the end of the log. If one lane fails, its error is thrown
  * after both have ended.
  */
-async function catchUpBeside(current: readonly Projector[], late: readonly Projector[], options: LaneOptions) {
+async function catchUpBeside(
+  upToDateProjectors: readonly Projector[],
+  lateProjectors: readonly Projector[],
+  options: LaneOptions,
+) {
   const ending = new AbortController();
   const until = AbortSignal.any([options.signal, ending.signal]);
-  const lanes = [keepUp(current, options, until), catchUp(late, options, until)];
+  const lanes = [keepUp(upToDateProjectors, options, until), catchUp(lateProjectors, options, until)];
   await Promise.allSettled(lanes.map((lane) => lane.finally(() => ending.abort())));
   await Promise.all(lanes);
 }
@@ -59,10 +74,10 @@ async function catchUpBeside(current: readonly Projector[], late: readonly Proje
 async function keepUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
   const { batches, preparation } = openLane(projectors, options, until);
   for await (const batch of batches) {
-    const began = performance.now();
+    const startedAt = performance.now();
     const events = await preparation.prepare(batch);
     for (const projector of projectors) await projector.apply(batch, events, options.signal);
-    const workedMs = performance.now() - began;
+    const workedMs = performance.now() - startedAt;
     await options.onBatch(batch);
     // Timers and messages, such as the order to stop, need a turn while a long log is read.
     await (batch.caughtUp ? options.rest?.take(workedMs, batch.events.length) : nextTurn());
@@ -84,7 +99,7 @@ async function catchUp(projectors: readonly Projector[], options: LaneOptions, u
   }
 }
 
-/** The batches from the position of the projector that is furthest behind. Each is parsed once for all. */
+/** Subscribes to the feed where the rearmost projector stands. `preparation` upcasts each batch once for the lane. */
 function openLane(projectors: readonly Projector[], options: LaneOptions, signal: AbortSignal) {
   const { feed, registry, snapshots, batchSize = defaultBatchSize } = options;
   const aggregates = projectors.flatMap(({ projection }) => projection.aggregates ?? []);

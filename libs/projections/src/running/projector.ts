@@ -17,7 +17,7 @@ export interface ProjectionProgress extends Status {
   readonly projection: string;
   readonly version: number;
   readonly position: Position;
-  /** Set if it has stopped after it was complete. It can then still be read. */
+  /** Set if the projection has stopped, but had reached the end of the log before. Its file can then still be read. */
   readonly hasLastGoodState?: true;
 }
 
@@ -25,7 +25,7 @@ export interface ProjectionProgress extends Status {
 export class Projector {
   private checkpoint: Checkpoint;
   /** The checkpoint in the file. It may be behind if the projection had nothing to fold since. */
-  private saved: Checkpoint;
+  private savedCheckpoint: Checkpoint;
   private caughtUp = false;
   private hasIndexes = false;
   private isComplete: boolean;
@@ -44,8 +44,8 @@ export class Projector {
     private readonly onHeldUp: () => void = () => undefined,
     private readonly madeAgain = false,
   ) {
-    this.saved = file.checkpoint;
-    this.checkpoint = this.saved;
+    this.savedCheckpoint = file.checkpoint;
+    this.checkpoint = this.savedCheckpoint;
     this.isComplete = file.isComplete;
   }
 
@@ -72,8 +72,9 @@ export class Projector {
   /**
    * Sets the position at which a new file is complete, which is the end of the log.
    *
-   * With `defersIndexes`, a new file gets its indexes only there, since it is much cheaper to make them at once. On a
-   * long log that blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
+   * With `defersIndexes`, a new file gets its indexes only at that position, since making them in one go is much
+   * cheaper. On a long log this blocks the thread for seconds. So it is only for a start at which no other projection
+   * can be read yet.
    */
   aimAt(end: Position, { defersIndexes }: { readonly defersIndexes: boolean }): void {
     this.end = end;
@@ -120,16 +121,17 @@ export class Projector {
    * cost more than to read the events of that second again after a crash.
    */
   saveCheckpoint(): void {
-    if (!this.running || this.saved === this.checkpoint) return;
-    this.file.commit(this.saved.position, this.checkpoint, []);
-    this.saved = this.checkpoint;
+    if (!this.running || this.savedCheckpoint === this.checkpoint) return;
+    this.file.commit(this.savedCheckpoint.position, this.checkpoint, []);
+    this.savedCheckpoint = this.checkpoint;
   }
 
+  /** Moves the checkpoint past a batch. The file is only written if the projection folds one of the batch's events. */
   private async advance(events: readonly PreparedEvent[], through: Position, signal: AbortSignal): Promise<void> {
-    const to = { ...this.checkpoint, ...checkpointAt(through, events) };
+    const nextCheckpoint = { ...this.checkpoint, ...checkpointAt(through, events) };
     if (events.some(({ category }) => this.projection.categories.includes(category)))
-      await this.commit(events, to, signal);
-    this.checkpoint = to;
+      await this.commit(events, nextCheckpoint, signal);
+    this.checkpoint = nextCheckpoint;
   }
 
   /**
@@ -152,9 +154,13 @@ export class Projector {
     this.isComplete = true;
   }
 
-  private async commit(events: readonly PreparedEvent[], to: Checkpoint, signal: AbortSignal): Promise<void> {
-    await this.write(() => this.file.commit(this.saved.position, to, events), signal);
-    this.saved = to;
+  private async commit(
+    events: readonly PreparedEvent[],
+    nextCheckpoint: Checkpoint,
+    signal: AbortSignal,
+  ): Promise<void> {
+    await this.write(() => this.file.commit(this.savedCheckpoint.position, nextCheckpoint, events), signal);
+    this.savedCheckpoint = nextCheckpoint;
   }
 
   // Writes to the file, and repeats this while the disk is at fault. All files of a directory are on one disk, so the
@@ -175,7 +181,7 @@ export class Projector {
     // The file then belongs to another process, and this one must not write to it.
     if (error instanceof OwnershipLost) return;
     try {
-      this.file.fault(this.saved.position, reason);
+      this.file.fault(this.savedCheckpoint.position, reason);
     } catch {
       // The fault could not be stored in the file. The status reports it anyway.
     }

@@ -12,7 +12,7 @@ const manyEvents = 10;
 export class Rest {
   private readers = new AbortController();
 
-  /** Called when a reader waits for events. */
+  /** Ends the long rest. It is called when a reader waits for events. */
   end(): void {
     this.readers.abort();
   }

@@ -30,10 +30,10 @@ export interface ProjectionOptions {
   readonly snapshots?: SnapshotReader;
   /** Without it, the projections don't pause at the end of the log. */
   readonly rest?: Rest;
-  /** Absent if the log's positions have no gaps. */
+  /** Counts the events between two positions. It is absent if the log's positions have no gaps. */
   readonly count?: CountEvents;
   /** The end of the log when the server started. The feed ends before it while a copy of the log is being filled. */
   readonly endAtStart?: Position;
-  /** The name of a projection that all readers need. It is made again before the others that have to be. */
+  /** The name of a projection that all readers need. If several are far behind, this one catches up first. */
   readonly first?: string;
 }

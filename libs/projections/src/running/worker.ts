@@ -30,23 +30,23 @@ export async function serveProjections(
   const damaged = new Set<string>();
   // Files can only be replaced between two runs. So the run is aborted for that, and the loop below begins another.
   let currentRun = new AbortController();
-  let stopped = false;
+  let isStopped = false;
   const rest = new Rest();
   port.on('message', (message: ToWorker) => {
     rest.end();
     if (message === 'awaited') return;
-    if (message === 'stop') stopped = true;
+    if (message === 'stop') isStopped = true;
     else damaged.add(message.damaged);
     currentRun.abort();
   });
-  const rebuilt = new RebuiltFiles(options.directory, options.projections);
+  const rebuiltFiles = new RebuiltFiles(options.directory, options.projections);
   const rebuiltFilesTimer = setInterval(() => {
-    if (rebuilt.areWaiting) currentRun.abort();
+    if (rebuiltFiles.areWaiting) currentRun.abort();
   }, lookForRebuiltEveryMs).unref();
   try {
-    while (!stopped) {
+    while (!isStopped) {
       currentRun = new AbortController();
-      const replaced = rebuilt.take();
+      const replaced = rebuiltFiles.take();
       // `splice` empties the list, so that only the first report names the replaced files.
       const onProgress = (report: ProgressReport): void =>
         sendToMain({ report: { ...report, replaced: replaced.splice(0) } });
@@ -91,11 +91,11 @@ export async function startProjections(
     () => sendToWorker('awaited'),
     log,
   );
-  let stopping = false;
+  let isStopping = false;
   const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));
   await new Promise<void>((resolve, reject) => {
     const fail = (reason: string): void => {
-      if (!stopping) status.stopped(reason);
+      if (!isStopping) status.stopped(reason);
       reject(new ProjectionsFailed(reason));
     };
     worker.on('message', (message: FromWorker) => {
@@ -109,7 +109,7 @@ export async function startProjections(
   return {
     status,
     async stop() {
-      stopping = true;
+      isStopping = true;
       sendToWorker('stop');
       await ended;
       // A reader that still waits would otherwise look at the log after it is closed.

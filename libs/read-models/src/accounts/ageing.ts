@@ -42,8 +42,8 @@ function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
 }
 
 /** Adds up these open items of each party, by their age at a time. */
-export function agedDebts(open: readonly ItemDocument[], at: Instant): AgedDebt[] {
-  return [...groupBy(open, ({ partyId }) => partyId)].map(([partyId, items]) => {
+export function agedDebts(openItems: readonly ItemDocument[], at: Instant): AgedDebt[] {
+  return [...groupBy(openItems, ({ partyId }) => partyId)].map(([partyId, items]) => {
     const zero = money(0, orThrow(items[0], 'the first item of a party').open.currency);
     const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
     for (const item of items) {

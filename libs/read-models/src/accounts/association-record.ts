@@ -1,5 +1,6 @@
-// The association's own record shows how often it kept its word, such as by paying suppliers on time. This file lists
-// the cases that come from its accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
+// The association's own record shows how often it kept its word, such as by paying suppliers on time. The record
+// consists of ratios: the cases that went well, divided by all cases. This file lists the cases that come from the
+// accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
 import type { Observed, Period } from '@jointly/indicators';
 import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
@@ -14,7 +15,7 @@ export type ObservedItem = Omit<Observed, 'members'> & Pick<ItemDocument, 'party
 const daysToPay = 30;
 const daysToRecord = 7;
 
-/** A year has thousands of payments, so only these of their fields are read. */
+/** A year has thousands of payments, so only these fields of each item are read. */
 const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
 const times = ['datedAt', 'dueAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
 const selectedFields = [...fields, ...times];
@@ -29,11 +30,15 @@ function owedSince(item: Item): Instant | undefined {
   return isRefund ? item.openedAt : undefined;
 }
 
+/**
+ * Lists the cases that one item gives. A member has to be paid within 30 days, and a supplier by the due date. Money
+ * that was received has to be recorded within 7 days.
+ */
 function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
   const caseDueAt = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
-  const since = owedSince(item);
-  if (since) yield { of: 'membersPaid', ...caseDueAt(daysAfter(since, daysToPay)) };
+  const owedSinceDate = owedSince(item);
+  if (owedSinceDate) yield { of: 'membersPaid', ...caseDueAt(daysAfter(owedSinceDate, daysToPay)) };
   if (kind === 'INVOICE' && dueAt && !disputeId) yield { of: 'suppliersPaid', ...caseDueAt(dueAt) };
   if (isReceived(item) && paidAt)
     yield { of: 'recordedPromptly', at: recordedAt, counts: recordedAt <= daysAfter(paidAt, daysToRecord) };
@@ -54,10 +59,10 @@ export class PromptnessQueries {
       .where(unindexed(sql`status = 'POSTED' AND ("datedAt" < ${until} OR kind = 'WRITE_OFF')`))
       .execute();
     const items = rows.map((row) => parseFields<Item>(selectedFields, row.fields));
-    const writtenOff = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
+    const writtenOffIds = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;
-      return [...listCases(item, writtenOff.has(id))].map((observation) => ({ ...observation, partyId, actionId }));
+      return [...listCases(item, writtenOffIds.has(id))].map((observation) => ({ ...observation, partyId, actionId }));
     });
   }
 }

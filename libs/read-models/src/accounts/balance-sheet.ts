@@ -31,9 +31,10 @@ export const balanceSheetShape = defineDocument(
 export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
 
 /**
- * Groups the accounts by their names, such as `bank`, `party:…` or `asset:…`. Debts and capital have negative balances,
- * so their sign is changed.
- * @param debts what parties owe, in minor units. The rest of their balances is what they are owed.
+ * Builds the balance sheet by adding up accounts by their names, such as `bank`, `party:…` or `asset:…`. Liabilities
+ * and capital have negative balances, so their sign is changed.
+ * @param debts what parties owe to the book, in minor units. The parties' accounts show only the net amount: if they
+ * add up to 300 and `debts` is 500, the book owes them 200.
  */
 export function buildBalanceSheet(
   accounts: readonly LedgerDocument[],

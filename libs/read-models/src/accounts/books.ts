@@ -11,13 +11,14 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
   const { book = null, itemId, action, undoes, lines, amount } = data;
+  // A date in a closed year moves to the first open day. `belongsAt` then keeps the original date.
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const day = localDay(datedAt, tables);
   const entry = { book, at, datedAt, belongsAt, day, kind: classifyItem(data), itemId, actionId: action?.id ?? null };
   const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
   const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
   for (const line of lines) {
-    // What a joint action puts into the reserve is its fee.
+    // Money that a joint action puts into the reserve is the fee for that joint action.
     const fee = isOfAction && line.account === 'reserve' ? line.minor : 0;
     const row = { ...entry, ...line, originalId, currency: amount.currency, fee };
     tables.entries.append(row);

@@ -12,7 +12,7 @@ import type { accounts } from './projection';
 import { isEntryWithin, isWithin, type InBook } from './conditions';
 import { allTime, monthOf } from './month-totals';
 
-// The API has one enum for each list of words, so this one needs a copy to keep its released name.
+// The API makes one GraphQL enum for each `words` object. The words are copied, so that this enum keeps its own name.
 export const moneyAccountSchema = { ...moneyPlaceSchema, title: 'MoneyAccount', words: { ...moneyPlaceSchema.words } };
 export type MoneyAccount = Static<typeof moneyAccountSchema>;
 
@@ -40,7 +40,7 @@ export interface CashBookLine extends DocumentOf<typeof cashBookLineShape> {
 }
 
 export interface CashBookRequest extends Pick<InBook, 'book' | 'datedFrom' | 'datedUntil'> {
-  /** Absent for all three. */
+  /** If it is absent, the cash book covers the bank, the cash box and mobile money. */
   readonly account?: MoneyAccount;
 }
 
@@ -62,18 +62,18 @@ async function readBalances(
   const sortedDays = entries.map(({ day }) => day).sort();
   const [firstDay = ''] = sortedDays;
   const month = monthOf(firstDay);
-  const earlier = reader
+  const earlierMonthTotals = reader
     .from('monthTotals', { book: request.book ?? null, account: namesOfAccounts(request) })
     .where(sql<boolean>`month > ${allTime} AND month < ${month}`)
     .select(['account', sql<number>`sum(minor)`.as('minor')])
     .groupBy('account');
-  const running = selectMoneyEntries(reader, request)
+  const runningSums = selectMoneyEntries(reader, request)
     .where(sql<boolean>`day BETWEEN ${month} AND ${sortedDays.at(-1) ?? ''}`)
     .select(['account', 'day', 'sequence'])
     .select(sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('minor'));
   const rows = await reader
-    .fromResult(running.as('entries'))
-    .leftJoin(earlier.as('earlier'), 'earlier.account', 'entries.account')
+    .fromResult(runningSums.as('entries'))
+    .leftJoin(earlierMonthTotals.as('earlier'), 'earlier.account', 'entries.account')
     .where(unindexed(sql`sequence IN ${jsonList(entries.map(({ sequence }) => sequence))}`))
     .select(['entries.account', 'entries.sequence'])
     .select(sql<number>`entries.minor + coalesce(earlier.minor, 0)`.as('balance'))
@@ -82,7 +82,7 @@ async function readBalances(
   return (account: string, sequence: number): number => getOrThrow(balances, `${account} ${sequence}`);
 }
 
-/** The lines by their accounting days. Those of one day are in the order of posting. */
+/** Reads a page of the cash book, ordered by accounting day. The lines of one day are in the order of posting. */
 export async function readCashBook(
   reader: Reader<typeof accounts>,
   page: PageRequest,
@@ -91,14 +91,15 @@ export async function readCashBook(
   // With a cursor, the search in the index begins there and not at the edge of the period.
   const startingEdge = page.backward ? 'datedUntil' : 'datedFrom';
   const searchedPeriod = page.after === undefined ? request : omit(request, [startingEdge]);
-  const inPeriod = selectMoneyEntries(reader, request)
+  const entriesInPeriod = selectMoneyEntries(reader, request)
     .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency'])
     .where(isWithin(request))
     .where(isEntryWithin(searchedPeriod));
   // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
   const rowPage = { ...page, first: 2 * page.first + 1 };
+  // The cursor is an event's number. `readPage` looks up that event's day in `rows`, to know where the page begins.
   const sorted = { by: ['day'], rows: reader.from('entries', { book: request.book ?? null }).selectAll() };
-  const { entries } = await readPage(inPeriod, rowPage, { by: 'sequence', sorted });
+  const { entries } = await readPage(entriesInPeriod, rowPage, { by: 'sequence', sorted });
   const balanceAfter = await readBalances(reader, request, entries);
   const lines = new Map<number, CashBookLine>();
   for (const { sequence: since, account, minor, currency, ...line } of entries) {

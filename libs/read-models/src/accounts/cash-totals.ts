@@ -7,26 +7,32 @@ import type { accounts } from './projection';
 import { cutAt } from './years/cuts';
 import { YearQueries } from './years/queries';
 
-/** The number of the event that closed the year in which the period ends. Later reversals don't change its totals. */
+/**
+ * Returns the number of the event that closed the year in which the period ends, or null if that year is open.
+ * Reversals after that event don't change the period's totals.
+ */
 export async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
   if (!datedUntil) return null;
   const years = await new YearQueries(reader, book ?? null).years();
   return cutAt(datedUntil, years).sequence;
 }
 
-/** The items that are reversed and not restored. */
-const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closedBy: number | null) =>
+/** Selects the ids of the items that were reversed and not restored. Only reversals have an `originalId`. */
+const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closingSequence: number | null) =>
   reader
     .from('entries', { book: request.book ?? null })
     .where('originalId', '>', '')
     .where(unindexed(sql`account IN (${sql.join(namesOfAccounts(request))})`))
-    .where(unindexed(sql`sequence < ${closedBy ?? Number.MAX_SAFE_INTEGER}`))
+    .where(unindexed(sql`sequence < ${closingSequence ?? Number.MAX_SAFE_INTEGER}`))
     .select('originalId')
     .groupBy('originalId')
     // Reversals alternate: the first takes an item back, and the second restores it.
     .having(sql<boolean>`count(distinct sequence) % 2 = 1`);
 
-/** Before there were opening lists, an opening balance was a transfer from the reserve or from the losses. */
+/**
+ * Selects the event numbers of transfers that count as opening balances. Older books have no opening list, and entered
+ * an opening balance as a transfer from the reserve or from the losses.
+ */
 const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBookRequest) =>
   reader
     .from('entries', { book: request.book ?? null, account: ['reserve', 'loss'], kind: 'TRANSFER' })
@@ -35,18 +41,22 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBo
     .select('sequence');
 
 /**
- * The totals in minor units. `received` and `paid` add up all lines. The other four count each line once, so the
- * balances change by `openingBalances + moneyIn - moneyOut + corrections`. A transfer between the accounts asked for is
- * in none.
+ * Returns the totals of a cash book in minor units.
+ *
+ * `received` and `paid` add up all lines by their direction. The other four totals divide the same lines by their kind:
+ * reversals and reversed items are `corrections`, opening balances are `openingBalances`, and all other lines are
+ * `moneyIn` or `moneyOut`. So the balances change by `openingBalances + moneyIn - moneyOut + corrections`.
+ *
+ * A transfer between two of the requested accounts adds up to zero, and so changes no total.
  */
 export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
-  const reversed = selectReversed(reader, request, await findClosing(reader, request));
+  const reversedItemIds = selectReversed(reader, request, await findClosing(reader, request));
   const lines = selectMoneyEntries(reader, request)
     .where(isEntryWithin(request))
     .select(sql<number>`sum(minor)`.as('net'))
     .select(
       sql<string>`CASE
-        WHEN "originalId" IS NOT NULL OR "itemId" IN ${reversed} THEN 'correction'
+        WHEN "originalId" IS NOT NULL OR "itemId" IN ${reversedItemIds} THEN 'correction'
         WHEN kind = 'OPENING' OR sequence IN ${selectOpeningTransfers(reader, request)} THEN 'opening'
         ELSE 'money' END`.as('part'),
     )

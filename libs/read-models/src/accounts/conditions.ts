@@ -13,7 +13,7 @@ export interface ItemFilter {
   readonly open?: boolean;
   readonly inFavourOf?: ItemDocument['inFavourOf'];
   readonly status?: ItemStatus;
-  /** The last command that changed it. */
+  /** Only items that this command was the last to change. */
   readonly changedBy?: CommandId;
   readonly kinds?: readonly AccountItemKind[];
   readonly actionId?: string;
@@ -62,11 +62,11 @@ const lastDayInCalendar = Date.parse('9999-12-31');
 
 const dayAt = (time: number): string => new Date(Math.min(time, lastDayInCalendar)).toISOString().slice(0, 10);
 
-/** In every time zone, the day of a moment lies between these two. */
+/** The UTC days before and after a moment. In every time zone, the moment's local day lies between these two. */
 export const dayBefore = (at: Instant): string => dayAt(Date.parse(at) - days(1));
 export const dayAfter = (at: Instant): string => dayAt(Date.parse(at) + days(1));
 
-/** Like `isWithin`, for the table of entries. Its indexes have the days, so the condition names them too. */
+/** Like `isWithin`, for the table of entries. It adds a slightly wider range of `day`, since that column is indexed. */
 export function isEntryWithin(period: InBook) {
   const { datedFrom, datedUntil } = period;
   return allOf([

@@ -1,5 +1,6 @@
-// Accounting dates as days of the association. A payment that is entered for today has the day's first moment, and
-// still comes after this morning's bill.
+// Turns accounting dates into days in the association's time zone. Statements are sorted by these days and not by the
+// exact time. A payment that is entered for today is dated at the day's first moment, and would otherwise come before
+// this morning's bill.
 import type { AssociationEvent } from '@jointly/domain';
 import { getOrAdd, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';

@@ -2,7 +2,10 @@
 // to the bills that continue it.
 import type { AccountTables } from './tables';
 
-/** Puts a bill and its successors on hold. Null releases them. */
+/**
+ * Marks a bill as disputed or, with null, as undisputed. The bills that continue it get the same mark, unless they were
+ * disputed themselves.
+ */
 export function setDispute(billId: string, disputeId: string | null, tables: AccountTables): void {
   tables.items.update(billId, { disputeId });
   const { continuedBy = [] } = tables.items.getOrThrow(billId);
@@ -11,7 +14,10 @@ export function setDispute(billId: string, disputeId: string | null, tables: Acc
   }
 }
 
-/** Links a posted item with the bill that it continues. A reversal stands for the bill that it restores. */
+/**
+ * Links a posted item with the earlier bill that it continues, and gives it that bill's dispute. If the item is a
+ * reversal that restores a bill, the restored bill is linked in its place.
+ */
 export function continueBill(itemId: string, earlierId: string, tables: AccountTables): void {
   const { undoesId } = tables.items.getOrThrow(itemId);
   if (undoesId !== null) return continueBill(undoesId, earlierId, tables);

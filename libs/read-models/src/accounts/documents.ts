@@ -67,7 +67,7 @@ interface DatedRow {
   readonly at: Instant;
   /** The accounting date. */
   readonly datedAt: Instant;
-  /** Its own date, if that lies in a year that was closed before. */
+  /** The original date, if that lay in a closed year. `datedAt` is then the first open day. */
   readonly belongsAt: Instant | null;
   readonly minor: number;
 }
@@ -83,7 +83,7 @@ export interface EntryRow extends DatedRow {
   readonly originalId: string | null;
   readonly actionId: string | null;
   readonly currency: string;
-  /** The amount again if a joint action puts it into the reserve, and otherwise 0. */
+  /** Equals `minor` if a joint action puts the amount into the reserve. Otherwise it is 0. */
   readonly fee: number;
 }
 
@@ -243,7 +243,7 @@ export const itemShape = defineDocument(
     reason: nullable(sealedText, 'Why it was entered, or rejected.'),
   },
 );
-/** Some fields are left out: `standing` depends on the time of the query, and the others follow from the rest. */
+/** An item as it is stored. The omitted fields are computed for each query, from the time and the stored fields. */
 export interface ItemDocument extends Omit<
   DocumentOf<typeof itemShape>,
   'standing' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
@@ -254,13 +254,13 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
-  /** The bills that continue it, after it was taken back. */
+  /** The ids of the bills that were issued in its place, after it was taken back. */
   readonly continuedBy?: readonly string[];
   /** Set once it was disputed itself. It then shares no dispute of an earlier bill. */
   readonly hasOwnDispute?: true;
-  /** For a payment: the bills whose notices it answers. */
+  /** For a payment: the ids of the bills that the member had reported as paid, and that this payment is for. */
   readonly takesUp?: readonly string[];
-  /** What its row of the bank's list said, if somebody corrected that row. */
+  /** The original content of its row in an imported bank statement, if somebody corrected that row. */
   readonly correctedFrom?: SealedAt;
   /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */
   readonly openedAt: Instant;

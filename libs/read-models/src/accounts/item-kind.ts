@@ -18,6 +18,7 @@ type ItemData = EventOfType<'ItemEntered' | 'ItemPosted'>['data'];
 export function classifyItem(item: ItemData): AccountItemKind {
   const { kind, undoes } = item;
   if (undoes !== undefined) return kind === 'OBLIGATION' ? 'CORRECTION' : 'REVERSAL';
+  // An item that evens out a difference has the id of its payment with a suffix, which `paymentOfDifference` detects.
   if (paymentOfDifference(item.itemId)) return kind === 'PAYMENT' ? 'EXCHANGE_DIFFERENCE' : 'SMALL_DIFFERENCE';
   if (kind === 'WRITE_OFF') return kind;
   const ownKind = classifyOwnBusiness(item);

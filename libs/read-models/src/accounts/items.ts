@@ -1,4 +1,6 @@
-// Keeps the account items up to date: who owes what, what is still open, and who decided.
+// Keeps the account items up to date: who owes what, what is still open, and who decided. An item is a debt, a payment,
+// a write-off or a transfer. An item that a person enters has no effect until it is posted, and may be rejected
+// instead.
 import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
@@ -61,10 +63,12 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
   };
 }
 
+/** Stores an item that one person has entered. It has no effect until it is posted. */
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
   const { reference = null, reason = null, evidence, correctedFrom } = dataWithSealPlaces(event);
-  // A correction keeps the paper of the wrong entry, unless that is another party's.
+  // A correction inherits the evidence of the entry that it replaces, unless that entry was another party's.
+  // Its own evidence is spread later, and so wins.
   const inheritedEvidence = replaces && !event.data.movedFrom ? tables.items.getOrThrow(replaces).evidence : undefined;
   tables.items.put(itemId, {
     ...newItem(event, tables),
@@ -81,15 +85,15 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
   if (replaces) tables.items.update(replaces, { correctionId: itemId });
 }
 
-/** An item takes effect when it is posted. */
+/** Stores an item as posted, so that it takes effect. An item from a joint action was not entered first. */
 export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
   const { itemId, undoes, continues, amount, lines } = event.data;
-  const entered = tables.items.get(itemId);
+  const enteredItem = tables.items.get(itemId);
   const date = getAccountingDate(event);
-  // A posting without lines changes no year.
+  // A date in a closed year moves to the first open day. A posting without lines changes no balance, so it stays.
   const dates = lines.length > 0 ? moveToOpenYear(date, event, tables) : { datedAt: date };
-  const item: ItemDocument = entered
-    ? { ...entered, status: 'POSTED', decidedById: event.metadata.actor }
+  const item: ItemDocument = enteredItem
+    ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor }
     : newItem(event, tables);
   tables.items.put(itemId, { ...item, ...dates, recordedAt: event.recordedAt });
   const paymentId = paymentOfDifference(itemId);
@@ -115,8 +119,8 @@ export function rejectItem(event: EventOfType<'ItemRejected'>, tables: AccountTa
 }
 
 /**
- * Updates the open amounts of the items that the event may have changed. `standing` lists them. A write-off has no open
- * amount, since nobody owes it.
+ * Updates the open amounts of the items that the event may have changed. The event's `standing` lists these items, each
+ * with its amounts after the event. A write-off has no open amount, since nobody owes it.
  */
 export function updateOpenAmounts(
   event: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
@@ -126,11 +130,11 @@ export function updateOpenAmounts(
   dateOpenAmounts(event, tables);
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;
-  for (const { itemId, open: unmatched, lost = 0, dueAt } of data.standing) {
-    const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
+  for (const { itemId, open: unmatchedMinor, lost: writtenOffMinor = 0, dueAt } of data.standing) {
+    const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatchedMinor;
     tables.items.update(itemId, (item) => ({
       open: money(open, item.open.currency),
-      writtenOff: money(lost, item.open.currency),
+      writtenOff: money(writtenOffMinor, item.open.currency),
       dueAt: dueAt ?? null,
       ...changedBy(event),
       settledAt: open > 0 ? null : (item.settledAt ?? happenedAt),
@@ -138,7 +142,7 @@ export function updateOpenAmounts(
   }
 }
 
-/** Advances and deposits for this joint action are no longer reserved for it. `standing` contains all of them. */
+/** Ends the reservation of the advances and deposits for a joint action. The event's `standing` lists all of them. */
 export function freeAdvances(event: EventOfType<'AdvancesFreed'>, tables: AccountTables): void {
   const { action, standing } = event.data;
   updateOpenAmounts(event, tables);

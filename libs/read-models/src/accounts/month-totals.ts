@@ -8,7 +8,10 @@ export const allTime = '';
 /** Returns the month of a day, such as "2026-12". */
 export const monthOf = (day: string): string => day.slice(0, 7);
 
-/** @param sign -1 takes the entry out again, before it moves to another month */
+/**
+ * Adds an entry to its account's total of the month, and to the total of all time.
+ * @param sign -1 takes the entry out again, before it moves to another month
+ */
 export function addToTotals(entry: EntryRow, { monthTotals }: AccountTables, sign: 1 | -1 = 1): void {
   const { book, account, currency } = entry;
   for (const month of [monthOf(entry.day), allTime]) {

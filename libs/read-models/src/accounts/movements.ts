@@ -14,10 +14,14 @@ export interface MovingItem extends ItemDocument {
   readonly replacesId?: string | undefined;
 }
 
-/** Undefined if the item moves no money, and is no bill or claim of the book itself. */
+/**
+ * Returns the `day` and `moved` of an item. It returns undefined for an item that moves no money, except for a bill or
+ * claim of the book itself.
+ */
 export function describeMovement(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: AccountTables) {
   const { kind, amount, action, undoes, against, to: targetAccount = '' } = event.data;
-  // A payment that names no account goes through the bank.
+  // A positive amount leaves the account `against`, and goes to the account `to` if there is one. A payment that names
+  // no account goes through the bank.
   const sourceAccount = against ?? (kind === 'PAYMENT' ? 'bank' : '');
   const changes = { [sourceAccount]: -amount.minor, [targetAccount]: amount.minor };
   const moneyChanges = Object.entries(changes).filter(([account]) => isMoneyAccount(account));

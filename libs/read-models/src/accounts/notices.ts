@@ -24,8 +24,8 @@ function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, chang
 export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   PaymentReported: (event, tables) => {
     const { itemId, amount, paidAt, through, isCorrection } = event.data;
-    const corrected = isCorrection && tables.items.getOrThrow(itemId).paymentNotice;
-    const pauseEndsAt = event.data.pauseEndsAt ?? corrected?.pauseEndsAt ?? null;
+    const correctedNotice = isCorrection && tables.items.getOrThrow(itemId).paymentNotice;
+    const pauseEndsAt = event.data.pauseEndsAt ?? correctedNotice?.pauseEndsAt ?? null;
     const { reference = null, evidence } = dataWithSealPlaces(event);
     const paymentNotice: Notice = {
       status: 'OPEN',
@@ -59,7 +59,7 @@ const noticeByPaymentStatus: Readonly<Record<ItemDocument['status'], Partial<Not
   REJECTED: { status: 'OPEN' },
 };
 
-/** The notices that a payment answers follow its status. */
+/** Updates the notices that a payment answers, when that payment is entered, posted or rejected. */
 export function updateAnsweredNotices(
   event: EventOfType<'ItemEntered' | 'ItemPosted' | 'ItemRejected'>,
   tables: AccountTables,

@@ -1,5 +1,6 @@
-// Keeps what is open of each item by accounting date. A payment of 31 December that settles a bill of 2 January is the
-// member's credit at the end of the year, although it was never open in the order of the log.
+// Records how the open amount of each item changes by accounting date, so that it can be read for any past date. The
+// order of these dates can differ from the order of the log. For example, a payment dated 31 December is entered after
+// a bill dated 2 January, and settles it at once. At the end of the year, the payment is still the member's credit.
 import { getAccountingDate, type AccountEvent } from '@jointly/domain';
 import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
@@ -10,8 +11,12 @@ import { moveToOpenYear } from './years/closings';
 type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
 
 /**
- * Dates each change of an open amount. A match is an amount by which a debit and a credit settle each other; it is
- * negative if they no longer do. Call this while the items still have their open amounts from before the event.
+ * Appends a row to `openChanges` for each change of an open amount, with the accounting date from which it counts.
+ *
+ * The event's `standing` lists the affected items with their new open amounts. Its `matches` are the amounts
+ * by which a debit and a credit settle each other. A negative match undoes such a settlement.
+ *
+ * Call this while the stored items still have their open amounts from before the event.
  */
 export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): void {
   const { book = null, matches, standing } = event.data;
@@ -30,19 +35,21 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
       dueAt,
       ...moveToOpenYear(datedAt, event, tables),
     });
-    // A payment for next year's dues has been open all along if they are taken back before they count.
+    // `openedAt` is the latest date on which the open amount rose, but never a date after the event. For example, a
+    // member pays next year's dues, and the dues are then taken back. The payment is free at once, not only next year.
     const openedAt = earliest(datedAt, event.occurredAt);
     if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
-  const matched = new Map<string, number>();
+  const matchedMinorByItem = new Map<string, number>();
   for (const { debit, credit, minor } of matches) {
-    addTo(matched, debit, minor);
-    addTo(matched, credit, minor);
+    addTo(matchedMinorByItem, debit, minor);
+    addTo(matchedMinorByItem, credit, minor);
   }
-  // What no match explains is the posting itself: a new item, or a reversal of one.
+  // The part of a change that no match explains comes from the posting itself, and has the event's date. For example,
+  // a new bill of 100 that is matched with 30 at once has 70 open. It gets a row of +100 here, and one of -30 below.
   for (const { itemId, open } of standing) {
     const change = open - tables.items.getOrThrow(itemId).open.minor;
-    addToOpen(itemId, change + (matched.get(itemId) ?? 0), eventDate);
+    addToOpen(itemId, change + (matchedMinorByItem.get(itemId) ?? 0), eventDate);
   }
   for (const { debit, credit, minor } of matches) {
     const pair = [tables.items.getOrThrow(debit), tables.items.getOrThrow(credit)];
@@ -54,7 +61,7 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
 
 /** Returns the accounting date from which a match of two items counts. */
 function findMatchDate(pair: readonly ItemDocument[], minor: number, eventDate: Instant): Instant {
-  // What is written off, or no longer, is a line of this posting, and so has its date.
+  // A match with a write-off, or the undoing of one, is a line of this posting. So it has the posting's date.
   if (pair.some(isWriteOff)) return eventDate;
   // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
   const dates = minor > 0 ? pair.map((item) => item.openedAt) : pair.map((item) => item.belongsAt ?? item.datedAt);

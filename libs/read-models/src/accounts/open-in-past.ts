@@ -17,8 +17,9 @@ export interface OpenItemOptions {
 const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
 
 /**
- * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the
- * day on which the item was open again, and the other side is then entitled to it.
+ * Returns the row's item with the amount that was open at the earlier time. That amount can be below zero: a write-off
+ * may be dated before the day on which the item became open again. Between these two dates, the item is shown with a
+ * positive amount in favour of the other side.
  */
 function withOpenAmount({ dueAt, ...row }: { document: string; open: number; dueAt: Instant | null }): ItemDocument {
   const item = parseDocument<ItemDocument>(row);
@@ -26,23 +27,27 @@ function withOpenAmount({ dueAt, ...row }: { document: string; open: number; due
   return { ...item, dueAt, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
 }
 
-/** An item that was open then is still open, or has a change that does not count yet. */
+/**
+ * Selects the ids of all items that may have been open at the end of the period. Such an item is either still open
+ * today, or its open amount has changed after the period.
+ */
 function selectCandidates(reader: Reader<typeof accounts>, counted: Counted) {
   const { book = null, ownUntil, datedUntil = ownUntil, until, upTo } = counted;
   const changes = reader.from('openChanges', { book }).select('item');
-  const lists = [
+  const candidateQueries = [
     reader.from('items', { book, isOpen: 1 }).select(itemField('id').as('item')),
     ...(datedUntil ? [changes.where('datedAt', '>=', datedUntil)] : []),
     ...(until ? [changes.where('at', '>=', until)] : []),
     ...(upTo === undefined ? [] : [changes.where('sequence', '>', upTo)]),
   ];
-  const selects = lists.map((list) => sql`SELECT item FROM ${list}`);
+  const selects = candidateQueries.map((list) => sql`SELECT item FROM ${list}`);
   return sql<string>`(${sql.join(selects, sql` UNION ALL `)})`;
 }
 
 /**
  * Reads the items that were open at the end of a period, the earliest due date first.
  * @param counted a period without a start
+ * @param options `maxItems` is -1 by default, which SQLite reads as no limit
  */
 export async function readOpenItems(
   reader: Reader<typeof accounts>,
@@ -54,7 +59,7 @@ export async function readOpenItems(
   const changes = reader
     .from('openChanges', { book })
     .where(unindexed(allOf([isWithin(counted), isDatedInTime(counted)])));
-  // With max(), SQLite takes `dueAt` from the latest row.
+  // An item's open amount is the sum of its changes. Because of max(), SQLite takes `dueAt` from the latest change.
   const openAmounts = changes
     .where('item', 'in', selectCandidates(reader, counted))
     .groupBy('item')

@@ -18,7 +18,7 @@ export interface StatementRequest extends InBook {
   readonly byDate?: boolean;
 }
 
-/** Each line has the balance after it, which includes the lines before the period. */
+/** Reads a page of a party's statement. Each line has the balance after it, including the lines before the period. */
 export async function readStatement(
   reader: Reader<typeof accounts>,
   party: string,
@@ -33,6 +33,7 @@ export async function readStatement(
     .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
     .select(sql<number>`sum(minor) over (order by ${lineOrder})`.as('balance'));
   const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
+  // The cursor is an event's number. `readPage` looks up that event's day in `rows`, to know where the page begins.
   const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
   const rows = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
   return mapPage(rows, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({

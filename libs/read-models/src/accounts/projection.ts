@@ -44,7 +44,10 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   ObligationLapsed: (event, tables) => tables.items.update(event.data.itemId, { lapsedAt: event.occurredAt }),
 };
 
-/** An item that is not posted yet keeps the title with which it was approved. */
+/**
+ * Gives the items of a batch, such as a run of dues, the batch's new title. An item that is not posted yet is skipped,
+ * and keeps the title with which it was approved.
+ */
 function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTables): void {
   if (type !== 'BatchTitleEdited') return;
   for (const itemId of data.itemIds) if (items.get(itemId)) items.update(itemId, { purpose: data.title });

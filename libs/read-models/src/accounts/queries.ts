@@ -23,10 +23,11 @@ export interface Owed {
   readonly overdue: number;
 }
 
-/** An entry that is compared with earlier ones. It waits for approval or, without `since`, is not made yet. */
+/** A new entry that is compared with earlier ones, for example to find out whether it was entered twice. */
 interface ComparedEntry extends Pick<MovingItem, 'partyId' | 'bookId'> {
   /** Above zero if the money comes in, now or when it is paid. */
   readonly minor: number;
+  /** The number of the event that entered it, if it waits for approval. Absent if it is not entered yet. */
   readonly since?: number;
 }
 
@@ -64,7 +65,7 @@ export class AccountQueries {
     return sumCashBook(this.reader, request);
   }
 
-  /** What left all books in a period. */
+  /** The postings of a period by which money left any book, or a claim was given up. */
   outflows(period: ReviewPeriod, limit = mostOutflows) {
     const question = ['outflows', period.periodStartsAt, period.periodEndsAt, limit];
     return this.reader.cached(question, () => readOutflows(this.reader, period, limit));
@@ -108,13 +109,13 @@ export class AccountQueries {
    * @param after the date and `since` of the item after which the page begins
    */
   async itemsByDate({ first, backward }: PageRequest, filter: ItemFilter, after?: readonly unknown[]) {
-    const matching = this.itemsWhere(filter);
-    const rest = after
-      ? matching.where(sql`("datedAt", since)`, backward ? '<' : '>', sql`(${sql.join(after)})`)
-      : matching;
-    const inOrder = rest.select('document').orderBy('datedAt', backward ? 'desc' : 'asc');
+    const matchingItems = this.itemsWhere(filter);
+    const itemsAfterCursor = after
+      ? matchingItems.where(sql`("datedAt", since)`, backward ? '<' : '>', sql`(${sql.join(after)})`)
+      : matchingItems;
+    const inOrder = itemsAfterCursor.select('document').orderBy('datedAt', backward ? 'desc' : 'asc');
     const { entries } = await readPage(inOrder, { first, ...ifSet({ backward }) }, { by: 'since' });
-    const { total } = await matching.select(sql<number>`count(*)`.as('total')).executeTakeFirstOrThrow();
+    const { total } = await matchingItems.select(sql<number>`count(*)`.as('total')).executeTakeFirstOrThrow();
     return { items: entries.map(parseDocument<ItemDocument>), total };
   }
 
@@ -137,7 +138,7 @@ export class AccountQueries {
     return rows.map(parseDocument<ItemDocument>);
   }
 
-  /** Who else than members has an item in each of these joint actions, and whether they were charged in it. */
+  /** The non-members that have an item in each of these joint actions, and whether they were charged in that action. */
   partiesOfActions(actionIds: readonly string[]) {
     return this.itemsWhere({ status: 'POSTED' })
       .where(sql<boolean>`party NOT GLOB 'enterprise_*'`)
@@ -148,7 +149,7 @@ export class AccountQueries {
       .execute();
   }
 
-  /** What moved money in a book and was not rejected: the opening balances, and all since then. */
+  /** The entered or posted items that move money in a book: opening balances, and items dated from `since` on. */
   movements(since: Instant, book?: string): Promise<MovingItem[]> {
     const items = this.reader
       .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
@@ -158,7 +159,7 @@ export class AccountQueries {
     return readMovingItems(items);
   }
 
-  /** The latest payments, income and expenses with the party, the amount and the direction of an entry. */
+  /** The latest payments, income and expenses that have the same party, amount and direction as this entry. */
   paymentsLike(entry: ComparedEntry): Promise<MovingItem[]> {
     const { minor } = entry;
     const items = this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
@@ -170,7 +171,7 @@ export class AccountQueries {
     return readMovingItems(items);
   }
 
-  /** The book's own unpaid bills and claims in a category that have the amount and the direction of an entry. */
+  /** The book's own unpaid bills and claims in a category that have the same amount and direction as this entry. */
   billsLike(entry: ComparedEntry, category: string): Promise<MovingItem[]> {
     const items = this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
       .where('minor', '=', Math.abs(entry.minor))
@@ -180,19 +181,19 @@ export class AccountQueries {
     return readMovingItems(items);
   }
 
-  /** What an account of money holds once all that was entered before an entry is approved. */
+  /** The balance that a money account would have if all items that were entered before this entry were approved. */
   async heldBefore(entry: ComparedEntry, account: string): Promise<number> {
     const book = entry.bookId;
-    const posted = this.reader
+    const postedTotalQuery = this.reader
       .from('monthTotals', { book, account, month: allTime })
       .select(sql<number>`total(minor)`.as('minor'));
-    const waiting = this.itemsWhere({ book })
+    const waitingTotalQuery = this.itemsWhere({ book })
       .where(waitsBefore(entry))
       .select(sql<number>`total(${itemField(`$.moved.${account}`)})`.as('minor'));
-    return sumMinor([...(await posted.execute()), ...(await waiting.execute())]);
+    return sumMinor([...(await postedTotalQuery.execute()), ...(await waitingTotalQuery.execute())]);
   }
 
-  /** What parties owe or owed to a book under these payment references, in the order in which it arose. */
+  /** The open or settled debts to a book that have these payment references, in the order in which they arose. */
   billsReferredTo(references: readonly string[], book?: string) {
     return this.itemsWhere({ book: book ?? null })
       .where('paymentReference', 'in', jsonList(references))

@@ -23,7 +23,7 @@ export interface AccountSum {
   readonly fee: number;
 }
 
-/** Each account that has an entry that counts, by name. */
+/** Returns the sum of the counted entries of each account, ordered by name. An account without any is left out. */
 export function sumAccounts(reader: AccountReader, counted: Counted): Promise<AccountSum[]> {
   const hasStart = (counted.from ?? counted.datedFrom) !== undefined;
   const parts = hasStart
@@ -39,14 +39,14 @@ export function sumAccounts(reader: AccountReader, counted: Counted): Promise<Ac
     .execute();
 }
 
-/** The condition on an entry's date. */
+/** The SQL condition that an entry is dated before the end of the period. */
 export const isDatedInTime = ({ ownUntil, datedUntil }: Counted) =>
   allOf([ownUntil && sql`${ownDate} < ${ownUntil}`, isWithin(ifSet({ datedUntil }))]);
 
 /**
- * Lists the SQL queries whose signed sums give each balance. It is the total of all time, less the totals of later
- * months, less the other entries that don't count. For a balance on 10 March, the totals from April on are subtracted,
- * and then the single entries of the rest of March.
+ * Lists the SQL queries whose signed sums give each balance. A balance is the total of all time, less the totals of
+ * later months, less the other entries that don't count. For a balance on 10 March, the totals from April on are
+ * subtracted, and then the single entries of the rest of March.
  */
 function listPartsOfBalance(reader: AccountReader, counted: Counted) {
   const { ownUntil, datedUntil: end = ownUntil, until, upTo } = counted;
@@ -55,7 +55,7 @@ function listPartsOfBalance(reader: AccountReader, counted: Counted) {
   const isInMonths = allOf([sql`day <= ${lastDay}`, isDatedInTime(counted)]);
   // The entries up to the last month that don't count are dated too late, were recorded too late, or come too late in
   // the log. No entry meets two of these conditions, so none is subtracted twice.
-  const leftOut = compact([
+  const exclusionConditions = compact([
     end && sql`day BETWEEN ${dayBefore(end)} AND ${lastDay} AND NOT (${isDatedInTime(counted)})`,
     until && sql`at >= ${until} AND ${unindexed(isInMonths)}`,
     upTo !== undefined && sql`sequence > ${upTo} AND ${unindexed(allOf([isInMonths, isWithin(ifSet({ until }))]))}`,
@@ -64,8 +64,9 @@ function listPartsOfBalance(reader: AccountReader, counted: Counted) {
   return [
     selectTotals(reader, counted, sql`month = ${allTime}`),
     selectTotals(reader, counted, sql`month > ${lastMonth}`, -1),
-    ...leftOut.map((condition) => selectEntries(reader, counted, condition, -1)),
-    // What was moved out of a closed year counts, although its month does not.
+    ...exclusionConditions.map((condition) => selectEntries(reader, counted, condition, -1)),
+    // An entry that was moved out of a closed year may have been subtracted with a later month. It is added back if its
+    // original date (`belongsAt`) counts.
     ...(ownUntil ? [selectEntries(reader, counted, sql`"belongsAt" < ${ownUntil} AND ${isInLaterMonth}`)] : []),
   ];
 }
