@@ -98,7 +98,7 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   isAnswered: described(Type.Boolean(), 'Whether a note was written after its last event.'),
 });
 
-/** What people who approve are told. They may have no right to read the log or the notes. */
+/** A shortened finding, for people who approve a proposal. They may have no right to read the log or the notes. */
 export const warningShape = defineDocument(
   'ApprovalWarning',
   'An unusual pattern that a proposal is part of. It may have a good reason.',

@@ -13,8 +13,9 @@ export interface Step {
 
 /** What a rule found. */
 export interface Found extends Partial<Finding> {
-  /** The finding's id is made from this. It stays the same when later events join the finding, so notes stay too. */
+  /** The finding's id is made from this. It stays the same when later events join, so notes stay attached. */
   readonly key: string | number;
+  /** The keys of the smaller findings that this one combines. */
   readonly formerKeys?: readonly Found['key'][];
   readonly steps: readonly Step[];
 }
@@ -49,7 +50,7 @@ export interface Award extends Offer {
   /** The price of a unit, including freight and charges. */
   readonly unitPrice: number;
   readonly limits: LimitsKept;
-  /** What the rules on its offers found. */
+  /** What each rule on competition found among the offers, or false if that rule found nothing. */
   readonly found: Partial<Record<FindingRule, Omit<Found, 'key'> | false>>;
 }
 
@@ -69,10 +70,14 @@ export interface Purchase {
   readonly wrongOffers?: readonly Offer[];
   readonly bidding?: (Step & { readonly closesAt: Instant }) | undefined;
   readonly award?: Award | undefined;
+  /** The confirmation of the purchase, with the unit price at which the goods were ordered. */
   readonly paid?: Priced;
 }
 
-/** Only rounds whose agreement has a ceiling below a limit are kept. A higher ceiling was approved as a whole. */
+/**
+ * An order round. It is stored only if its supply agreement has a ceiling within a limit for sealed bids or approvals.
+ * An agreement with a higher ceiling was approved as a whole, so its rounds can't evade a limit.
+ */
 interface Round {
   readonly kind: 'round';
   readonly id: string;
@@ -128,6 +133,7 @@ export interface Meter {
   readonly title: string;
   /** Absent if its readings are not followed. */
   readonly unit?: string | undefined;
+  /** The id of the last reading, and so of the last `Stretch`. */
   readonly lastId?: string;
   /** The asset is handed over. */
   readonly isOut?: boolean;

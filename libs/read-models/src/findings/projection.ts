@@ -22,8 +22,9 @@ import { allRules, applyRules } from './rules';
 import { tables, type Tables } from './tables';
 
 /**
- * The read model of findings, which are unusual patterns in the log, and of the review of the money. It keeps what the
- * rules need. The rules themselves run when somebody asks, since a reader may see only a part of the log.
+ * The read model of findings, which are unusual patterns in the log, and of the review of the money. The fold stores
+ * "observations": summaries of events, in which rules look for patterns. The rules themselves run when somebody asks,
+ * since a reader may see only a part of the log.
  */
 export const findings = defineProjection({
   name: 'findings',
@@ -49,7 +50,10 @@ export const findings = defineProjection({
   },
 });
 
-/** The finding is kept with its note, since later events can make it disappear. */
+/**
+ * Stores an officer's note with a copy of its finding, since later events can make the finding disappear. The copy has
+ * `isStillFound: false`. Queries use the present finding in its place for as long as the rule finds it.
+ */
 function addNote(event: Recorded<FindingEvent>, tables: Tables): void {
   const { findingId, personId: writtenById, note: text } = dataWithSealPlaces(event);
   const presentFindings = applyRules(allRules, readObservations(tables));

@@ -1,4 +1,5 @@
-// Applies the rules to the part of the log that a reader may see.
+// Queries on findings, which are unusual patterns in the log. The fold stores "observations": summaries of purchases,
+// payments and other events. A query keeps the observations that its reader may see, and applies the rules to them.
 import { compact, orderBy } from 'es-toolkit';
 import { isWithin, type Permit } from '@jointly/domain';
 import { groupBy, indexBy, orThrow } from '@jointly/kernel';
@@ -19,14 +20,14 @@ export class FindingQueries {
 
   /** Returns the findings by rule, the latest first. A finding with a note stays even if its rule stops finding it. */
   async all(limits: Limits = {}): Promise<Finding[]> {
-    // Nobody can tell from some purchases whether a supplier wins nearly all.
+    // A reader who sees only some purchases can't tell whether one supplier wins nearly all of them.
     const rules = allRules.filter((rule) => !limits.actions || rule !== 'DOMINANT_SUPPLIER');
-    const present = applyRules(rules, await this.observed(observedKinds, limits));
-    const noted = await this.reader.find('notes');
-    const notedById = indexBy(noted, 'id');
-    const visibleNoted = noted.filter((finding) => isCovered(finding, limits));
+    const presentFindings = applyRules(rules, await this.observed(observedKinds, limits));
+    const notedFindings = await this.reader.find('notes');
+    const notedById = indexBy(notedFindings, 'id');
+    const visibleNotedFindings = notedFindings.filter((finding) => isCovered(finding, limits));
     // A present finding replaces the version that was stored with its note.
-    const findingsById = indexBy([...visibleNoted, ...present], 'id');
+    const findingsById = indexBy([...visibleNotedFindings, ...presentFindings], 'id');
     const withNotes = [...findingsById.values()].map((finding) => {
       const { notes = [], sequence: lastNoteSequence = 0 } = notedById.get(finding.id) ?? {};
       return { ...finding, notes, isAnswered: lastNoteSequence > lastSequence(finding) };
@@ -48,14 +49,14 @@ export class FindingQueries {
 
   private async observed(kind: readonly Observation['kind'][], limits: Limits = {}): Promise<Observed> {
     const observations = await this.reader.find('observed', { kind });
-    const visible = compact(observations.map((observation) => applyLimits(observation, limits)));
-    return Object.fromEntries(groupBy(visible, (observation) => observation.kind));
+    const visibleObservations = compact(observations.map((observation) => applyLimits(observation, limits)));
+    return Object.fromEntries(groupBy(visibleObservations, (observation) => observation.kind));
   }
 }
 
 const lastSequence = ({ sequences }: Finding): number => orThrow(sequences.at(-1), 'the last event of a finding');
 
-/** Without an id, this is true only for a reader who may see all joint actions. */
+/** Whether the reader may see a joint action. Without an id, it tells whether the reader may see all of them. */
 const allowsAction = ({ actions }: Limits, actionId = ''): boolean => actions?.includes(actionId) ?? true;
 
 /** Returns the part of an observation that the reader may see, or undefined if there is none. */
@@ -74,13 +75,13 @@ function applyLimits(observation: Observation, limits: Limits): Observation | un
     return touchesPeriod && allowsAction(limits, observation.id) ? { ...observation, gaps } : undefined;
   }
   const steps = listDatingSteps(observation);
-  // A total must not have money of another period.
+  // An amount is a total of all steps, so it is shown only if all of them are in the period.
   const isInside = 'amount' in observation ? steps.every(isInPeriod) : steps.some(isInPeriod);
   const actionId = 'id' in observation ? observation.id : undefined;
   return isInside && allowsAction(limits, actionId) ? observation : undefined;
 }
 
-/** Lists the events that decide to which period an observation belongs. A purchase belongs to that of its award. */
+/** Lists the events that decide to which period an observation belongs. A purchase is dated by its award. */
 function listDatingSteps(observation: Exclude<Observation, { kind: 'paper' | 'meter' }>): readonly Step[] {
   if ('steps' in observation) return observation.steps;
   if (observation.kind === 'purchase') return [observation.award ?? observation.opened];

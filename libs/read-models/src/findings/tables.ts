@@ -10,13 +10,19 @@ import type { Prices } from './review/rises';
 import { conflictingUses } from './rules/papers';
 import { addUp } from './rules/rule';
 
-/** A finding with its notes, as it was at the last of them. `sequence` is the number of that event. */
+// The tables behind findings, which are unusual patterns in the log, and behind the auditor's review of the money.
+// Rules look for findings in "observations", which are summaries of events. The review lists "entries".
+
+/** A finding as it was when its last note was written. `sequence` is the number of that note's event. */
 type NotedFinding = Finding & { readonly sequence: number };
 
-/** Bills, suppliers' payments and price lists are compared with those of all years. */
+/** Whether the review compares the entry across all years, as it does bills, and suppliers' payments and prices. */
 const isCompared = (entry: Entry): boolean => !entry.isWaiting && (entry.comparedAs === 'BILL' || isOfSupplier(entry));
 
-/** Most payments are like no earlier one and have no mark, so no review has to read them. */
+/**
+ * Whether a review may have to list the entry. Most payments have no mark and resemble no earlier payment. Their date
+ * columns stay null, so that the query for a period does not read them.
+ */
 function mayBeListed(entry: Entry): boolean {
   if (entry.isWaiting) return false;
   if (isCompared(entry) || entry.kind !== 'OTHER') return true;
@@ -24,7 +30,7 @@ function mayBeListed(entry: Entry): boolean {
   return Boolean(isMarkedAmount || entry.earlierId || entry.routine);
 }
 
-/** Queries read only the rows that have a kind. Most papers have no conflicting uses, so they get none. */
+/** Returns the value of the column `kind`. It is null for a paper without conflicting uses, so that queries skip it. */
 function findQueriedKind(stored: Observation): Observation['kind'] | null {
   const isHarmlessPaper = stored.kind === 'paper' && conflictingUses(stored).length === 0;
   return isHarmlessPaper ? null : stored.kind;
@@ -60,7 +66,7 @@ export const tables = {
    * entered, in minor units. `reversal` is the last reversal of a payment.
    */
   bills: documents<{ readonly unentered?: number; readonly reversal?: Omit<MarkDetail, 'mark'> }>(),
-  /** The articles of a price list. Under a supplier's id: those of all its approved lists, with their latest prices. */
+  /** Articles with their prices. The key is a price list's id, or a supplier's id for its latest approved prices. */
   articles: documents<{
     readonly currency?: Currency | undefined;
     readonly listed: readonly { readonly code: string; readonly name: string; readonly prices: Prices }[];
@@ -75,7 +81,7 @@ export const tables = {
 };
 export type Tables = Writers<typeof tables>;
 
-/** The observation of one kind with this id, and a way to store it. */
+/** Returns the stored observation of this kind and id as `known`, and a function `put` that stores a new version. */
 export function observation<Kind extends Observation['kind']>(
   { observed, observedIds }: Tables,
   kind: Kind,
@@ -97,7 +103,7 @@ export function observation<Kind extends Observation['kind']>(
 }
 
 /**
- * Counts an event towards a finding, which it creates if it is the first.
+ * Counts an event towards a finding. The first event creates the finding.
  * @param details what this event contributes. Amounts are added up, people are collected, and the highest number of
  * days is kept. All other details are taken from the first event only.
  */

@@ -1,4 +1,6 @@
-// Keeps changes of the association's rules, and who approved whose proposals.
+// Stores what the search for unusual patterns (findings) needs to know of the association's controls: changes of its
+// rules, changes of the account that members pay to, and who approved whose proposals. `observation` reads and writes
+// one stored note of this kind. `tally` counts an event towards a finding.
 import {
   allProposals,
   isInForce,
@@ -15,7 +17,7 @@ import { putIntoEffect, noteEntry } from '../review/fold';
 import { addMark } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
 
-/** For each rule that controls something, a number that is higher when the rule is looser. */
+/** Returns a number for each rule that serves as a control. The number is higher when the rule is looser. */
 const measureLooseness = (rules: AssociationRules) => ({
   directAwardLimit: rules.directAwardLimit.minor,
   awardApprovals: -rules.awardApprovals,
@@ -58,8 +60,8 @@ function noteRuleChanges(event: Recorded, before: AssociationRules, after: Assoc
 type ActiveAssociation = Extract<AssociationState, { status: 'ACTIVE' }>;
 
 /**
- * Each new account for members' payments is a finding, even if no payment follows. Money that goes to a false account
- * is never entered, so no payment would reveal the change.
+ * Makes a finding when the account that members pay to is replaced, even if no payment follows. Money that goes to a
+ * false account is never entered, so no payment would reveal the change.
  */
 function noteNewAccount(event: Recorded, { paymentAccount, proposedAccount }: ActiveAssociation, tables: Tables): void {
   if (!paymentAccount || !proposedAccount) return;
@@ -75,31 +77,33 @@ function noteNewAccount(event: Recorded, { paymentAccount, proposedAccount }: Ac
 const bookkeepingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER'];
 const approvingRoles: readonly Role[] = [...bookkeepingRoles, 'AWARD_COMMITTEE', 'VERIFIER'];
 
-/** Stores what the event proposes as an entry of the review, and lets the entries that it approves take effect. */
+/** Stores what the event enters or proposes for the auditor's review, and lets the approved entries take effect. */
 export function observeApprovals(event: Recorded, tables: Tables): void {
   const { actor } = event.metadata;
   noteEntry(event, lookUp(allProposals.opened, event), tables);
   // An approval is the id of a proposal, or `{ partly: id }` if more people still have to approve.
   const approvals = [lookUp(allProposals.approved, event) ?? []].flat();
-  for (const approved of approvals) {
-    const proposal = tables.entries.get(typeof approved === 'string' ? approved : approved.partly);
+  for (const approval of approvals) {
+    const proposal = tables.entries.get(typeof approval === 'string' ? approval : approval.partly);
     if (!proposal?.isWaiting) continue;
     noteOwnMatter(event, proposal, tables);
     if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
-    if (approved === proposal.id) putIntoEffect(proposal, tables);
+    const isFinalApproval = approval === proposal.id;
+    if (isFinalApproval) putIntoEffect(proposal, tables);
   }
 }
 
 /**
  * Notes a decision in which an officer had an interest, and for which there was no third officer. A payment with the
- * bank's evidence is routine. Anything else gets a mark and counts towards a finding.
+ * bank's evidence is routine. Anything else gets a mark and counts towards a finding. The entry's `ownMatter` says why
+ * it is not routine, and is absent for such a payment.
  */
 function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Tables): void {
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
   if (!ownMatter) return tables.entries.update(id, { routine: 'OWN_PAYMENT' });
   const { actor } = event.metadata;
-  // Every officer who is a member begins by acting for their own enterprise.
+  // An officer's first mandate is not marked, because every officer who is a member acts for their own enterprise.
   if (event.type === 'MandateConfirmed' && tables.delegates.get(actor)?.enterpriseIds.length === 1) return;
   addMark(id, { mark: 'INTERESTED_OFFICER', ownMatter, isByDelegate: variant === 'DELEGATE' }, tables);
   const month = event.recordedAt.slice(0, 7);
@@ -109,9 +113,9 @@ function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Ta
 /** Counts how often in a year the same two officers proposed and approved something. */
 function countApproval(event: Recorded, personIds: string[], tables: Tables): void {
   const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
-  const inOffice = grants.filter((grant) => isInForce(grant, event.recordedAt));
+  const grantsInForce = grants.filter((grant) => isInForce(grant, event.recordedAt));
   const findHolders = (roles: readonly Role[]) =>
-    new Set<string>(inOffice.filter(({ role }) => roles.includes(role)).map(({ personId }) => personId));
+    new Set<string>(grantsInForce.filter(({ role }) => roles.includes(role)).map(({ personId }) => personId));
   const officers = findHolders(approvingRoles);
   // Most approvals are of money. If only two people keep the books, they have to give them all. That is no finding.
   if (findHolders(bookkeepingRoles).size < 3 || !personIds.every((id) => officers.has(id))) return;

@@ -35,15 +35,21 @@ export function observeMeter(event: Recorded<SharedAssetEvent>, tables: Tables):
   }
 }
 
-/** An enterprise or an institution uses its own machine without a booking, so that meter is not followed. */
+/** Stores an asset's title and unit. A lent machine gets no unit, which means that its meter is not followed. */
 function noteDetails({ stream, data }: EventOfType<'AssetRegistered' | 'AssetDetailsCorrected'>, tables: Tables): void {
-  const known = tables.meters.get(stream);
+  const storedMeter = tables.meters.get(stream);
+  // An enterprise or an institution that lends its machine also uses it without a booking.
   const isLent = data.owner.kind === 'ENTERPRISE' || data.owner.kind === 'INSTITUTION';
-  const title = 'title' in data ? data.title : (known?.title ?? '');
-  tables.meters.put(stream, { ...known, assetId: data.assetId, title, unit: isLent ? undefined : data.meterUnit });
+  const title = 'title' in data ? data.title : (storedMeter?.title ?? '');
+  tables.meters.put(stream, {
+    ...storedMeter,
+    assetId: data.assetId,
+    title,
+    unit: isLent ? undefined : data.meterUnit,
+  });
 }
 
-/** Notes whether the asset is out. If the event has a reading, it also adds the stretch that ends with it. */
+/** Notes whether the asset is handed over. If the event has a reading, this also adds the stretch that ends there. */
 function noteUse(event: ReadingEvent, tables: Tables): void {
   const { type, stream, data } = event;
   const meter = tables.meters.get(stream);
@@ -62,31 +68,31 @@ function noteUse(event: ReadingEvent, tables: Tables): void {
   addUnits(stretch, new Decimal(data.reading).minus(previousStretch.value), meter, tables);
 }
 
-/** A use from the logbook follows the last reading, or explains a part of a gap that is known already. */
+/** Adds a use that was entered from the logbook. It follows the last reading, or else fills a part of a known gap. */
 function noteEnteredUse(event: EventOfType<'UseEntered'>, tables: Tables): void {
   const { readings } = event.data;
   const meter = tables.meters.get(event.stream);
   if (!meter?.unit) return;
   if (!readings) return tables.meters.update(event.stream, { wasUsed: true });
   const { first, last } = readings;
-  const latest = tables.stretches.get(meter.lastId ?? '');
-  if (!latest || new Decimal(latest.value).lte(first.value)) {
+  const lastStretch = tables.stretches.get(meter.lastId ?? '');
+  if (!lastStretch || new Decimal(lastStretch.value).lte(first.value)) {
     // The use follows the last reading, so it counts like a hand-over and a return.
     const toReadingEvent = (type: string, { readingId, value: reading }: typeof first) =>
       ({ ...event, type, data: { readingId, reading } }) as unknown as ReadingEvent;
     noteUse(toReadingEvent('AssetHandedOver', first), tables);
     return noteUse(toReadingEvent('AssetReturned', last), tables);
   }
-  const { known } = observation(tables, 'meter', `${meter.assetId} ${latest.at.slice(0, 7)}`);
-  const gap = known?.gaps.find(({ at, from }) => at >= event.data.end && (from?.at ?? '') <= event.data.start);
+  const { known: storedMonth } = observation(tables, 'meter', `${meter.assetId} ${lastStretch.at.slice(0, 7)}`);
+  const gap = storedMonth?.gaps.find(({ at, from }) => at >= event.data.end && (from?.at ?? '') <= event.data.start);
   if (!gap) return;
   // The use lies within this gap, so its units move from the gap to the used total.
   const units = new Decimal(last.value).minus(first.value);
-  addUnits({ ...latest, ...gap, isInUse: false }, units.negated(), meter, tables);
-  addUnits({ ...latest, isInUse: true }, units, meter, tables);
+  addUnits({ ...lastStretch, ...gap, isInUse: false }, units.negated(), meter, tables);
+  addUnits({ ...lastStretch, isInUse: true }, units, meter, tables);
 }
 
-/** What a correction takes from one stretch goes to the next. So a use that is corrected down leaves a gap. */
+/** Corrects a reading. The units that one stretch loses go to the next, so a shortened use leaves a gap. */
 function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, tables: Tables): void {
   const meter = tables.meters.get(stream);
   const stretch = tables.stretches.get(data.readingId);
@@ -94,8 +100,8 @@ function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, 
   const change = new Decimal(data.reading).minus(stretch.value);
   tables.stretches.update(stretch.id, { value: data.reading });
   if (stretch.from) addUnits(stretch, change, meter, tables);
-  const next = stretch.nextId && tables.stretches.get(stretch.nextId);
-  if (next) addUnits(next, change.negated(), meter, tables);
+  const nextStretch = stretch.nextId && tables.stretches.get(stretch.nextId);
+  if (nextStretch) addUnits(nextStretch, change.negated(), meter, tables);
 }
 
 /**
@@ -104,12 +110,12 @@ function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, 
  */
 function addUnits({ sequence, at, from, isInUse }: Stretch, units: Decimal, meter: Meter, tables: Tables): void {
   const { assetId: id, title, unit = '' } = meter;
-  const { known, put } = observation(tables, 'meter', `${id} ${at.slice(0, 7)}`);
-  const month = known ?? { id, title, unit, sequence, at, used: '0', gaps: [] };
+  const { known: storedMonth, put } = observation(tables, 'meter', `${id} ${at.slice(0, 7)}`);
+  const month = storedMonth ?? { id, title, unit, sequence, at, used: '0', gaps: [] };
   if (isInUse) return put({ ...month, used: units.plus(month.used).toFixed() });
   const knownGap = month.gaps.find((gap) => gap.sequence === sequence);
-  const length = units.plus(knownGap?.units ?? 0);
+  const gapUnits = units.plus(knownGap?.units ?? 0);
   const otherGaps = month.gaps.filter((gap) => gap.sequence !== sequence);
-  const gaps = length.gt(0) ? [...otherGaps, { sequence, at, from, units: length.toFixed() }] : otherGaps;
+  const gaps = gapUnits.gt(0) ? [...otherGaps, { sequence, at, from, units: gapUnits.toFixed() }] : otherGaps;
   put({ ...month, gaps: sortBy(gaps, ['sequence']) });
 }

@@ -1,4 +1,6 @@
-// Keeps late payments, payments that follow a change of account or contact, write-offs and excuses.
+// Stores what the search for unusual patterns (findings) needs to know of money: payments that were entered late,
+// payments soon after a change of account or contact, write-offs and excuses. `tally` counts an event towards a
+// finding. A "step" is an event's number and time.
 import { compact, uniq, uniqBy } from 'es-toolkit';
 import {
   absoluteAmount,
@@ -17,16 +19,16 @@ import type { Entry } from '../review/documents';
 import { daysBetween } from '../rules/rule';
 import { observation, tally, type Tables } from '../tables';
 
-/** A bank's list comes once a month, so a payment with a paper has more time. */
+/** After so many days, entering a payment is late. One with a paper has longer, since a bank's list comes monthly. */
 const lateAfterDays = { withPaper: 60, withoutPaper: 14 };
 const daysAfterChange = 7;
 
-/** Stands for the account that members pay to, among the ids of parties. */
-const payTo = 'payTo';
+/** The key in the table `changes` for the account that members pay to. All other keys there are ids of parties. */
+const paymentAccountKey = 'payTo';
 
 type Posted = RecordedOfType<AccountEvent, 'ItemPosted'>;
 
-/** Only payments that a person entered and another confirmed count. */
+/** Checks a posted payment for unusual patterns, if one person entered it and another confirmed it. */
 export function observePayment(event: Recorded<AccountEvent>, tables: Tables): void {
   if (event.type !== 'ItemPosted' || event.data.kind !== 'PAYMENT' || event.data.undoes) return;
   const entry = tables.entries.get(event.data.itemId);
@@ -49,8 +51,8 @@ function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tabl
 }
 
 /**
- * Notes a payment that follows a change. For money going out, that is a new contact of its receiver or of the two
- * people who sent it. For money coming in, it is a new account that members pay to.
+ * Notes a payment that was made within a week after a change. For money going out, the change is a new contact of the
+ * receiver or of the two people who sent the money. For money coming in, it is a new account that members pay to.
  */
 function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables: Tables): void {
   const { amount } = event.data;
@@ -72,10 +74,10 @@ function listConcernedIds({ data, metadata }: Posted, enteredBy: string): string
   const goesOut = data.amount.minor > 0;
   if (goesOut) return [data.party.id, enteredBy, metadata.actor];
   const isToAssociationAccount = data.against !== 'cash' && data.book === undefined;
-  return isToAssociationAccount ? [payTo] : [];
+  return isToAssociationAccount ? [paymentAccountKey] : [];
 }
 
-/** A change is always stored with one step, which is its event. */
+/** Returns the number and the time of the event that made a change. That event is the change's only step. */
 const readChangeEvent = ({ steps }: Pick<Found, 'steps'>) => orThrow(steps[0], 'the event of a change');
 
 type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
@@ -91,11 +93,11 @@ export function observeChanges(event: PartyEvent, { changes, delegates }: Tables
   }
   // The first account is no change. It gets an empty document, so that the next one counts as a change.
   if (event.type === 'PaymentAccountConfirmed') {
-    if (changes.get(payTo)) noteChange(payTo, { variant: 'PAY_TO_ACCOUNT' });
-    else changes.put(payTo, {});
+    if (changes.get(paymentAccountKey)) noteChange(paymentAccountKey, { variant: 'PAY_TO_ACCOUNT' });
+    else changes.put(paymentAccountKey, {});
     return;
   }
-  // Without a `contactId`, the contact from the person's registration is confirmed.
+  // Without a `contactId`, the event confirms the contact from the person's registration, which is no change.
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
     for (const id of [personId, ...findEnterpriseIds(personId)]) noteChange(id, { personIds: [personId] });
@@ -104,7 +106,10 @@ export function observeChanges(event: PartyEvent, { changes, delegates }: Tables
   if (supplierId) noteChange(supplierId, { supplierId });
 }
 
-/** Earlier versions of the program corrected a supplier's contact without a second person. */
+/**
+ * Returns the id of the supplier whose contact the event changes. Earlier releases did this with `EntryCorrected`,
+ * without a second person.
+ */
 function findSupplierWithNewContact({ type, data, stream }: PartyEvent): string | undefined {
   if (!stream.startsWith('supplier-')) return undefined;
   if (type === 'CorrectionConfirmed') return data.subjectId;
@@ -117,8 +122,8 @@ export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | 
     observation(tables, 'relief', id).put({ ...toStep(event), enterpriseId });
   };
   const undoRelief = (id: string): void => {
-    const { known, put } = observation(tables, 'relief', id);
-    if (known) put({ ...known, isUndone: true });
+    const { known: storedRelief, put } = observation(tables, 'relief', id);
+    if (storedRelief) put({ ...storedRelief, isUndone: true });
   };
   if (event.type === 'BookingExcused') noteRelief(event.data.bookingId, event.data.enterpriseId);
   if (event.type === 'SalePromiseExcused') {
@@ -130,7 +135,7 @@ export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | 
   if (event.type !== 'ItemPosted' || event.data.party.kind !== 'MEMBER') return;
   const { kind, itemId, undoes, party, amount } = event.data;
   if (undoes) return undoRelief(undoes);
-  // A small difference of a payment is written off by itself. Nobody proposed it.
+  // A small difference of a payment is written off automatically. Nobody proposed that, so it is no relief.
   const wasProposed = () => tables.entries.get(itemId) !== undefined;
   if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) noteRelief(itemId, party.id);
 }

@@ -1,10 +1,14 @@
-// Keeps what each paper was given as evidence for.
+// Stores what each paper was given as evidence for, so that a rule can find a paper that is used for different things.
+// A paper is a photo or a PDF, and is recognised by its SHA-256 hash.
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { toStep, withStep, type PaperUse } from '../observed';
 import { observation, type Tables } from '../tables';
 
-/** Signed lists and payments are left out: one list is meant for many members, and a bank's list proves many payments. */
+/**
+ * What the paper in each type of event is used as. Signed lists and payments are left out: one signed list is meant for
+ * many members, and a bank's list proves many payments.
+ */
 const usesByEvent: Readonly<Record<string, PaperUse['as']>> = {
   InvoiceRecorded: 'BILL',
   RoundInvoiceRecorded: 'BILL',
@@ -28,8 +32,8 @@ export function observePapers(event: Recorded, tables: Tables): void {
   // This names what the paper proves. An offer is named by its sender, since one price list serves many purchases.
   const subject = { BILL: `${id} ${number}`, OFFER: supplierId ?? buyerId ?? '', BASELINE: id }[purpose];
   const { sha256 } = evidence;
-  const { known, put } = observation(tables, 'paper', sha256);
-  const uses = known?.uses ?? [];
+  const { known: storedPaper, put } = observation(tables, 'paper', sha256);
+  const uses = storedPaper?.uses ?? [];
   if (uses.some((use) => use.as === purpose && use.thing === subject)) return;
   // An invoice for several rounds is recorded once for each round. Those events share their correlation id.
   const wholeInvoice = event.type === 'RoundInvoiceRecorded' && { wholeId: event.metadata.correlationId };

@@ -1,4 +1,6 @@
-// Keeps what the rules need to know of purchases and order rounds.
+// Stores what the search for unusual patterns (findings) needs to know of purchases and order rounds: baselines,
+// offers, awards and orders. Each purchase or round has one stored summary, called an observation. A "step" is an
+// event's number and time. The rules in ../rules read these observations later.
 import { maxBy, partition } from 'es-toolkit';
 import {
   compareOffers,
@@ -23,41 +25,44 @@ type PurchaseEvent = Recorded<BulkPurchaseEvent>;
 
 export function observePurchase(event: PurchaseEvent, tables: Tables, { after }: StreamStates<BulkPurchaseState>) {
   const { id } = parseStreamId(event.stream);
-  const { known, put } = observation(tables, 'purchase', id);
+  const { known: purchase, put } = observation(tables, 'purchase', id);
   if (event.type === 'BulkPurchaseOpened') {
     const { title, item } = event.data;
     return put({ id, title, opened: toStep(event), goods: item.name, unit: item.unit, baselines: [], offers: [] });
   }
-  const change = known && findChange(event, known, after as PurchaseState, tables);
-  if (change) put({ ...known, ...change });
+  const change = purchase && findChange(event, purchase, after as PurchaseState, tables);
+  if (change) put({ ...purchase, ...change });
 }
 
-/** Offers count from the award on. Sealed bids are opened before it, so no rule sees an unopened bid. */
-function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState, tables: Tables) {
+/**
+ * Returns the fields of the purchase's observation that the event changes. The rules look at offers only once an award
+ * is proposed. Sealed bids are opened before that, so no rule sees an unopened bid.
+ */
+function findChange(event: PurchaseEvent, purchase: Purchase, state: PurchaseState, tables: Tables) {
   const step = toStep(event);
   switch (event.type) {
     case 'BaselineDeclared':
-      return { baselines: [...known.baselines, ...toBaseline(event, step)] };
+      return { baselines: [...purchase.baselines, ...toBaseline(event, step)] };
     case 'BaselineVerified':
-      return withoutCorrectedBaseline(event, known);
+      return withoutCorrectedBaseline(event, purchase);
     case 'BaselineRejected':
-      return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
+      return { baselines: purchase.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
       return { bidding: { ...step, closesAt: orThrow(state.tender, 'the approved tender').closesAt } };
     case 'BidDeadlineMoved':
-      return { bidding: known.bidding && { ...known.bidding, closesAt: event.data.closesAt } };
+      return { bidding: purchase.bidding && { ...purchase.bidding, closesAt: event.data.closesAt } };
     case 'InvitationWithdrawn':
       return { bidding: undefined };
     case 'OfferRecorded':
     case 'PaperBidConfirmed':
-      return addOffer(event.data, step, known, state);
+      return addOffer(event.data, step, purchase, state);
     case 'AwardProposed':
-      return { award: toAward(event, known, state, tables) };
+      return { award: toAward(event, purchase, state, tables) };
     case 'AwardRejected':
     case 'AwardWithdrawn':
       return { award: undefined };
     case 'OfferExpired':
-      return known.award?.offerId === event.data.offerId ? { award: undefined } : undefined;
+      return purchase.award?.offerId === event.data.offerId ? { award: undefined } : undefined;
     case 'PurchaseConfirmed':
       return { paid: { ...step, price: event.data.unitPrice } };
     case 'PurchaseFailed':
@@ -68,23 +73,23 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
   }
 }
 
-/** Adds an offer. If it corrects an earlier offer, that one moves to `wrongOffers` and loses its award. */
+/** Adds an offer. If it corrects an earlier offer, the earlier offer moves to `wrongOffers` and loses its award. */
 function addOffer(
   { offerId, supplierId, corrects }: RecordedBulkPurchaseEvent<'OfferRecorded' | 'PaperBidConfirmed'>['data'],
   step: Step,
-  known: Purchase,
+  purchase: Purchase,
   state: PurchaseState,
 ) {
   const price = state.offers.get(offerId)?.tiers[0]?.unitPrice;
-  const [corrected, unchanged] = partition(known.offers, (offer) => offer.offerId === corrects);
+  const [correctedOffers, otherOffers] = partition(purchase.offers, (offer) => offer.offerId === corrects);
   return {
-    offers: [...unchanged, { ...step, offerId, supplierId, price }],
-    wrongOffers: [...(known.wrongOffers ?? []), ...corrected],
-    award: known.award?.offerId === corrects ? undefined : known.award,
+    offers: [...otherOffers, { ...step, offerId, supplierId, price }],
+    wrongOffers: [...(purchase.wrongOffers ?? []), ...correctedOffers],
+    award: purchase.award?.offerId === corrects ? undefined : purchase.award,
   };
 }
 
-/** A baseline counts with its highest price. */
+/** Returns a list with the declared baseline and its highest price. The list is empty if the baseline has no price. */
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
   const price = maxBy(prices, ({ amount }) => Number(amount));
@@ -92,13 +97,14 @@ function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, ste
   return [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }];
 }
 
-function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineVerified'>, known: Purchase) {
-  const { baselines, lateBaselines = [] } = known;
+/** Removes the baseline that a verified one replaces. A correction after an offer is also kept in `lateBaselines`. */
+function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineVerified'>, purchase: Purchase) {
+  const { baselines, lateBaselines = [] } = purchase;
   const before = baselines.find(({ baselineId }) => baselineId === data.corrects);
   const after = baselines.find(({ baselineId }) => baselineId === data.baselineId);
   if (!before || !after) return undefined;
-  const late = after.isAfterOffer && { lateBaselines: [...lateBaselines, { before, after }] };
-  return { baselines: baselines.filter((baseline) => baseline !== before), ...late };
+  const lateCorrection = after.isAfterOffer && { lateBaselines: [...lateBaselines, { before, after }] };
+  return { baselines: baselines.filter((baseline) => baseline !== before), ...lateCorrection };
 }
 
 const readRules = ({ associations }: Tables): AssociationRules => associations.getOrThrow(wholeAssociation).rules;
@@ -114,9 +120,9 @@ function listComparedOffers(offers: Purchase['offers'], state: PurchaseState) {
 type ComparedOffer = ReturnType<typeof listComparedOffers>[number];
 
 /** Finds offers of different suppliers that have the same total, or the same price list with other charges. */
-function findIdenticalPrices(compared: readonly ComparedOffer[], state: PurchaseState) {
-  const byTotal = groupBy(compared, ({ total }) => `${total.minor}`);
-  const byTiers = groupBy(compared, ({ offerId }) => canonicalJson(getOrThrow(state.offers, offerId).tiers));
+function findIdenticalPrices(comparedOffers: readonly ComparedOffer[], state: PurchaseState) {
+  const byTotal = groupBy(comparedOffers, ({ total }) => `${total.minor}`);
+  const byTiers = groupBy(comparedOffers, ({ offerId }) => canonicalJson(getOrThrow(state.offers, offerId).tiers));
   for (const offers of [...byTotal.values(), ...byTiers.values()]) {
     const [first] = offers;
     if (first && offers.some(({ supplierId }) => supplierId !== first.supplierId)) {
@@ -134,8 +140,8 @@ function toAward(
   tables: Tables,
 ): Award {
   const { offerId, supplierId, estimatedValue: value, limit, reason } = dataWithSealPlaces(event);
-  const compared = listComparedOffers(offers, state);
-  const cheapestTotal = compared[0]?.total ?? value;
+  const comparedOffers = listComparedOffers(offers, state);
+  const cheapestTotal = comparedOffers[0]?.total ?? value;
   const extraCost = money(value.minor - cheapestTotal.minor, value.currency);
 
   // One person can correct an offer, and so make a rival dearer or let it vanish.
@@ -150,28 +156,29 @@ function toAward(
       ...describeCorrection(wrongOffers, offers),
     },
     SINGLE_OFFER: hasSingleSupplier && { steps: offers, supplierId, amount: value },
-    NOT_CHEAPEST: isNotCheapest && { steps: compared, supplierId, reason, amount: extraCost },
-    IDENTICAL_PRICES: findIdenticalPrices(compared, state),
+    NOT_CHEAPEST: isNotCheapest && { steps: comparedOffers, supplierId, reason, amount: extraCost },
+    IDENTICAL_PRICES: findIdenticalPrices(comparedOffers, state),
   } as const;
 
   const rules = readRules(tables);
+  // These are the limits that the award stays within. The rule on split purchases compares totals with them.
   const limits = ifSet({
     SEALED_BIDS: state.tender ? undefined : findLimitsKept(value, rules).SEALED_BIDS,
     APPROVALS: limit,
   });
-  const awardedOffer = compared.find((offer) => offer.offerId === offerId);
+  const awardedOffer = comparedOffers.find((offer) => offer.offerId === offerId);
   const unitPrice = Number(awardedOffer?.unitPrice.amount ?? 0);
   return { ...toStep(event), offerId, supplierId, value, unitPrice, limits, found };
 }
 
-/** How many offers were corrected, and the prices of the last one before and after. */
+/** Counts the corrected offers, and gives the last one's price before (`usualPrice`) and after its correction. */
 function describeCorrection(wrongOffers: Purchase['offers'], offers: Purchase['offers']) {
   const { supplierId, price: usualPrice } = wrongOffers.at(-1) ?? {};
   const price = offers.findLast((offer) => offer.supplierId === supplierId)?.price;
   return { count: wrongOffers.length, ...ifSet({ supplierId, usualPrice, price }) };
 }
 
-/** The limits that a value stays within, so that it needs no sealed bids or only one approval. */
+/** Returns the limits that a value stays within, so that it needs no sealed bids or only one approval. */
 function findLimitsKept(
   value: Money,
   { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules,
@@ -183,34 +190,35 @@ function findLimitsKept(
   };
 }
 
+/** Stores price lists, and the orders of rounds whose ceiling is within a limit for sealed bids or for approvals. */
 export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, tables: Tables): void {
   if (event.type === 'ArticlesListed') return addArticles(event, tables);
   const { id } = parseStreamId(event.stream);
-  const { known, put } = observation(tables, 'round', id);
+  const { known: round, put } = observation(tables, 'round', id);
   if (event.type === 'OrderRoundOpened') {
     const { title, supplierId, priceListId, terms } = event.data;
     const limits = findLimitsKept(terms.ceiling, readRules(tables));
     if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
   }
-  if (known && event.type === 'RoundPricesChanged') put({ ...known, priceListId: event.data.priceListId });
-  if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
-  if (known && (event.type === 'RoundOrderPlaced' || event.type === 'RoundOrderCorrected')) {
-    const articlesByCode = indexBy(tables.articles.get(known.priceListId)?.listed ?? [], 'code');
+  if (round && event.type === 'RoundPricesChanged') put({ ...round, priceListId: event.data.priceListId });
+  if (round && event.type === 'OrderRoundCancelled') put({ ...round, order: undefined });
+  if (round && (event.type === 'RoundOrderPlaced' || event.type === 'RoundOrderCorrected')) {
+    const articlesByCode = indexBy(tables.articles.get(round.priceListId)?.listed ?? [], 'code');
     const lines = event.data.lines.map(({ article, quantity, unitPrice }) => ({
       goods: articlesByCode.get(article)?.name ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),
     }));
-    put({ ...known, order: { step: known.order?.step ?? toStep(event), lines } });
+    put({ ...round, order: { step: round.order?.step ?? toStep(event), lines } });
   }
 }
 
 /** Adds articles to a price list, each with the price of its first tier and the price that a member pays alone. */
 function addArticles({ data }: RecordedOfType<PriceListEvent, 'ArticlesListed'>, tables: Tables): void {
-  const added = data.articles.map(({ code, name, tiers, priceAlone }) => {
+  const newArticles = data.articles.map(({ code, name, tiers, priceAlone }) => {
     const { unitPrice } = orThrow(tiers[0], 'the first price tier of an article');
     return { code, name, prices: [unitPrice, priceAlone].map((price) => Number(price?.amount ?? 0)) };
   });
-  const stored = tables.articles.get(data.priceListId);
-  const currency = data.articles[0]?.tiers[0]?.unitPrice.currency ?? stored?.currency;
-  tables.articles.put(data.priceListId, { currency, listed: [...(stored?.listed ?? []), ...added] });
+  const storedList = tables.articles.get(data.priceListId);
+  const currency = data.articles[0]?.tiers[0]?.unitPrice.currency ?? storedList?.currency;
+  tables.articles.put(data.priceListId, { currency, listed: [...(storedList?.listed ?? []), ...newArticles] });
 }

@@ -1,4 +1,6 @@
-// The complete review: what left the books, together with what people entered, and the sums of both.
+// Puts together the auditor's review of the money. Its sources are the entries that people made, the outflows that the
+// books show, and payments that may be on the wrong account. A line's "marks" say why it deserves a look. A line with
+// a "routine" is an ordinary case, which the review only counts.
 import { compact, sumBy, union, uniq } from 'es-toolkit';
 import { groupBy, ifSet, indexBy } from '@jointly/kernel';
 import { reviewGroupSchema, type CountedOutflow, type MisdirectedPayment, type ReviewGroup } from '../../accounts';
@@ -14,7 +16,7 @@ interface Sources {
   readonly unseal?: Unseal;
 }
 
-/** Merges the sources into one line for each entry. All know an entry by `since`, the number of its event. */
+/** Merges the sources into one line for each entry. Records with the same `since`, an event's number, are one entry. */
 export function completeReview({ entries, outflows, misdirected = [], unseal }: Sources): ReviewLine[] {
   const entryBySince = indexBy(entries, 'since');
   const outflowBySince = indexBy(outflows, 'since');
@@ -44,7 +46,7 @@ function toReviewLine(
   return { ...line, markDetails, routine: line.marks.length > 0 ? null : line.routine };
 }
 
-/** Makes a line for a posting that only the books have, and `listReview` does not. */
+/** Makes a line for a posting that is not among the review's entries. */
 function asEntry(source: CountedOutflow | MisdirectedPayment): EntryLine {
   const { since, amount, datedAt } = source;
   const isOutflow = 'group' in source;
@@ -63,7 +65,7 @@ function asEntry(source: CountedOutflow | MisdirectedPayment): EntryLine {
 
 function withOutflow(line: ReviewLine, outflow: CountedOutflow): ReviewLine {
   const { group, book, moneyOut, givenUp, isReversed } = outflow;
-  // A correction of a payment is worth a look, also if the new payment pays a bill.
+  // Paying a bill is routine. A corrected payment has the kind REVERSAL and not OTHER, so it is still worth a look.
   const isRoutine = group === 'BILL_PAYMENT' && line.kind === 'OTHER' && !isReversed;
   return {
     ...line,
@@ -88,14 +90,14 @@ function listOutflowMarks({ group, paper, uncovered, isToCapital }: CountedOutfl
   return marks;
 }
 
-/** The figures of some lines, in minor units. Amounts in another currency and reversed ones are left out of `amount`. */
+/** Adds up lines, in minor units. Reversed lines, and amounts in another currency, are left out of `amount`. */
 export const addUpLines = (lines: readonly ReviewLine[], currency: string) => ({
   amount: sumBy(lines, ({ amount, isReversed }) => (amount?.currency === currency && !isReversed ? amount.minor : 0)),
   moneyOut: sumBy(lines, ({ moneyOut }) => moneyOut),
   givenUp: sumBy(lines, ({ givenUp }) => givenUp),
 });
 
-/** Each line is in one part: in that of its routine, or else in that of its group. Routine comes last. */
+/** Splits the review into parts. Routine lines are grouped by their routine and come last. Others go by their group. */
 export function splitIntoParts(reviewLines: readonly ReviewLine[]) {
   const byPart = groupBy(reviewLines, ({ routine, group }): string => routine ?? group);
   const groups = (Object.keys(reviewGroupSchema.words) as ReviewGroup[]).map((group) => ({ group, routine: null }));

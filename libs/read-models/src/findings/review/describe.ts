@@ -18,18 +18,22 @@ import type { Entry } from './documents';
 import type { ReviewMark } from './mark-documents';
 import { readMarkFacts } from './mark-facts';
 
-/** A bank's list comes once a month, and a year is closed some weeks after its end. */
+/**
+ * An entry is marked as backdated if its date is more than so many days before it was entered. Shorter delays are
+ * normal: a bank's list comes once a month, and a year is closed some weeks after its end.
+ */
 const backdatedAfterDays = 60;
 
 type Lines = readonly (Partial<Record<'name' | 'kind', string>> & { readonly amount: Money })[];
 
 type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 
+/** Classifies an item on an account. `comparedAs` says how its paper is compared with those of other entries. */
 function classifyItem({ kind, amount, undoes, replaces, against = '', to = against }: Item): Partial<Entry> {
   if (undoes) return { kind: 'REVERSAL' };
   if (kind === 'WRITE_OFF') return { kind };
   const category = categoryOfAccount(to);
-  // An obligation that costs money is not above zero. A payment or a transfer that costs money is.
+  // An obligation costs the book money if its amount is zero or less. A payment or a transfer does if it is positive.
   const goesOut = kind === 'OBLIGATION' ? amount.minor <= 0 : amount.minor > 0;
   const leavesTheBooks = isMoneyAccount(against) && (to === 'loss' || to === 'reserve');
   if (goesOut && (category === 'SHORTFALL' || leavesTheBooks)) return { kind: 'SHORTFALL' };
@@ -37,17 +41,28 @@ function classifyItem({ kind, amount, undoes, replaces, against = '', to = again
   return { kind: replaces ? 'REVERSAL' : 'OTHER', comparedAs: 'PAYMENT' };
 }
 
-/** Free lines are charges beside the ordered goods. A round's invoice lists them apart, a purchase's among its lines. */
+/**
+ * Classifies a supplier's invoice by whether it has "free lines", which are charges beside the ordered goods. A round's
+ * invoice has them in `freeLines`. A purchase's invoice has them among its `lines`.
+ */
 function classifyInvoice({ lines, freeLines }: Partial<Record<string, Lines>>): Partial<Entry> {
-  const free =
+  const extraCharges =
     freeLines ?? orThrow(lines, 'the lines of an invoice').filter(({ kind }) => kind === 'FEE' || kind === 'OTHER');
-  if (free.length === 0) return { comparedAs: 'BILL' };
+  if (extraCharges.length === 0) return { comparedAs: 'BILL' };
   // A discount must not hide a charge.
-  const amount = addUp(free.map((line) => absoluteAmount(line.amount)));
-  return { kind: 'FREE_LINES', comparedAs: 'BILL', amount, purpose: free.flatMap(({ name }) => name ?? []).join(', ') };
+  const amount = addUp(extraCharges.map((line) => absoluteAmount(line.amount)));
+  return {
+    kind: 'FREE_LINES',
+    comparedAs: 'BILL',
+    amount,
+    purpose: extraCharges.flatMap(({ name }) => name ?? []).join(', '),
+  };
 }
 
-/** A figure that two officers have to accept is listed for each of them. */
+/**
+ * Classifies the acceptance of an unusual price or quantity in an order round. The entry has the event's id, so a
+ * figure that two officers accept is listed once for each of them.
+ */
 function classifyFigure({ eventId, data }: Recorded): Partial<Entry> {
   const { kind, name, quantity, unit, ownFirmIds } = data as RoundData<'RoundFigureAccepted'>;
   return {
@@ -58,37 +73,40 @@ function classifyFigure({ eventId, data }: Recorded): Partial<Entry> {
   };
 }
 
-/** Undefined if the event is none of those that the review looks for. */
-function classify(event: Recorded, opened: Proposal | undefined): Partial<Entry> | undefined {
+/** Returns the entry's kind and the fields that depend on it, or undefined if the review ignores the event. */
+function classify(event: Recorded, proposal: Proposal | undefined): Partial<Entry> | undefined {
   const { type, data } = event;
   if (type === 'RoundFigureAccepted') return classifyFigure(event);
   if (type === 'ItemEntered') return classifyItem(data as Item);
   if (type.endsWith('InvoiceRecorded')) return classifyInvoice(data as never);
   if (/Cost(Recorded|Stated)$/.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
   if (/(Invoice|Cost)Voided$|BatchReversalProposed/.test(type)) return { kind: 'REVERSAL' };
-  if (opened?.kind === 'CREDITS') return { kind: 'CREDIT' };
+  if (proposal?.kind === 'CREDITS') return { kind: 'CREDIT' };
   if (data['byDispute'] && (data as Item).amount.minor < 0) return { kind: 'CREDIT' };
   if (type === 'SupplyTermsProposed') return { kind: 'PURCHASE', amount: undefined };
   if (type === 'AwardProposed' || type === 'RoundOrderPlaced') return { kind: 'PURCHASE' };
   // Any other proposal becomes an entry of the default kind.
-  return opened ? {} : undefined;
+  return proposal ? {} : undefined;
 }
 
-/** @param opened the proposal that the event opens */
-export function describeEntry(event: Recorded, opened: Proposal | undefined, { entries }: Tables): Entry | undefined {
-  const classified = classify(event, opened);
-  if (!classified) return undefined;
-  // The kinds of joint action have different names for the same thing.
+/**
+ * Returns the review's entry for an event, or undefined if the review ignores the event.
+ * @param proposal the proposal that the event opens, if it opens one
+ */
+export function describeEntry(event: Recorded, proposal: Proposal | undefined, { entries }: Tables): Entry | undefined {
+  const classification = classify(event, proposal);
+  if (!classification) return undefined;
+  // Events have different names for the same thing. `readFirst` reads the first of these fields that has a value.
   const readFirst = <Value = string>(...fields: string[]) =>
     withSealPlaces(fields.map((field) => event.data[field]).find(Boolean), event) as Value | undefined;
   const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
   const entry: Entry = {
     ...toStep(event),
-    id: orThrow(classified.id ?? opened?.id ?? ownId, 'the id of an entry'),
+    id: orThrow(classification.id ?? proposal?.id ?? ownId, 'the id of an entry'),
     kind: 'OTHER',
-    by: opened?.proposedById ?? event.metadata.actor,
-    isWaiting: opened !== undefined,
-    amount: readFirst<Money>('amount', 'total', 'cost') ?? opened?.amount,
+    by: proposal?.proposedById ?? event.metadata.actor,
+    isWaiting: proposal !== undefined,
+    amount: readFirst<Money>('amount', 'total', 'cost') ?? proposal?.amount,
     datedAt: readFirst<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt') ?? event.recordedAt,
     partyId: readFirst('supplierId', 'partyId'),
     purpose: readFirst('reason', 'title', 'what', 'line'),
@@ -100,21 +118,21 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
     wholeId: event.type === 'RoundInvoiceRecorded' ? event.metadata.correlationId : undefined,
     marks: [],
     ...readMarkFacts(event),
-    ...classified,
+    ...classification,
   };
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
-  return { ...entry, marks: listFirstMarks(entry, event, opened) };
+  return { ...entry, marks: listFirstMarks(entry, event, proposal) };
 }
 
 /** Lists the marks that follow from the entry alone, without comparing it with others. */
-function listFirstMarks(entry: Entry, { data }: Recorded, opened: Proposal | undefined): ReviewMark[] {
+function listFirstMarks(entry: Entry, { data }: Recorded, proposal: Proposal | undefined): ReviewMark[] {
   const marks: ReviewMark[] = [];
   // The cost of a joint run can't be entered with a paper.
   const needsPaper = (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL') && !data['runId'];
   if (needsPaper && !entry.paper) marks.push('NO_PAPER');
 
   const isBackdated = daysAfter(entry.datedAt, backdatedAfterDays) < entry.at;
-  const mayBeOld = opened?.kind === 'OPENING_LIST' || opened?.kind === 'PAYMENT_EVIDENCE';
+  const mayBeOld = proposal?.kind === 'OPENING_LIST' || proposal?.kind === 'PAYMENT_EVIDENCE';
   if (isBackdated && !mayBeOld) marks.push('BACKDATED');
 
   if ('aboveLimit' in data) marks.push('ABOVE_LIMIT');

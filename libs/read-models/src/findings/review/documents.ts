@@ -40,7 +40,7 @@ export interface EntryLine extends DocumentOf<TObject<typeof entryLineFields>> {
   readonly paper?: Entry['paper'];
   /** The number of the event that entered it. */
   readonly since: number;
-  /** Set if only the books have it, and `listReview` does not. */
+  /** Set if the line was made from a posting in the books, because the review had no entry for it. */
   readonly isOfLedgerOnly?: true;
 }
 
@@ -62,6 +62,7 @@ export const isOfSupplier = ({ partyId }: Entry): boolean => partyId?.startsWith
 /** Something that a person entered or proposed. The rules on approvals read these too. */
 export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedAt' | 'marks'> {
   readonly id: string;
+  /** The id of the person who entered or proposed it. */
   readonly by: string;
   /** It waits for a second person, or was rejected. */
   readonly isWaiting: boolean;
@@ -77,10 +78,11 @@ export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedA
   readonly reference?: SealedAt | string | undefined;
   /** The entry that it reverses. */
   readonly undoes?: string | undefined;
-  /** For a payment: the latest one before it with its party and its amount, however old it is. */
+  /** For a payment: the id of the previous payment with the same party and the same amount, however old that is. */
   readonly earlierId?: string | undefined;
   /** The same for all parts of an invoice that covers several rounds. */
   readonly wholeId?: string | undefined;
   readonly priceListId?: string | undefined;
+  /** For a price list: how its prices differ from the supplier's earlier prices. */
   readonly rise?: Rise | undefined;
 }

@@ -1,4 +1,5 @@
-// Finds a regular expense that was paid once too often, whatever the paper, the words and the category of that payment.
+// Finds a regular expense that was paid once too often. If a rent of 500 is paid each month, a second expense of 500 in
+// March is marked for the auditor. It is marked even if it has another paper, purpose or category than the rent.
 import { absoluteAmount } from '@jointly/domain';
 import { groupBy, ifSet, latest, type Instant } from '@jointly/kernel';
 import { difference, maxBy, minBy } from 'es-toolkit';
@@ -19,7 +20,10 @@ const regularPerExtra = 3;
 /** An extra is marked only if a regular payment is at most this many days away. */
 const nearDays = 25;
 
-/** @param bills those of all years that are still in the books */
+/**
+ * Returns a mark for each expense that is one too many.
+ * @param bills the bills of all years that are not reversed
+ */
 export function findExtras(bills: readonly Entry[], unseal: Unseal): Marked[] {
   const latestAt = bills.reduce((last, { at }) => latest(last, at), '' as Instant);
   const expenses = bills.filter(({ kind, account }) => kind === 'EXPENSE' && account?.startsWith('expense:'));
@@ -27,7 +31,7 @@ export function findExtras(bills: readonly Entry[], unseal: Unseal): Marked[] {
   return [...byPartyAndAmount.values()].flatMap((equalExpenses) => markExtras(equalExpenses, latestAt, unseal));
 }
 
-/** @param equalExpenses the expenses of one party with one amount */
+/** Marks the extras among the expenses of one party with one amount. `latestAt` is when the last bill was entered. */
 function markExtras(equalExpenses: readonly Entry[], latestAt: Instant, unseal: Unseal): Marked[] {
   const contracts = [...groupBy(equalExpenses, ({ account = '' }) => account)].filter(([account]) =>
     contractAccounts.test(account),
@@ -38,18 +42,18 @@ function markExtras(equalExpenses: readonly Entry[], latestAt: Instant, unseal: 
   const extras = difference(equalExpenses, regularPayments);
   if (longestSeries.length < regularPerExtra * extras.length) return [];
   return extras.flatMap(({ sequence, datedAt }) => {
-    const daysApart = (regular: Entry) => Math.abs(daysBetween(regular.datedAt, datedAt));
-    const nearest = minBy(longestSeries, daysApart);
-    if (!nearest || daysApart(nearest) > nearDays) return [];
+    const daysApart = (regularPayment: Entry) => Math.abs(daysBetween(regularPayment.datedAt, datedAt));
+    const nearestPayment = minBy(longestSeries, daysApart);
+    if (!nearestPayment || daysApart(nearestPayment) > nearDays) return [];
     const details = {
-      amount: nearest.amount && absoluteAmount(nearest.amount),
-      subject: unseal(nearest.purpose) || undefined,
+      amount: nearestPayment.amount && absoluteAmount(nearestPayment.amount),
+      subject: unseal(nearestPayment.purpose) || undefined,
     };
     return {
       sequence,
       mark: 'ONE_TOO_MANY',
-      earlier: nearest.sequence,
-      comparedAt: nearest.datedAt,
+      earlier: nearestPayment.sequence,
+      comparedAt: nearestPayment.datedAt,
       ...ifSet(details),
     };
   });

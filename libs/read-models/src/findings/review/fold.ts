@@ -1,4 +1,5 @@
-// Keeps the entries of the review, with the marks that are known when they take effect.
+// Stores the entries of the auditor's review: what people entered or proposed about money. A proposed entry waits until
+// it is approved. Then it takes effect, and counts until it is reversed or voided.
 import type { AccountEvent, Proposal } from '@jointly/domain';
 import { orThrow, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
@@ -7,17 +8,18 @@ import { describeEntry } from './describe';
 import type { Entry } from './documents';
 import { markCashTakenBack, replacePrices } from './mark-fold';
 
-export function noteEntry(event: Recorded, opened: Proposal | undefined, tables: Tables): void {
-  const entry = describeEntry(event, opened, tables);
+/** Stores the entry for an event, if the review lists such events. `proposal` is set if the event opens a proposal. */
+export function noteEntry(event: Recorded, proposal: Proposal | undefined, tables: Tables): void {
+  const entry = describeEntry(event, proposal, tables);
   if (!entry) return;
   if (event.type.endsWith('Voided')) {
-    // Voiding what still waits is a rejection.
+    // Voiding an entry that still waits for approval only rejects it. It never counted, so no reversal is listed.
     if (entry.undoes !== undefined && tables.entries.get(entry.undoes)?.isWaiting) return;
     undo(entry.undoes, entry.at, tables);
   }
   tables.entries.put(entry.id, entry);
   if (event.type === 'ItemEntered') markCashTakenBack(entry, event.data['replaces'] as string | undefined, tables);
-  if (!opened) putIntoEffect(entry, tables);
+  if (!proposal) putIntoEffect(entry, tables);
 }
 
 /** Lets an entry take effect, at once or at its approval. Later entries are compared with it. */
@@ -39,9 +41,10 @@ function undo(id: string | undefined, at: Instant, tables: Tables): void {
   undo(entry.undoes, at, tables);
 }
 
+/** Marks an entry as undone when its reversal is posted to an account. */
 export function followReversals({ type, data, recordedAt }: Recorded<AccountEvent>, tables: Tables): void {
   if (type !== 'ItemPosted') return;
   const { kind, undoes, action, datedAt = recordedAt } = data;
-  // What a joint action takes back follows from its own events.
+  // The obligations of a joint action are skipped. Its own events, such as a voiding, undo their entries.
   if (kind !== 'OBLIGATION' || !action) undo(undoes, datedAt, tables);
 }

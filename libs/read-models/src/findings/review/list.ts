@@ -1,4 +1,4 @@
-// Lists what people entered in a period, with its marks.
+// Lists what people entered about money in a period, for the auditor's review. Marks say why an entry deserves a look.
 import { absoluteAmount } from '@jointly/domain';
 import { sql } from 'kysely';
 import { toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
@@ -8,7 +8,7 @@ import type { findings } from '../projection';
 import type { Entry, EntryLine, Unseal } from './documents';
 import { markEntries } from './marks';
 
-/** The lines that are dated or were entered in the period. So a backdated entry is in the review of both periods. */
+/** Lists the entries that are dated or were entered in the period. So a backdated entry can be in two reviews. */
 export async function listReview(
   reader: Reader<typeof findings>,
   period: ReviewPeriod,
@@ -21,7 +21,7 @@ export async function listReview(
     {},
     sql`AND (at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`,
   );
-  // What is reversed after the period is still in its books.
+  // An entry that is reversed only after the period still counts in this period.
   const isStillInBooks = ({ undoneAt }: Entry) => !undoneAt || end <= undoneAt;
   const findMarking = await markEntries(reader, entries, { stands: isStillInBooks, observed, unseal });
   return entries.flatMap((entry) => {

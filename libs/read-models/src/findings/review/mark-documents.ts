@@ -88,10 +88,10 @@ export type Marking = DocumentOf<TObject<typeof markingFields>>;
 
 export const noMarking: Marking = { marks: [], markDetails: [], repeats: null, routine: null };
 
-/** A mark that follows from comparing the entry of this event with others. */
+/** A mark that follows from comparing entries. `sequence` is the number of the marked entry's event. */
 export type Marked = MarkDetail & { readonly sequence: number };
 
-/** What only the marks need to know of an entry. */
+/** The fields of an entry that are needed only to decide its marks. */
 export interface MarkFacts {
   /** The account of the book that receives the amount, such as `expense:rent` or `cash`. */
   readonly account?: string | undefined;
@@ -101,7 +101,7 @@ export interface MarkFacts {
   readonly isCashIn?: boolean | undefined;
   /** All that a bill asks for, without a sign. */
   readonly billed?: Money | undefined;
-  /** Why it would be no routine if an officer had an interest in it. Absent for a payment with the bank's evidence. */
+  /** Why the entry deserves a look if an officer has an interest in it. Absent for a payment with a bank's evidence. */
   readonly ownMatter?: MarkDetail['ownMatter'] | undefined;
   readonly routine?: Routine | null | undefined;
   /** The details of the marks that the fold gave to the entry. */

@@ -1,4 +1,5 @@
-// Reads what the marks need from the event of an entry.
+// The auditor's review marks entries that deserve a look. This file reads the fields that decide these marks from an
+// entry's event. In an item, `against` and `to` are accounts of the book, and money that comes in is below zero.
 import { absoluteAmount, type AccountEvent } from '@jointly/domain';
 import type { DataOfType, Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
@@ -9,7 +10,7 @@ type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 const hasStatement = (account: string | undefined): boolean => account === 'bank' || account === 'mobile';
 
 /**
- * Returns why the item would be no routine if an officer had an interest in it. A payment with the bank's evidence has
+ * Returns why the item deserves a look if an officer has an interest in it. A payment with the bank's evidence has
  * no such reason. A payout needs no further check here: an account pays out only what it owes, or an advance.
  */
 function findOwnMatter(item: Item): MarkFacts['ownMatter'] {

@@ -1,4 +1,5 @@
-// Gives the marks that are known when an entry takes effect.
+// The auditor's review marks entries that deserve a look. This file has the checks that run while the log is folded:
+// cash receipts that are taken back late, rises in price lists, and write-offs of bills that may have been paid.
 import { absoluteAmount, type AccountEvent } from '@jointly/domain';
 import { indexBy, money } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
@@ -21,14 +22,14 @@ export function addMark(id: string, detail: MarkDetail, { entries }: Tables): vo
 const cashMistakeDays = 7;
 
 /**
- * Marks an entry that reverses or lowers a cash receipt after more than a week. A bank can take a payment back, but cash
- * does not bounce. Call this once the entry is stored.
+ * Marks an entry that reverses or lowers a cash receipt after more than a week. A bank can take a payment back, but
+ * cash does not bounce. Call this once the entry is stored.
  */
 export function markCashTakenBack(entry: Entry, replacedId: string | undefined, tables: Tables): void {
   const receipt = tables.entries.get(entry.undoes ?? replacedId ?? '');
   if (!receipt?.isCashIn || !receipt.amount || daysBetween(receipt.at, entry.at) <= cashMistakeDays) return;
   const amount = absoluteAmount(receipt.amount);
-  // A correction keeps what it enters again as received, in cash or not.
+  // A correction enters a new amount, below zero if it is received. Only the rest of the receipt is taken back.
   const stillReceivedMinor = entry.undoes ? 0 : Math.max(0, -(entry.amount?.minor ?? 0));
   if (stillReceivedMinor >= amount.minor) return;
   const details = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days: daysBetween(receipt.at, entry.at) };
@@ -36,14 +37,18 @@ export function markCashTakenBack(entry: Entry, replacedId: string | undefined, 
   addMark(entry.id, { mark: 'CASH_TAKEN_BACK', ...details, amount, difference }, tables);
 }
 
-/** Compares an approved price list with the supplier's prices so far, article by article. */
+/** Stores an approved price list as the supplier's latest prices, and returns how they differ from the earlier ones. */
 export function replacePrices(priceListId: string, supplierId: string, { articles }: Tables) {
   const { listed = [], currency } = articles.get(priceListId) ?? {};
-  const before = articles.get(supplierId)?.listed ?? [];
-  articles.put(supplierId, { listed: unionBy(listed, before, ({ code }) => code) });
-  const byCode = indexBy(before, 'code');
-  const compared = listed.map(({ code, name, prices }) => ({ name, before: byCode.get(code)?.prices, after: prices }));
-  return currency ? findRise(compared, currency) : undefined;
+  const earlierArticles = articles.get(supplierId)?.listed ?? [];
+  articles.put(supplierId, { listed: unionBy(listed, earlierArticles, ({ code }) => code) });
+  const byCode = indexBy(earlierArticles, 'code');
+  const priceComparisons = listed.map(({ code, name, prices }) => ({
+    name,
+    before: byCode.get(code)?.prices,
+    after: prices,
+  }));
+  return currency ? findRise(priceComparisons, currency) : undefined;
 }
 
 /** Follows what is said about the payment of each bill, and marks the write-off of a bill whose payment is in doubt. */
@@ -72,24 +77,26 @@ const readUnentered = (billId: string, { bills }: Tables): number => bills.get(b
 function followPayment({ data, stream, sequence, recordedAt }: Posted, tables: Tables): void {
   const { undoes, standing: bills, amount } = data;
   // The payment may also go to other bills than the one that the member named.
-  const reported = sumBy(bills, ({ itemId }) => readUnentered(itemId, tables));
+  const reportedAmount = sumBy(bills, ({ itemId }) => readUnentered(itemId, tables));
   // A payment that comes in is below zero.
-  const stillUnentered = reported + amount.minor;
+  const unenteredRest = reportedAmount + amount.minor;
   for (const { itemId, open } of bills) {
     if (undoes && open > 0) {
       const reversal = { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) };
       updateBill(itemId, { reversal }, tables);
-    } else if (reported > 0) {
-      updateBill(itemId, { unentered: open === 0 ? 0 : Math.max(0, stillUnentered) }, tables);
+    } else if (reportedAmount > 0) {
+      updateBill(itemId, { unentered: open === 0 ? 0 : Math.max(0, unenteredRest) }, tables);
     }
   }
-  if (reported > 0) {
-    // What these bills can't explain was meant for other bills. It is kept for the whole account, under its stream.
-    const stillOpen = sumBy(bills, ({ open }) => open);
-    updateBill(stream, { unentered: Math.max(0, stillUnentered - stillOpen) }, tables);
+  if (reportedAmount > 0) {
+    // An unentered amount beyond what these bills still owe was meant for other bills. It is stored for the whole
+    // account, with the account's stream as the key.
+    const openAmount = sumBy(bills, ({ open }) => open);
+    updateBill(stream, { unentered: Math.max(0, unenteredRest - openAmount) }, tables);
   }
 }
 
+/** Marks a write-off if its bill was not due yet, had a payment reversed, or was reported as paid by the member. */
 function markWriteOff({ data, stream }: Posted, tables: Tables): void {
   const { itemId: writeOffId, standing: bills, amount } = data;
   const writeOff = tables.entries.get(writeOffId);

@@ -1,4 +1,6 @@
-// Gives the entries of a review their marks, and tells which of them are routine.
+// Decides the marks of the entries in the auditor's review. A mark says why an entry deserves a look. Some marks were
+// stored with the entry when the log was folded. Others follow here from comparing entries, such as a paper that is
+// used twice. A harmless repeat, such as the monthly rent, gets a "routine" in place of a mark.
 import { groupBy, ifSet } from '@jointly/kernel';
 import { partition, uniq, uniqBy } from 'es-toolkit';
 import type { Reader } from '../../reader';
@@ -24,14 +26,16 @@ export async function markEntries(
   { stands, observed, unseal }: { stands: (entry: Entry) => boolean; observed: Observed; unseal: Unseal },
 ): Promise<(entry: Entry) => Marking> {
   const earlierIds = entries.flatMap(({ earlierId }) => earlierId ?? []);
-  const earlier = await reader.byIds('entries', earlierIds);
-  const compared = await reader.find('entries', { isCompared: 1 });
-  const repeats = findRepeats([...entries, ...earlier, ...compared].filter(stands), unseal);
-  // An expense with a paper that was used before has its mark already.
-  const reused = new Set(repeats.filter(({ routine }) => !routine).map(({ sequence }) => sequence));
-  const extras = findExtras(compared.filter(stands), unseal).filter(({ sequence }) => !reused.has(sequence));
+  const earlierPayments = await reader.byIds('entries', earlierIds);
+  const entriesOfAllYears = await reader.find('entries', { isCompared: 1 });
+  const repeats = findRepeats([...entries, ...earlierPayments, ...entriesOfAllYears].filter(stands), unseal);
+  // An extra is a regular expense that was paid once too often. It gets no second mark if it is marked as a repeat.
+  const repeatSequences = new Set(repeats.filter(({ routine }) => !routine).map(({ sequence }) => sequence));
+  const extras = findExtras(entriesOfAllYears.filter(stands), unseal).filter(
+    ({ sequence }) => !repeatSequences.has(sequence),
+  );
   const comparisonsBySequence = groupBy<Comparison, string>(
-    [...repeats, ...extras, ...markPurchases(observed, compared)],
+    [...repeats, ...extras, ...markPurchases(observed, entriesOfAllYears)],
     ({ sequence }) => `${sequence}`,
   );
   return (entry) => {
@@ -42,16 +46,16 @@ export async function markEntries(
 
 /** Combines the marks that the fold gave to an entry with the results of comparing it. */
 function toMarking(entry: Entry, comparisons: readonly Comparison[], unseal: Unseal): Marking {
-  const [excused, marked] = partition(comparisons, ({ routine }) => routine !== undefined);
-  const details = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...marked];
+  const [routineRepeats, comparisonMarks] = partition(comparisons, ({ routine }) => routine !== undefined);
+  const details = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...comparisonMarks];
   // Each mark is explained once. A mark on prices is explained once for each price.
   const toKey = ({ mark, priceAfter, subject, isPriceAlone }: MarkDetail) =>
     [mark, priceAfter && subject, isPriceAlone].join();
-  const routine = entry.routine ?? excused[0]?.routine ?? null;
+  const routine = entry.routine ?? routineRepeats[0]?.routine ?? null;
   return {
     marks: uniq(details.map(({ mark }) => mark)),
     markDetails: uniqBy(details, toKey),
-    repeats: marked.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
+    repeats: comparisonMarks.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
     routine: details.length > 0 ? null : routine,
   };
 }
@@ -64,8 +68,8 @@ export function explainAll(
   { marks, markDetails, amount }: EntryLine,
   extraDetails: Partial<Record<ReviewMark, Omit<MarkDetail, 'mark'> | undefined>>,
 ): MarkDetail[] {
-  const unexplained = marks.filter((mark) => !markDetails.some((detail) => detail.mark === mark));
-  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount }), ...extraDetails[mark] }))];
+  const unexplainedMarks = marks.filter((mark) => !markDetails.some((detail) => detail.mark === mark));
+  return [...markDetails, ...unexplainedMarks.map((mark) => ({ mark, ...ifSet({ amount }), ...extraDetails[mark] }))];
 }
 
 /** Returns the details of a mark that the fold gave. */

@@ -1,4 +1,6 @@
-// The marks on purchases and price lists. They follow from comparing several of them.
+// Marks purchases and price lists for the auditor's review, by comparing them with each other. There are three marks:
+// a price that jumped, a sole supplier whose price rose, and purchases that were split to stay within a limit.
+// Changes of price are factors. If other prices rose by 1.1, a price is marked when it rose by more than 1.1 × 1.25.
 import { groupBy, ifSet, type Currency } from '@jointly/kernel';
 import { median } from 'es-toolkit';
 import type { Observed, Step } from '../observed';
@@ -10,11 +12,14 @@ import type { Marked } from './mark-documents';
 import { calculateRiseFactor, findRise, type PriceChange, type Rise } from './rises';
 
 /** A price jumps if it rises by a quarter more than other prices did within half a year. */
-const jump = { factor: 1.25, days: 183 };
-/** A sole supplier won this purchase and all earlier ones of two years, at least two, and its price rose by a tenth. */
-const sole = { leastEarlier: 2, factor: 1.1, days: 730 };
+const priceJump = { factor: 1.25, days: 183 };
+/**
+ * A supplier is marked as the sole one if it won a purchase and all purchases of the same goods in the two years
+ * before, and its price rose by a tenth. There must be at least two earlier purchases.
+ */
+const soleSupplier = { leastEarlier: 2, factor: 1.1, days: 730 };
 
-/** The cap keeps it within the API's integers, even with a mistyped price. */
+/** Turns a factor of 1.3 into 30 percent. The cap keeps even a mistyped price within the API's integers. */
 const toPercent = (factor: number): number => Math.min(1e9, Math.round(100 * (factor - 1)));
 
 const describeRise = (change: PriceChange, currency: Currency) => ({
@@ -25,30 +30,38 @@ const describeRise = (change: PriceChange, currency: Currency) => ({
   isPriceAlone: change.isPriceAlone,
 });
 
-type Risen = Step & { readonly rise: Rise; readonly source: unknown; readonly last?: Step | undefined };
+/**
+ * An award or a price list whose prices can be compared with earlier ones. `source` identifies the award's goods or the
+ * list's supplier. `last` is the previous award of the same goods.
+ */
+type PriceEvent = Step & { readonly rise: Rise; readonly source: unknown; readonly last?: Step | undefined };
 
 /** Marks the prices that rose much more than others did. When all prices rise alike, none is marked. */
-const markJumps = (rises: readonly Risen[]): Marked[] =>
-  rises.flatMap((risen) => {
-    const { sequence, rise, last } = risen;
-    const usual = calculateUsualFactor(risen, rises);
-    const highestUnmarkedFactor = jump.factor * Math.max(1, usual ?? 1);
-    const compared = ifSet({ usualPercent: usual && toPercent(usual), earlier: last?.sequence, comparedAt: last?.at });
+const markJumps = (rises: readonly PriceEvent[]): Marked[] =>
+  rises.flatMap((priceEvent) => {
+    const { sequence, rise, last } = priceEvent;
+    const usualFactor = calculateUsualFactor(priceEvent, rises);
+    const highestUnmarkedFactor = priceJump.factor * Math.max(1, usualFactor ?? 1);
+    const comparison = ifSet({
+      usualPercent: usualFactor && toPercent(usualFactor),
+      earlier: last?.sequence,
+      comparedAt: last?.at,
+    });
     return rise.steepest
       .filter((change) => calculateRiseFactor(change) > highestUnmarkedFactor)
-      .map((change) => ({ sequence, mark: 'PRICE_JUMP', ...describeRise(change, rise.currency), ...compared }));
+      .map((change) => ({ sequence, mark: 'PRICE_JUMP', ...describeRise(change, rise.currency), ...comparison }));
   });
 
-/** Calculates by which factor other prices rose at about that time. Those of the same goods or list don't count. */
-function calculateUsualFactor({ source, at }: Risen, rises: readonly Risen[]): number | undefined {
-  const comparable = rises.filter(
-    (candidate) => candidate.source !== source && Math.abs(hoursBetween(candidate.at, at)) <= 24 * jump.days,
+/** Calculates by which factor other prices rose at about that time. Rises with the same `source` don't count. */
+function calculateUsualFactor({ source, at }: PriceEvent, rises: readonly PriceEvent[]): number | undefined {
+  const comparableRises = rises.filter(
+    (candidate) => candidate.source !== source && Math.abs(hoursBetween(candidate.at, at)) <= 24 * priceJump.days,
   );
   // The median of an empty list is NaN.
-  return median(comparable.map(({ rise }) => rise.usual)) || undefined;
+  return median(comparableRises.map(({ rise }) => rise.usual)) || undefined;
 }
 
-/** Each award with those of the same goods in the two years before it. */
+/** Returns each award with the awards of the same goods in the two years before, and its rise since the last one. */
 function compareAwards(observed: Observed) {
   const awards = listAwards(observed).map((award) => ({
     ...award,
@@ -57,7 +70,7 @@ function compareAwards(observed: Observed) {
   }));
   return [...groupBy(awards, ({ source }) => source).values()].flatMap((series) =>
     series.map((award, index) => {
-      const earlier = series.slice(0, index).filter(({ at }) => hoursBetween(at, award.at) <= 24 * sole.days);
+      const earlier = series.slice(0, index).filter(({ at }) => hoursBetween(at, award.at) <= 24 * soleSupplier.days);
       const last = earlier.at(-1);
       const rise = findRise([{ name: award.goods, before: last?.prices, after: award.prices }], award.value.currency);
       return { ...award, earlier, last, rise };
@@ -67,27 +80,28 @@ function compareAwards(observed: Observed) {
 
 function markSoleSupplier(award: ReturnType<typeof compareAwards>[number]): Marked | [] {
   const { sequence, supplierId, unitPrice, goods, value, earlier, last } = award;
-  const [first] = earlier;
+  const [firstAward] = earlier;
   const winsAll =
-    earlier.length >= sole.leastEarlier && earlier.every((earlierAward) => earlierAward.supplierId === supplierId);
-  if (!winsAll || !first?.unitPrice) return [];
+    earlier.length >= soleSupplier.leastEarlier &&
+    earlier.every((earlierAward) => earlierAward.supplierId === supplierId);
+  if (!winsAll || !firstAward?.unitPrice) return [];
   // The price has to be a tenth above the first one, and also above the previous one.
-  const highestUnmarkedPrice = Math.max(sole.factor * first.unitPrice, last?.unitPrice ?? 0);
+  const highestUnmarkedPrice = Math.max(soleSupplier.factor * firstAward.unitPrice, last?.unitPrice ?? 0);
   if (unitPrice <= highestUnmarkedPrice) return [];
-  const change = { name: goods, before: first.unitPrice, after: unitPrice, isPriceAlone: false };
-  const compared = { count: earlier.length + 1, earlier: first.sequence, comparedAt: first.at };
-  return { sequence, mark: 'SOLE_SUPPLIER', ...describeRise(change, value.currency), ...compared };
+  const change = { name: goods, before: firstAward.unitPrice, after: unitPrice, isPriceAlone: false };
+  const comparison = { count: earlier.length + 1, earlier: firstAward.sequence, comparedAt: firstAward.at };
+  return { sequence, mark: 'SOLE_SUPPLIER', ...describeRise(change, value.currency), ...comparison };
 }
 
 const markSplits = (observed: Observed): Marked[] =>
   splitBySupplier(observed).flatMap(({ steps, amount, limit }) => {
-    const together = { count: new Set(steps.map(({ sequence }) => sequence)).size, ...ifSet({ amount, limit }) };
-    return steps.map(({ sequence }) => ({ sequence, mark: 'SPLIT', ...together }));
+    const splitDetails = { count: new Set(steps.map(({ sequence }) => sequence)).size, ...ifSet({ amount, limit }) };
+    return steps.map(({ sequence }) => ({ sequence, mark: 'SPLIT', ...splitDetails }));
   });
 
 export function markPurchases(observed: Observed, entries: readonly Entry[]): Marked[] {
   const awards = compareAwards(observed);
   const lists = entries.map((list) => ({ ...list, source: list.partyId }));
-  const risen = [...awards, ...lists].flatMap(({ rise, ...one }) => (rise ? { ...one, rise } : []));
-  return [...markJumps(risen), ...markSplits(observed), ...awards.flatMap(markSoleSupplier)];
+  const rises = [...awards, ...lists].flatMap(({ rise, ...fields }) => (rise ? { ...fields, rise } : []));
+  return [...markJumps(rises), ...markSplits(observed), ...awards.flatMap(markSoleSupplier)];
 }

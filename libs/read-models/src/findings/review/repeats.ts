@@ -1,4 +1,6 @@
-// Finds entries whose paper or reference an earlier entry has too. References are sealed, so the fold can't do it.
+// Finds entries that cite the same paper or reference as an earlier entry, since one bill may have been paid twice.
+// Each entry is turned into several "uses", each with a key. Uses with the same key are then compared by their dates.
+// This runs when a review is read, because references are encrypted and the fold can't read them.
 import { absoluteAmount } from '@jointly/domain';
 import { groupBy, ifSet, orThrow } from '@jointly/kernel';
 import { compact, uniqBy } from 'es-toolkit';
@@ -7,7 +9,10 @@ import { isOfSupplier, type Entry, type Unseal } from './documents';
 import type { Marked, ReviewMark, Routine } from './mark-documents';
 import { isFromList, Routines, type Excuse } from './routines';
 
-/** A standing order has the same text each month, and a bank statement shows the payments of several months. */
+/**
+ * Incoming payments that are at least so many days apart don't repeat each other. A standing order has the same text
+ * each month, and a bank statement shows the payments of several months.
+ */
 const monthlyAfterDays = 25;
 
 /** One way in which an entry cites a paper or a reference. Only uses with the same `key` can repeat each other. */
@@ -42,7 +47,10 @@ const distinctiveCode = /\D|\d{4}/;
 const normalizeReference = (reference: string | null | undefined): string =>
   reference?.normalize('NFKC').toLowerCase().replace(neitherLetterNorDigit, '') ?? '';
 
-/** One paper proves one bill, but can prove many payments. So payments have to agree in party and amount too. */
+/**
+ * Lists the ways in which an entry cites its paper and its reference. One paper proves one bill, but can prove many
+ * payments. So two payments repeat each other only if their party and their amount are equal too.
+ */
 function listUses(entry: Entry, unseal: Unseal): Use[] {
   const { comparedAs, partyId, paper, datedAt } = entry;
   const { minor } = orThrow(entry.amount, 'the amount of a compared entry');
@@ -55,7 +63,8 @@ function listUses(entry: Entry, unseal: Unseal): Use[] {
 
   const fileHash = isBankListRow ? undefined : paper?.sha256;
   const reference = normalizeReference(unseal(entry.reference));
-  // "Cash" and "Rent" with the year name no single payment, and neither does the text of a row in a bank's list.
+  // A reference is a code if it has a digit besides the year. "Cash" and "Rent 2026" identify no single payment.
+  // Neither does the text of a row in a bank's list.
   const isCode = !isBankListRow && /\d/.test(reference.replace(year, ''));
   const series = isOwnExpense && voucherNumber.test(reference) && `${partyId} ${year}`;
 
@@ -80,23 +89,24 @@ function listUses(entry: Entry, unseal: Unseal): Use[] {
 }
 
 /**
- * A slip can't show a payment that was made after the slip was entered. For other members that may be a standing order,
- * but for an officer's own payment the slip is all that speaks for it.
+ * Whether an officer's own payment cites a bank slip that was entered more than a day before the payment's date. Such a
+ * slip can't show the payment. For other members, it may be the slip of a standing order. For an officer's own payment,
+ * the slip is the only check, so this always counts as a repeat.
  */
-const outlivesPaper = ({ entry, mark }: Use, earlier: Use): boolean =>
+const isOwnPaymentWithOlderSlip = ({ entry, mark }: Use, earlier: Use): boolean =>
   mark === 'PAPER_REUSED' && entry.routine === 'OWN_PAYMENT' && daysBetween(earlier.entry.at, entry.datedAt) > 1;
 
 function isRepeat(use: Use, earlier: Use): boolean {
   const areOfDifferentSeries = earlier.series && use.series && earlier.series !== use.series;
   if (areOfDifferentSeries) return false;
   const hoursApart = Math.abs(hoursBetween(earlier.entry.datedAt, use.entry.datedAt));
-  return hoursApart < Math.min(earlier.hours, use.hours) || outlivesPaper(use, earlier);
+  return hoursApart < Math.min(earlier.hours, use.hours) || isOwnPaymentWithOlderSlip(use, earlier);
 }
 
 /** An entry that has the paper or the reference of an earlier one. It is routine, or else it gets the mark. */
 export type Repeat = Marked & { readonly routine: Routine | undefined };
 
-function toRepeat({ mark, entry }: Use, earlier: Entry, excuse: Excuse, unseal: Unseal): Repeat {
+function toRepeat({ mark, entry }: Use, earlier: Entry, findRoutine: Excuse, unseal: Unseal): Repeat {
   const subject = unseal(mark === 'PAPER_REUSED' ? (earlier.purpose ?? earlier.reference) : entry.reference);
   const amount = earlier.billed ?? (earlier.amount && absoluteAmount(earlier.amount));
   const details = {
@@ -104,28 +114,29 @@ function toRepeat({ mark, entry }: Use, earlier: Entry, excuse: Excuse, unseal: 
     comparedAt: earlier.datedAt,
     ...ifSet({ amount, subject: subject || undefined }),
   };
-  return { sequence: entry.sequence, mark, ...details, routine: excuse(entry, earlier) };
+  return { sequence: entry.sequence, mark, ...details, routine: findRoutine(entry, earlier) };
 }
 
+/** Returns the repeats among the entries. `Routines` decides which of them are harmless, such as the monthly rent. */
 export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[] {
   // The parts of an invoice for several rounds count as one entry.
   const distinctEntries = uniqBy(inOrder(entries), ({ wholeId, id }) => wholeId ?? id);
-  const compared = distinctEntries.filter(({ comparedAs }) => comparedAs);
-  const routines = new Routines(compared, unseal);
-  const uses = compared.flatMap((entry) => listUses(entry, unseal));
+  const comparedEntries = distinctEntries.filter(({ comparedAs }) => comparedAs);
+  const routines = new Routines(comparedEntries, unseal);
+  const uses = comparedEntries.flatMap((entry) => listUses(entry, unseal));
   const usesByBills = uses.filter(({ entry }) => entry.billed);
   const billsByCitation = groupBy(usesByBills, ({ cited }) => cited);
   const groups = [...groupBy(uses, ({ key }) => key).values()].filter(({ length }) => length > 1);
   return groups.flatMap((usesWithSameKey) => {
     const bills = billsByCitation.get(usesWithSameKey[0]?.cited ?? '') ?? [];
-    const excuse = routines.among(
+    const findRoutine = routines.among(
       usesWithSameKey.map(({ entry }) => entry),
       bills.map(({ entry }) => entry),
     );
     return usesWithSameKey.flatMap((use, index) => {
       if (!use.mayRepeat) return [];
       const earlier = usesWithSameKey.slice(0, index).findLast((candidate) => isRepeat(use, candidate));
-      return earlier ? toRepeat(use, earlier.entry, excuse, unseal) : [];
+      return earlier ? toRepeat(use, earlier.entry, findRoutine, unseal) : [];
     });
   });
 }

@@ -1,4 +1,4 @@
-// Compares prices with earlier ones.
+// Compares the prices of articles with their earlier prices, so that the auditor's review can mark steep rises.
 import type { Currency } from '@jointly/kernel';
 import { median, orderBy } from 'es-toolkit';
 
@@ -12,18 +12,18 @@ export interface PriceChange {
   readonly isPriceAlone: boolean;
 }
 
-/** How some prices changed. `steepest` has those that rose most, and `usual` is the median factor of all. */
+/** How some prices changed. `steepest` has the largest rises. `usual` is the median of new price over old price. */
 export interface Rise {
   readonly steepest: readonly PriceChange[];
   readonly usual: number;
   readonly currency: Currency;
 }
 
-const mostNamed = 10;
+const mostListedChanges = 10;
 
 export const calculateRiseFactor = ({ before, after }: PriceChange): number => after / before;
 
-/** Undefined if no price can be compared with an earlier one. */
+/** Returns how the articles' prices changed, or undefined if no price can be compared with an earlier one. */
 export function findRise(
   articles: readonly { readonly name: string; readonly before: Prices | undefined; readonly after: Prices }[],
   currency: Currency,
@@ -36,6 +36,6 @@ export function findRise(
     }
   }
   if (changes.length === 0) return undefined;
-  const steepest = orderBy(changes, [calculateRiseFactor], ['desc']).slice(0, mostNamed);
+  const steepest = orderBy(changes, [calculateRiseFactor], ['desc']).slice(0, mostListedChanges);
   return { steepest, usual: median(changes.map(calculateRiseFactor)), currency };
 }

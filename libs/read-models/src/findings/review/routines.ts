@@ -8,23 +8,22 @@ import type { Routine } from './mark-documents';
 import { findSeries, lowerMedian } from './series';
 
 /**
- * Matches the expenses that are usually paid under a contract. In other categories, the second use of a paper is
- * marked, and no later one.
+ * Matches the accounts of expenses that are usually paid under a contract.
  */
 const contractAccounts = /^expense:(rent|staff|interest|bank_fees)$/;
 const bankChargeAccounts = /^expense:(interest|bank_fees)$/;
 const moneyAccounts = /^(bank|cash|mobile)$/;
 
-/** A statement proves an expense up to so many times the usual one of its category. */
-const aboveUsual = { ofBank: 20, other: 1.5 };
+/** A bank statement counts as the paper of an expense up to so many times the median expense of the same account. */
+const mostTimesUsual = { ofBank: 20, other: 1.5 };
 
-/** A month's statement shows nothing that is dated later than this after its first use was entered. */
+/** A monthly bank statement can't show an entry that is dated more days than this after it was first cited. */
 const statementDays = 31;
 
 /** Equal instalments that are closer together look like one payment that was entered twice. */
 const instalmentGapDays = 5;
 
-/** Gives the routine of an entry that has the paper or the reference of an earlier one. */
+/** Says why it is harmless that an entry cites the same paper or reference as an earlier one. Undefined if it isn't. */
 export type Excuse = (entry: Entry, earlier: Entry) => Routine | undefined;
 
 const readAbsoluteMinor = ({ amount }: Entry): number => Math.abs(amount?.minor ?? 0);
@@ -33,11 +32,15 @@ const daysApart = (first: Entry, second: Entry): number => Math.abs(daysBetween(
 const isBankFeeOrTransfer = (entry: Entry): boolean =>
   hasAccount(bankChargeAccounts, entry) || hasAccount(moneyAccounts, entry);
 
+/** Whether the entry was imported from a bank's list of payments. */
 export const isFromList = ({ paper }: Entry, unseal: Unseal) => unseal(paper?.uri)?.startsWith('evidence-list:');
 
-/** Finds the regular expenses among entries with one paper. The first of each amount is left out, so it is marked. */
-function listRegular(alike: readonly Entry[], latestAt: Instant): Set<Entry> {
-  const expenses = alike.filter(({ comparedAs, kind }) => comparedAs === 'BILL' && kind === 'EXPENSE');
+/**
+ * Finds the expenses that are excused as regular, among entries with one paper. The first payment of a series is never
+ * excused. Outside the accounts of contracts, the second is not either, so that the auditor sees the repeat once.
+ */
+function listRegular(citingEntries: readonly Entry[], latestAt: Instant): Set<Entry> {
+  const expenses = citingEntries.filter(({ comparedAs, kind }) => comparedAs === 'BILL' && kind === 'EXPENSE');
   const byAmount = groupBy(expenses, (entry) => [entry.partyId, entry.account, readAbsoluteMinor(entry)].join());
   return new Set(
     [...byAmount.values()].flatMap((equalExpenses) => {
@@ -49,11 +52,13 @@ function listRegular(alike: readonly Entry[], latestAt: Instant): Set<Entry> {
 }
 
 /** Whether the entry is one of several payments that cite a bill and together stay within its amount. */
-function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], alike: readonly Entry[]): boolean {
+function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], citingEntries: readonly Entry[]): boolean {
   if (bills.length === 0 || entry.comparedAs !== 'PAYMENT' || daysApart(entry, earlier) < instalmentGapDays)
     return false;
-  const paid = alike.filter(({ comparedAs, sequence }) => comparedAs === 'PAYMENT' && sequence <= entry.sequence);
-  const total = sumMinor(paid.flatMap(({ amount }) => amount ?? []));
+  const paymentsSoFar = citingEntries.filter(
+    ({ comparedAs, sequence }) => comparedAs === 'PAYMENT' && sequence <= entry.sequence,
+  );
+  const total = sumMinor(paymentsSoFar.flatMap(({ amount }) => amount ?? []));
   return bills.some(({ partyId, billed }) => partyId === entry.partyId && total > 0 && total <= (billed?.minor ?? 0));
 }
 
@@ -71,7 +76,7 @@ function isSameRow(entry: Entry, earlier: Entry, unseal: Unseal): boolean {
   return !areTwoRows && daysApart(entry, earlier) === 0 && unseal(entry.purpose) === unseal(earlier.purpose);
 }
 
-/** Knows all entries of an association, and so what is usual in it. */
+/** Decides which repeats are routine. It is given all compared entries, from which it learns the usual amounts. */
 export class Routines {
   private readonly latestAt: Instant;
   private readonly usualOf: (account: string) => { readonly minor: number; readonly count: number };
@@ -88,22 +93,29 @@ export class Routines {
     });
   }
 
-  /** @param alike the entries with one paper or reference, in the order of the log */
-  among(alike: readonly Entry[], bills: readonly Entry[]): Excuse {
-    const regular = listRegular(alike, this.latestAt);
-    const isStatement = alike.some(isBankFeeOrTransfer);
+  /**
+   * Returns the function that finds the routine of a repeat within one group of entries.
+   * @param citingEntries the entries that cite one paper or reference, in the order of the log
+   * @param bills the bills that cite it, of which the payments may be instalments
+   */
+  among(citingEntries: readonly Entry[], bills: readonly Entry[]): Excuse {
+    const regularExpenses = listRegular(citingEntries, this.latestAt);
+    const isStatement = citingEntries.some(isBankFeeOrTransfer);
     return (entry, earlier) => {
-      if (isStatement && this.fitsStatement(entry, alike)) return 'SAME_STATEMENT';
-      return regular.has(entry) || isInstalment(entry, earlier, bills, alike) ? 'SAME_CONTRACT' : undefined;
+      if (isStatement && this.fitsStatement(entry, citingEntries)) return 'SAME_STATEMENT';
+      return regularExpenses.has(entry) || isInstalment(entry, earlier, bills, citingEntries)
+        ? 'SAME_CONTRACT'
+        : undefined;
     };
   }
 
-  private fitsStatement(entry: Entry, alike: readonly Entry[]): boolean {
-    const [first = entry] = alike;
+  /** Whether the entry can be a further row of the bank statement that the earlier entries cite. */
+  private fitsStatement(entry: Entry, citingEntries: readonly Entry[]): boolean {
+    const [first = entry] = citingEntries;
     const isAfterStatement = daysBetween(first.at, entry.datedAt) > statementDays;
     if (isAfterStatement || !entry.isOnStatement || !this.isUsual(entry)) return false;
-    const before = alike.filter(({ sequence }) => sequence < entry.sequence);
-    return before.every((earlier) => earlier.isOnStatement && !isSameRow(entry, earlier, this.unseal));
+    const earlierEntries = citingEntries.filter(({ sequence }) => sequence < entry.sequence);
+    return earlierEntries.every((earlier) => earlier.isOnStatement && !isSameRow(entry, earlier, this.unseal));
   }
 
   /** Whether the amount is not far above the median of its account. A transfer of any amount is usual. */
@@ -111,7 +123,9 @@ export class Routines {
     if (!entry.account) return false;
     if (hasAccount(moneyAccounts, entry)) return true;
     const { minor, count } = this.usualOf(entry.account);
-    if (hasAccount(bankChargeAccounts, entry)) return readAbsoluteMinor(entry) <= aboveUsual.ofBank * minor;
-    return (count > 2 || hasAccount(contractAccounts, entry)) && readAbsoluteMinor(entry) <= aboveUsual.other * minor;
+    if (hasAccount(bankChargeAccounts, entry)) return readAbsoluteMinor(entry) <= mostTimesUsual.ofBank * minor;
+    return (
+      (count > 2 || hasAccount(contractAccounts, entry)) && readAbsoluteMinor(entry) <= mostTimesUsual.other * minor
+    );
   }
 }

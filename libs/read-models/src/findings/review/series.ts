@@ -1,13 +1,15 @@
-// Tells regular payments under one contract from a paper that is paid twice.
+// Tells regular payments under one contract from a bill that is paid twice. The "rhythm" is the usual number of months
+// between two payments. With rent paid on 1 January, 1 February, 3 February and 1 March, the rhythm is 1, and the
+// payment of 3 February is not part of the regular series.
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { daysBetween } from '../rules/rule';
 import type { Entry } from './documents';
 
-/** A payment this close to the end of a month can be for the next one, unless the last payment was only just made. */
-const early = { days: 7, leastGapDays: 15 };
+/** A payment in the last 7 days of a month can be for the next month, if the previous payment is 15 days old. */
+const earlyPayment = { days: 7, leastGapDays: 15 };
 
-/** Shorter gaps say nothing of the rhythm, since a late payment is soon followed by the next. */
+/** The shortest gap between payments that counts for the rhythm. A late payment is soon followed by the next. */
 const leastGapDays = 20;
 
 const averageDaysInMonth = 30.4;
@@ -15,7 +17,10 @@ const averageDaysInMonth = 30.4;
 /** Numbers all months in a row, so that the difference of two numbers is the months between them. */
 const toMonthNumber = (at: Instant): number => 12 * Number(at.slice(0, 4)) + Number(at.slice(5, 7));
 
-/** People often give only a day, which is stored as its first moment in their time zone. This finds its month. */
+/**
+ * Returns the number of the month of a date, or of some days later. People often give only a day, which is stored as
+ * its first moment in their time zone. Adding half a day brings that moment into the same day in UTC.
+ */
 const monthOfDay = (at: Instant, daysLater = 0): number => toMonthNumber(daysAfter(at, daysLater + 0.5));
 
 export const lowerMedian = (values: readonly number[]): number | undefined =>
@@ -29,13 +34,15 @@ function findRhythm(dates: readonly Instant[]): number {
 }
 
 /** Whether a period has begun that the payments so far do not cover. So a late payment leaves room for the next. */
-function isDue(at: Instant, paid: readonly Instant[], rhythm: number): boolean {
-  const first = paid[0];
-  const last = paid.at(-1);
+function isDue(at: Instant, paymentDates: readonly Instant[], rhythm: number): boolean {
+  const first = paymentDates[0];
+  const last = paymentDates.at(-1);
   if (!first || !last) return true;
   const hasNewPeriodBegun = (daysLater: number) =>
-    monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paid.length - 1) * rhythm;
-  return hasNewPeriodBegun(0) || (hasNewPeriodBegun(early.days) && daysBetween(last, at) >= early.leastGapDays);
+    monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paymentDates.length - 1) * rhythm;
+  return (
+    hasNewPeriodBegun(0) || (hasNewPeriodBegun(earlyPayment.days) && daysBetween(last, at) >= earlyPayment.leastGapDays)
+  );
 }
 
 /**
@@ -47,12 +54,12 @@ export function findSeries(entries: readonly Entry[], latestAt: Instant): Entry[
   const byDate = sortBy(entries, ['datedAt', 'sequence']);
   const rhythm = findRhythm(byDate.map(({ datedAt }) => datedAt));
   const series: Entry[] = [];
-  const paid: Instant[] = [];
+  const paymentDates: Instant[] = [];
   for (const entry of byDate) {
-    if (!isDue(entry.datedAt, paid, rhythm)) continue;
+    if (!isDue(entry.datedAt, paymentDates, rhythm)) continue;
     series.push(entry);
-    paid.push(entry.datedAt);
+    paymentDates.push(entry.datedAt);
   }
-  const hasEnded = paid.length === 2 && daysBetween(paid[1] ?? latestAt, latestAt) > 31 * (rhythm + 1);
+  const hasEnded = paymentDates.length === 2 && daysBetween(paymentDates[1] ?? latestAt, latestAt) > 31 * (rhythm + 1);
   return hasEnded ? [] : series;
 }

@@ -26,48 +26,48 @@ const listPrices = (observed: Observed) =>
   );
 type Price = ReturnType<typeof listPrices>[number];
 
-/** The highest of the last prices of other purchases in the year before a baseline. */
+/** Finds the highest of the last five prices. It skips the baseline's own purchase, and prices over a year older. */
 function findHighestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
   const since = daysBefore(baseline.at, comparedDays);
-  const comparable = earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id);
-  return maxBy(comparable, unitAmount);
+  const comparablePrices = earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id);
+  return maxBy(comparablePrices, unitAmount);
 }
 
 const chooseVariant = ({ isPaid }: Price) => (isPaid ? 'ABOVE_PRICES_PAID' : 'ABOVE_BASELINES');
 
-const isFarAbove = (baseline: Price, usual: Price): boolean =>
-  unitAmount(baseline) > factors[chooseVariant(usual)] * unitAmount(usual);
+const isFarAbove = (baseline: Price, usualPrice: Price): boolean =>
+  unitAmount(baseline) > factors[chooseVariant(usualPrice)] * unitAmount(usualPrice);
 
-/** The high baselines among the prices of the same goods. One that is too high is not compared with later ones. */
+/** Finds the high baselines among the prices of the same goods. A high baseline is no yardstick for later ones. */
 function findHighBaselines(prices: readonly Price[]): Found[] {
-  const [paid, declared] = partition(inOrder(prices), ({ isPaid }) => isPaid);
-  const accepted: Price[] = [];
+  const [paidPrices, baselines] = partition(inOrder(prices), ({ isPaid }) => isPaid);
+  const plausibleBaselines: Price[] = [];
   const findings: Found[] = [];
-  for (const baseline of declared) {
-    const paidEarlier = paid.filter(({ sequence }) => sequence < baseline.sequence);
-    const paidInSamePurchase = paid.find(({ id }) => id === baseline.id);
+  for (const baseline of baselines) {
+    const paidEarlier = paidPrices.filter(({ sequence }) => sequence < baseline.sequence);
+    const paidInSamePurchase = paidPrices.find(({ id }) => id === baseline.id);
     const candidates = [
-      findHighestBefore(baseline, accepted),
+      findHighestBefore(baseline, plausibleBaselines),
       findHighestBefore(baseline, paidEarlier),
       paidInSamePurchase,
     ];
-    const usual = compact(candidates).find((candidate) => isFarAbove(baseline, candidate));
-    if (usual) findings.push(describeHighBaseline(baseline, usual));
-    else accepted.push(baseline);
+    const usualPrice = compact(candidates).find((candidate) => isFarAbove(baseline, candidate));
+    if (usualPrice) findings.push(describeHighBaseline(baseline, usualPrice));
+    else plausibleBaselines.push(baseline);
   }
   return findings;
 }
 
-function describeHighBaseline(baseline: Price, usual: Price): Found {
-  const purchases = usual.id === baseline.id ? [baseline] : [baseline, usual];
+function describeHighBaseline(baseline: Price, usualPrice: Price): Found {
+  const purchases = usualPrice.id === baseline.id ? [baseline] : [baseline, usualPrice];
   return {
     key: baseline.sequence,
-    steps: [usual, baseline],
+    steps: [usualPrice, baseline],
     parts: purchases.map(toPart),
-    variant: chooseVariant(usual),
+    variant: chooseVariant(usualPrice),
     subject: baseline.goods,
     price: baseline.price,
-    usualPrice: usual.price,
+    usualPrice: usualPrice.price,
   };
 }
 

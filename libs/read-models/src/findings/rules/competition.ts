@@ -1,4 +1,5 @@
-// Rules on how suppliers competed.
+// Rules that look for unusual patterns in how suppliers competed. Each rule returns its findings. In a finding, `key`
+// makes its id, `steps` are its events, and `parts` are the purchases that it is about.
 import { groupBy, orThrow } from '@jointly/kernel';
 import { addUp, hoursBetween, findInPeriods, listAwards, standingPurchases, toPart, type Rule } from './rule';
 
@@ -6,7 +7,7 @@ const shortestBiddingHours = 72;
 /** A supplier is dominant if it wins at least 5 awards within a year, and at least 80% of all awards in that time. */
 const dominance = { leastAwards: 5, share: 0.8, days: 365 };
 
-/** The rule for what the fold found when it compared the offers of an award. */
+/** Returns the findings that were stored with each award under the rule's name, when the award was proposed. */
 export const foundAtAward: Rule = (observed, name) =>
   listAwards(observed).flatMap((award) => {
     const result = award.found[name];
@@ -14,7 +15,7 @@ export const foundAtAward: Rule = (observed, name) =>
     return [{ ...result, key: award.sequence, parts: [toPart(award)], steps: [...result.steps, award] }];
   });
 
-/** The single offers of one supplier are one finding. */
+/** Finds awards for which only one supplier made an offer. All such awards of one supplier become one finding. */
 export const singleOffer: Rule = (observed, name) => {
   const bySupplier = groupBy(foundAtAward(observed, name), ({ supplierId }) =>
     orThrow(supplierId, 'the supplier of a single offer'),
@@ -41,7 +42,15 @@ export const shortBidding: Rule = (observed) =>
 export const dominantSupplier: Rule = (observed) =>
   findInPeriods(listAwards(observed), dominance.days, (awards, firstAward) => {
     const { supplierId, sequence: key } = firstAward;
-    const won = awards.filter((award) => award.supplierId === supplierId);
-    if (won.length < dominance.leastAwards || won.length < dominance.share * awards.length) return undefined;
-    return { key, steps: won, parts: won.map(toPart), supplierId, count: won.length, outOf: awards.length };
+    const wonAwards = awards.filter((award) => award.supplierId === supplierId);
+    if (wonAwards.length < dominance.leastAwards || wonAwards.length < dominance.share * awards.length)
+      return undefined;
+    return {
+      key,
+      steps: wonAwards,
+      parts: wonAwards.map(toPart),
+      supplierId,
+      count: wonAwards.length,
+      outOf: awards.length,
+    };
   });

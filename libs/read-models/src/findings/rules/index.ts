@@ -11,8 +11,9 @@ import { inOrder, tallied, type Rule } from './rule';
 import { splitPurchases } from './split';
 
 /**
- * All rules, in the order in which findings are listed. The texts `findings.rule.*` and docs/reference/findings.md state
- * their thresholds.
+ * All rules that look for unusual patterns, in the order in which findings are listed. The texts `findings.rule.*` and
+ * docs/reference/findings.md state their thresholds. Several names share a function: `foundAtAward` returns what was
+ * stored when an award was proposed, and `tallied` returns what was counted event by event.
  */
 const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
@@ -37,7 +38,7 @@ const rules: Readonly<Record<FindingRule, Rule>> = {
 
 export const allRules = Object.keys(rules) as FindingRule[];
 
-/** What these rules find, without notes. */
+/** Applies the named rules to the stored observations, and returns their findings. Officers' notes are added later. */
 export const applyRules = (names: readonly FindingRule[], observed: Observed): Finding[] =>
   names.flatMap((name) => {
     const applyRule = rules[name];
@@ -47,17 +48,17 @@ export const applyRules = (names: readonly FindingRule[], observed: Observed): F
 /** Completes the result of a rule with its id, its times and the numbers of its events. */
 function toFinding(rule: FindingRule, { key, formerKeys = [], steps, parts = [], ...details }: Found): Finding {
   const toId = (findingKey: Found['key']) => partId('finding', rule, String(findingKey));
-  const ordered = inOrder(steps);
+  const orderedSteps = inOrder(steps);
   return {
     id: toId(key),
     formerIds: formerKeys.map(toId),
     rule,
     personIds: [],
-    firstAt: orThrow(ordered[0], 'the first event of a finding').at,
-    lastAt: orThrow(ordered.at(-1), 'the last event of a finding').at,
+    firstAt: orThrow(orderedSteps[0], 'the first event of a finding').at,
+    lastAt: orThrow(orderedSteps.at(-1), 'the last event of a finding').at,
     ...details,
     parts: parts.slice(-mostSteps),
-    sequences: ordered.slice(-mostSteps - 1).map(({ sequence }) => sequence),
+    sequences: orderedSteps.slice(-mostSteps - 1).map(({ sequence }) => sequence),
     notes: [],
     isAnswered: false,
     isStillFound: true,

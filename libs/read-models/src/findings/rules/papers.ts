@@ -2,8 +2,9 @@ import type { Paper, PaperUse } from '../observed';
 import type { Rule } from './rule';
 
 /**
- * Whether one paper can't be meant for both uses. An offer can serve as the bill of its purchase, and last year's bill
- * or offer can be this year's baseline.
+ * Whether it is suspicious that one paper, such as a PDF, is the evidence in both uses. That is so for two different
+ * bills, for the offers of two suppliers, and for a baseline with a bill or an offer of the same purchase. It is normal
+ * that an offer serves as the bill of its purchase, and that last year's bill or offer is this year's baseline.
  */
 function areInConflict(use: PaperUse, otherUse: PaperUse): boolean {
   // The parts of one invoice for several rounds share their paper.
@@ -15,6 +16,7 @@ function areInConflict(use: PaperUse, otherUse: PaperUse): boolean {
 export const conflictingUses = ({ uses }: Paper): PaperUse[] =>
   uses.filter((use) => uses.some((otherUse) => areInConflict(use, otherUse)));
 
+/** Makes a finding for each paper that has conflicting uses. */
 export const paperReused: Rule = ({ paper: papers = [] }) =>
   papers.flatMap((paper) => {
     const steps = conflictingUses(paper);

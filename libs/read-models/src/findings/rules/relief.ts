@@ -1,21 +1,24 @@
-// The rule on write-offs and excuses.
+// The rule that finds a member who gets unusually many "reliefs": write-offs of debts, and excuses from obligations.
 import { daysAfter, groupBy } from '@jointly/kernel';
 import { findInPeriods, type Rule } from './rule';
 
-/** A finding needs at least 3 write-offs or excuses of one member within a year, and half of those of all members. */
-const gathering = { least: 3, share: 0.5, days: 365 };
+/**
+ * A finding needs at least 3 reliefs of one member within a year. They must also be at least half of all members'
+ * reliefs in that time, because many members are excused after a drought.
+ */
+const thresholds = { least: 3, share: 0.5, days: 365 };
 
-/** After a drought many members are excused. That is no finding, so the member's share of all counts too. */
+/** Looks at the year that begins with each relief of a member, and makes a finding if the thresholds are reached. */
 export const reliefForOneMember: Rule = ({ relief = [] }) => {
   const reliefs = relief.filter(({ isUndone }) => !isUndone);
   return [...groupBy(reliefs, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, reliefsOfMember]) =>
-    findInPeriods(reliefsOfMember, gathering.days, (steps, firstStep) => {
-      if (steps.length < gathering.least) return undefined;
-      const { at: start, sequence: key } = firstStep;
-      const end = daysAfter(start, gathering.days);
+    findInPeriods(reliefsOfMember, thresholds.days, (reliefsInPeriod, firstRelief) => {
+      if (reliefsInPeriod.length < thresholds.least) return undefined;
+      const { at: start, sequence: key } = firstRelief;
+      const end = daysAfter(start, thresholds.days);
       const outOf = reliefs.filter(({ at }) => start <= at && at <= end).length;
-      const finding = { key, steps, enterpriseId, count: steps.length, outOf };
-      return steps.length >= gathering.share * outOf ? finding : undefined;
+      const finding = { key, steps: reliefsInPeriod, enterpriseId, count: reliefsInPeriod.length, outOf };
+      return reliefsInPeriod.length >= thresholds.share * outOf ? finding : undefined;
     }),
   );
 };

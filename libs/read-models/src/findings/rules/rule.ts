@@ -7,21 +7,21 @@ import type { Found, Observed, Purchase, Step } from '../observed';
 
 export type Rule = (observed: Observed, name: FindingRule) => readonly Found[];
 
-/** The rule for what the fold has counted. */
+/** Returns the findings that were counted up under the rule's name while the log was folded. */
 export const tallied = ({ tally = [] }: Observed, name: FindingRule) => tally.filter(({ rule }) => rule === name);
 
 export const inOrder = <AnyStep extends Step>(steps: readonly AnyStep[]): AnyStep[] => sortBy(steps, ['sequence']);
 
-/** Nothing was bought in a purchase that failed or was cancelled. */
+/** Lists the purchases that have neither failed nor been cancelled. */
 export const standingPurchases = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);
 
-/** Each award with the fields of its purchase, in order. */
+/** Lists each award with the fields of its purchase, in the order of the log. */
 export const listAwards = (observed: Observed) => {
   const awards = standingPurchases(observed).map((purchase) => purchase.award && { ...purchase, ...purchase.award });
   return inOrder(compact(awards));
 };
 
-/** A step of a purchase or a round, with its value if it has one. */
+/** Makes an entry for a finding's `parts`, which list the purchases, rounds or assets that the finding is about. */
 export const toPart = ({
   id,
   title,
@@ -34,7 +34,7 @@ export const toPart = ({
   ...ifSet({ amount: value }),
 });
 
-/** The cap keeps the total a safe integer, even with mistyped amounts. */
+/** Adds up one or more amounts of one currency. The cap keeps the total a safe integer, even with mistyped amounts. */
 export function addUp(amounts: readonly Money[]): Money {
   const { currency } = orThrow(amounts[0], 'an amount to add up');
   return money(Math.min(1e15, sumMinor(amounts)), currency);
@@ -49,21 +49,21 @@ export const daysBetween = (from: string, to: string): number => Math.round(hour
 const mostInPeriod = 200;
 
 /**
- * Looks at the period that begins with each step. After a period in which `find` finds something, the next begins with
- * the first step after it.
+ * Slides a period of `lengthInDays` over the steps, and collects what `find` returns. A period begins at each step.
+ * After a finding, the steps of its period are skipped, so that no step is in two findings.
  */
 export function findInPeriods<AnyStep extends Step>(
   steps: readonly AnyStep[],
   lengthInDays: number,
   find: (period: readonly AnyStep[], firstStep: AnyStep) => Found | undefined,
 ): Found[] {
-  const ordered = inOrder(steps);
+  const orderedSteps = inOrder(steps);
   const findings: Found[] = [];
   let nextStart = 0;
-  for (const [index, firstStep] of ordered.entries()) {
+  for (const [index, firstStep] of orderedSteps.entries()) {
     if (index < nextStart) continue;
     const end = daysAfter(firstStep.at, lengthInDays);
-    const period = ordered.slice(index, index + mostInPeriod).filter(({ at }) => at <= end);
+    const period = orderedSteps.slice(index, index + mostInPeriod).filter(({ at }) => at <= end);
     const finding = find(period, firstStep);
     if (!finding) continue;
     findings.push(finding);

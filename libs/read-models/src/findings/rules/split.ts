@@ -1,11 +1,12 @@
 // The rule on split purchases: goods that are bought in several pieces, so that each piece stays below a limit.
+// If sealed bids are needed above 1,000, two purchases of fertiliser for 600 each within three weeks are a finding.
 import { groupBy, orThrow, type Money } from '@jointly/kernel';
 import { compact, maxBy } from 'es-toolkit';
 import type { Found, Observed, Step } from '../observed';
 import { toLikeGoodsKey } from './goods';
 import { addUp, findInPeriods, listAwards, toPart } from './rule';
 
-/** Shorter than a month, so that goods that are bought every month are no finding. */
+/** Pieces within so many days are added up. It is less than a month, so that monthly purchases are no finding. */
 const withinDays = 21;
 
 /** What one purchase or round bought of some goods. */
@@ -17,7 +18,7 @@ function listPieces(observed: Observed): Piece[] {
   return [...listAwards(observed), ...piecesOfRounds];
 }
 
-/** An order has one piece for each kind of goods. The piece is named after its first line. */
+/** Splits a round's order into one piece for each kind of goods. A piece is named after its first line. */
 function splitRoundByGoods({ order, ...round }: NonNullable<Observed['round']>[number]): Piece[] {
   if (!order) return [];
   const linesByGoods = groupBy(order.lines, ({ goods }) => toLikeGoodsKey(goods));
