@@ -1,5 +1,6 @@
 // The association's own record shows how often it kept its word, such as by delivering on time. This file lists the
-// cases that come from joint actions. A case names its ratio in `of`, and says in `counts` whether it is counted in it.
+// cases that come from joint actions. The record consists of ratios, such as "8 of 10 orders were delivered". A case
+// names its ratio in `of`. Every case adds to the 10, and a case whose `counts` is true adds to the 8 too.
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { isLeftOut, leastMembers, type Observed, type Period, type Stake } from '@jointly/indicators';
 import { idsOf, type Fact } from '@jointly/kernel';
@@ -15,7 +16,10 @@ type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 export class AssociationRecordQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
-  /** Members that are committed in each of these joint actions: as many as a ratio needs to be shown. */
+  /**
+   * Returns a function that lists committed members of each of these joint actions. A ratio is shown only if it
+   * involves `leastMembers` members, so that it reveals nothing about one of them. No more than that many are read.
+   */
   async someCommitted(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
     const members = new Map<string, string[]>();
     for (const actionId of uniq(actionIds)) {
@@ -31,7 +35,7 @@ export class AssociationRecordQueries {
     return (actionId) => members.get(actionId) ?? [];
   }
 
-  /** The outcomes of the latest order rounds, two of each round that was billed. */
+  /** Returns the outcomes of the latest order rounds. A billed round has two: for its prices and for its delivery. */
   async latestRounds(count: number): Promise<OutcomeDocument[]> {
     const rows = await this.reader
       .from('outcomes')
@@ -43,7 +47,7 @@ export class AssociationRecordQueries {
     return rows.map(parseDocument<OutcomeDocument>);
   }
 
-  /** The purchases and rounds whose goods arrived in the period. */
+  /** Lists the cases of the purchases and rounds whose goods arrived in the period. */
   async orders({ from, until }: Period): Promise<Observed[]> {
     const rows = await this.reader
       .from('outcomes')
@@ -62,16 +66,16 @@ export class AssociationRecordQueries {
 
   /** The obligations to other members that fell due in the period, without those that were excused. */
   async betweenMembers({ from, until }: Period): Promise<Observed[]> {
-    const always = sql`1`;
+    const noCondition = sql`1`;
     const obligationId = sql`body ->> 'obligation'`;
-    const stated = await this.latestFacts('obligationDue', always, obligationId, 'betweenMembers');
-    const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
-    const parts = await flatMapAsync(uniq(due.map(({ action }) => action.id)), (actionId) =>
+    const allObligations = await this.latestFacts('obligationDue', noCondition, obligationId, 'betweenMembers');
+    const obligationsInPeriod = allObligations.filter(({ dueAt }) => dueAt >= from && dueAt < until);
+    const parts = await flatMapAsync(uniq(obligationsInPeriod.map(({ action }) => action.id)), (actionId) =>
       this.reader.find('participation', { actionId }),
     );
     const involvements = parts.flatMap(({ state }) => Object.values(state));
     const duties = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
-    return due.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
+    return obligationsInPeriod.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
       const duty = duties.get(obligation);
       if (!duty || isLeftOut(duty, until)) return [];
       return { of: 'betweenMembers', at, counts: duty.metAt !== null, members: [enterprise, counterparty] };
@@ -97,7 +101,7 @@ export class AssociationRecordQueries {
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
   }
 
-  /** The last fact of a kind about each member in each joint action, or in each `part` of it. */
+  /** Returns the last fact of a kind for each member, each joint action, and each value of the expression `part`. */
   private async latestFacts<Name extends Fact['fact']>(
     fact: Name,
     condition: RawBuilder<unknown>,

@@ -1,4 +1,6 @@
-// What the read model of facts stores: the facts from which indicators are computed, and their present results.
+// What the read model of facts stores: the facts from which indicators are computed, and their present results. A fact
+// is what an event means for participation, savings or reliability. "The association's time" is the latest time at
+// which any of its events was recorded, so it never runs backwards.
 import type { CountTimeline, SavingsSums } from '@jointly/indicators';
 import type { AssociationRules, OrderOutcome } from '@jointly/domain';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
@@ -30,18 +32,18 @@ export interface PartDocument<State> {
   readonly asOf: Instant;
 }
 
-/** When something happened in a joint action. The times are the association's. */
+/** The span of time in which a joint action matters to indicators. `since` is when it first involved an enterprise. */
 export interface ActionTimes {
   readonly actionId: string;
   readonly since: Instant;
-  /** The last event that led to a fact about it, and its time. */
+  /** The number of the last event that led to a fact about the joint action. `asOf` is the time of that event. */
   readonly sequence: number;
   readonly asOf: Instant;
-  /** The latest time that a fact names, such as a due date. After it, time changes nothing. */
+  /** The latest time that a fact names, such as a due date. After it, figures change only by new events. */
   readonly lastAt: Instant;
 }
 
-/** The counts of an enterprise's part in one action, now and when obligations come due. */
+/** The counts of one enterprise in one joint action. `course` says how they change as obligations come due. */
 export interface PartTotals {
   readonly course: CountTimeline;
 }
@@ -62,7 +64,10 @@ export interface ActionSavings extends SavingsTotals {
   readonly actionId: string;
 }
 
-/** An invitation that was declined. `part` is the key of its state, and `reason` is null if the answer has changed. */
+/**
+ * A change in why an enterprise declined an invitation. `reason` is null if the enterprise takes part after all. `part`
+ * is the key of the enterprise's document in the table `participation`.
+ */
 export interface DeclineRow {
   readonly reason: string | null;
   readonly part: string;

@@ -1,4 +1,5 @@
-// Reads and caches all obligations of members. A payment changes those of one member, so only these are read again.
+// Reads the obligations of members, and caches them for each member. A payment changes the obligations of only one
+// member, so only that member's are read again.
 import { folds, type Obligations, type ReliabilityState } from '@jointly/indicators';
 import type { EnterpriseId } from '@jointly/kernel';
 import { sql } from 'kysely';
@@ -9,7 +10,7 @@ import type { facts } from './projection';
 
 type Facts = Reader<typeof facts>;
 
-/** Facts are only added, so their number tells whether the obligations are still the same. */
+/** Identifies a version of a member's obligations. Facts are only added, so an equal count means no change. */
 interface MemberVersion {
   readonly enterprise: EnterpriseId;
   readonly factCount: number;
@@ -17,14 +18,16 @@ interface MemberVersion {
 
 /** The obligations of one enterprise, or of all that have any. */
 export async function readObligations(reader: Facts, onlyEnterprise?: EnterpriseId): Promise<ReliabilityState> {
-  // All members share one place in the cache, so that a list of them doesn't push out every other answer.
+  // One map for all members takes a single place in the reader's cache, so it doesn't push out every other answer.
+  // The map's version is the constant 'always', so new events don't discard it.
   const createCache = async () =>
     new Map<EnterpriseId, MemberVersion & { readonly obligations: Obligations | undefined }>();
   const cache = await reader.cached(['obligations'], createCache, 'always');
   const members = onlyEnterprise ? [await countFacts(reader, onlyEnterprise)] : await countFactsOfAll(reader);
-  const changed = members.filter(({ enterprise, factCount }) => cache.get(enterprise)?.factCount !== factCount);
-  const freshState = changed.length > 0 ? await readParts(reader, changed) : {};
-  for (const member of changed) cache.set(member.enterprise, { ...member, obligations: freshState[member.enterprise] });
+  const changedMembers = members.filter(({ enterprise, factCount }) => cache.get(enterprise)?.factCount !== factCount);
+  const freshState = changedMembers.length > 0 ? await readStoredObligations(reader, changedMembers) : {};
+  for (const member of changedMembers)
+    cache.set(member.enterprise, { ...member, obligations: freshState[member.enterprise] });
   const state: Record<EnterpriseId, Obligations> = {};
   for (const { enterprise } of members) {
     const obligations = cache.get(enterprise)?.obligations;
@@ -46,7 +49,7 @@ const countFactsOfAll = (reader: Facts): Promise<MemberVersion[]> =>
     .groupBy('enterprise')
     .execute();
 
-async function readParts(reader: Facts, members: readonly MemberVersion[]): Promise<ReliabilityState> {
+async function readStoredObligations(reader: Facts, members: readonly MemberVersion[]): Promise<ReliabilityState> {
   const rows = await reader
     .from('reliability')
     .select('document')

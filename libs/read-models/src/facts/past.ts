@@ -1,4 +1,5 @@
-// Computes figures as they were at moments in the past.
+// Computes participation and savings as they were at moments in the past, by folding the stored facts again in memory.
+// A "part" here is the document about one enterprise in one joint action, or in one booking or other piece of it.
 import {
   countsAt,
   countDeclines,
@@ -23,7 +24,7 @@ export interface LogTime {
   readonly asOf: Instant;
 }
 
-/** Figures from everything that had been recorded by then. */
+/** The figures from everything that had been recorded by the time `asOf`. */
 export interface FiguresAt extends LogTime {
   readonly participation: Participation;
   readonly savings: readonly SavingsFigure[];
@@ -68,9 +69,9 @@ class PartsInMemory<State> extends InMemory<PartDocument<State>> {
     super.put(id, document);
   }
 
-  /** Passes every document that was changed to `total`, which updates the totals. */
-  addUp(total: (changed: Changed<PartDocument<State>>) => void): void {
-    for (const [id, before] of this.before) total({ before, after: orThrow(this.get(id), 'a changed part') });
+  /** Calls `updateTotals` for every document that has changed since the last call of `addUp`. */
+  addUp(updateTotals: (changed: Changed<PartDocument<State>>) => void): void {
+    for (const [id, before] of this.before) updateTotals({ before, after: orThrow(this.get(id), 'a changed part') });
     this.before.clear();
   }
 }
@@ -86,6 +87,7 @@ export class PastFigures {
     savingsTotals: new InMemory<SavingsTotals>(),
   };
 
+  /** Folds the next fact. The totals are brought up to date only when `at` is called. */
   take(fact: RecordedFact): void {
     this.sequence = fact.since;
     if (!('enterprise' in fact)) return;
@@ -93,7 +95,7 @@ export class PastFigures {
     notePart(fact, fact.recordedAt, folds.savings, this.savings);
   }
 
-  /** The figures at a moment after the last fact. */
+  /** Returns the figures at a moment, which must not be earlier than the last fact that was folded. */
   at(asOf: Instant): FiguresAt {
     const { participation, savings, totals, sequence } = this;
     participation.addUp((part) => totalParticipation(part, totals));

@@ -1,4 +1,6 @@
-// Queries on the results of a period. They read nothing of joint actions that had ended before the period began.
+// Queries on the participation and the savings of a period. They skip joint actions that had ended before the period
+// began. `await nextTurn()` lets the server answer other requests during a long calculation. The third argument of
+// `reader.cached` is a version: the answer stays cached until that text changes.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   calculateActionResults,
@@ -26,17 +28,17 @@ interface PeriodRequest {
   /** The members at the end of the period. */
   readonly members: readonly EnterpriseId[];
   /**
-   * If it is set, things count by when they happened, with what was known at `asOf` or is known now. If it is absent,
-   * they count by when they were recorded.
+   * If this is set, a fact counts in the period in which it happened, provided that it was recorded by `asOf`. Without
+   * `asOf`, all facts so far are used. If this is absent, a fact counts in the period in which it was recorded.
    */
   readonly known?: { readonly asOf: Instant | undefined };
 }
 
-interface Times {
+interface ResultTimeLimits {
   readonly period: Period;
-  /** What was recorded from then on does not count. */
+  /** Facts that were recorded at this time or later do not count. */
   readonly knownUntil: Instant;
-  /** The time at which obligations are judged. */
+  /** The time at which each obligation is judged to be kept or broken. */
   readonly now: Instant;
 }
 
@@ -56,9 +58,9 @@ export class PeriodQueries {
       const { asOf: lastEventAt } = await this.indicators.time();
       const now = earliest(request.known?.asOf ?? lastEventAt, lastEventAt);
       const knownUntil = request.known ? later(now, 1) : period.until;
-      const within = sql`AND "lastAt" >= ${period.from} AND since < ${knownUntil} ORDER BY rowid`;
+      const periodCondition = sql`AND "lastAt" >= ${period.from} AND since < ${knownUntil} ORDER BY rowid`;
       const results: ActionResults[] = [];
-      for (const action of await this.reader.find('actions', { actionId: scope.action }, within))
+      for (const action of await this.reader.find('actions', { actionId: scope.action }, periodCondition))
         results.push(await this.readActionResults(action, scope, { period, knownUntil, now }));
       const savings = await this.savings(scope, period, request);
       return { ...calculatePeriodParticipation(results, request.monthEnds, request.members), ...savings };
@@ -84,20 +86,20 @@ export class PeriodQueries {
       const lines = await new ResultQueries(this.reader).lines(scope, { period, ...known });
       return addUp(savingsByBaseline(lines, currency));
     }
-    const question = ['savings', scope, period, monthEnds, currency];
-    return this.cachedUntilSavingsChange(question, async () => addUp(await this.savingChanges(scope, period)));
+    const cacheKey = ['savings', scope, period, monthEnds, currency];
+    return this.cachedUntilSavingsChange(cacheKey, async () => addUp(await this.savingChanges(scope, period)));
   }
 
   /** Caches an answer until another change of a saving is recorded. */
-  private async cachedUntilSavingsChange<Answer extends object>(question: unknown[], read: () => Promise<Answer>) {
-    return this.reader.cached(question, read, `${await this.reader.count('savingChanges', {})}`);
+  private async cachedUntilSavingsChange<Answer extends object>(cacheKey: unknown[], read: () => Promise<Answer>) {
+    return this.reader.cached(cacheKey, read, `${await this.reader.count('savingChanges', {})}`);
   }
 
-  /** A payment changes one joint action, so only that one is read again. Other requests are answered before each. */
+  /** Returns the results of one joint action. Each joint action is cached apart, since an event changes only one. */
   private readActionResults(
     action: ActionTimes,
     scope: Subject,
-    { period, knownUntil, now }: Times,
+    { period, knownUntil, now }: ResultTimeLimits,
   ): Promise<ActionResults> {
     const resultsKnownUntil = async (until: Instant) => {
       await nextTurn();
@@ -116,24 +118,26 @@ export class PeriodQueries {
     const read = async () => {
       const results = await resultsKnownUntil(knownUntil);
       if (knownUntil <= period.until) return results;
-      // Invitations and answers have no other time than that of their recording.
+      // `steps` and `declines` count invitations and answers. Those are dated only by their recording, so any that were
+      // recorded after the period are left out.
       const { steps, declines } = await resultsKnownUntil(period.until);
       return { ...results, steps, declines };
     };
     const version = cacheVersion(action, now);
-    const question = ['actionResults', action.actionId, scope.enterprise, period, knownUntil === period.until];
-    return this.reader.cached(question, read, version);
+    const cacheKey = ['actionResults', action.actionId, scope.enterprise, period, knownUntil === period.until];
+    return this.reader.cached(cacheKey, read, version);
   }
 
   /**
-   * The members' parts as they were at the end of a period. They are folded again only if the action went on after it.
+   * Returns each member's participation and reliability in a joint action, as they were at the end of a period. The
+   * stored documents are used if the joint action has had no fact since. Otherwise its facts are folded again.
    */
   private async partsAtEnd({ actionId, asOf }: ActionTimes, scope: Subject, { from, until }: Period) {
     if (asOf < until) {
       const columns = { actionId, enterprise: scope.enterprise };
-      const within = sql`AND "lastAt" >= ${from} ORDER BY rowid`;
-      const participation = await this.reader.find('participation', columns, within);
-      return { participation, reliability: await this.reader.find('reliability', columns, within) };
+      const periodCondition = sql`AND "lastAt" >= ${from} ORDER BY rowid`;
+      const participation = await this.reader.find('participation', columns, periodCondition);
+      return { participation, reliability: await this.reader.find('reliability', columns, periodCondition) };
     }
     const participation = new InMemory<Part<'participation'>>();
     const reliability = new InMemory<Part<'reliability'>>();

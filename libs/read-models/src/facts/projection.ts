@@ -1,4 +1,7 @@
-// The read model of facts, from which all indicators are computed.
+// The read model of facts, from which all indicators are computed. A fact is what an event means for participation,
+// savings or reliability. Each fact is stored, and is folded into a small state for its enterprise and joint action.
+// Such a state is called a "part". When a part changes, the totals of its member and of the association are updated.
+// `asOf` is always the association's time: the latest time at which any of its events was recorded.
 import {
   folds,
   idOfPart,
@@ -73,7 +76,7 @@ const factTables = {
       ['association', 'actionId', 'sequence'],
     ],
   }),
-  /** The ties, and the obligations of one member to another. Few facts are such, so they are also kept apart. */
+  /** A copy of the few facts that link members: who acted together (ties), and obligations to another member. */
   betweenMembers: rows<FactRow>({
     columns: ['fact', 'actionId', 'enterprise', 'asOf', 'body'],
     indexes: [['association']],
@@ -97,7 +100,7 @@ const factTables = {
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
   savingsTotals: documents<SavingsTotals>(),
-  /** These two keep the totals after each change. The keys end with the association's time. */
+  /** The two `past` tables keep the totals after each change. Their keys end with the time of the change. */
   pastMemberTotals: documents<MemberTotals>(),
   pastSavingsTotals: documents<SavingsTotals>(),
   actionSavings: documents<ActionSavings>({ indexes: [['association']] }),
@@ -127,12 +130,13 @@ export const facts = defineProjection({
     const time = { sequence: event.sequence, asOf };
     for (const fact of translateToResultFacts(before, event, after)) storeResultFact(fact, time, tables);
     const changedParts: ChangedParts = new Map();
+    // A fact that an enterprise is a duplicate is repeated for each joint action that the duplicate was invited to.
     const eventFacts = translateToStoredFacts(before, event, after).flatMap((fact) =>
       spreadOverInvitations(fact, tables.invitations),
     );
     for (const fact of eventFacts) storeFact(fact, time, changedParts, tables);
-    for (const [partId, changed] of changedParts)
-      addUpParticipation(changed, documentKey(event.association, partId), tables);
+    for (const [partId, partChange] of changedParts)
+      addUpParticipation(partChange, documentKey(event.association, partId), tables);
   },
   totals: { savings: totalSavingsOfAction },
 });
@@ -159,11 +163,11 @@ function storeFact(
   if (isBetweenMembers) tables.betweenMembers.append(row);
   if (!('enterprise' in fact)) return;
   const partId = idOfPart(fact);
-  const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
-  if (changed) {
+  const partChange = notePart(fact, asOf, folds.participation, tables.participation, partId);
+  if (partChange) {
     // Several facts of one event make one change, from the state before the first of them.
-    const { before } = changedParts.get(partId) ?? changed;
-    changedParts.set(partId, { before, after: changed.after });
+    const { before } = changedParts.get(partId) ?? partChange;
+    changedParts.set(partId, { before, after: partChange.after });
   }
   noteAction(fact, partId, time, tables);
   noteSavings(fact, partId, row, tables);
@@ -172,7 +176,7 @@ function storeFact(
 }
 
 /**
- * Notes what a fact changes in the state of its part in an action, and returns that change if there is one.
+ * Folds a fact into its part in one indicator's table. Returns the change, or undefined if nothing changed.
  * @param asOf the association's time
  */
 export function notePart<State>(
@@ -191,7 +195,7 @@ export function notePart<State>(
   return { before, after };
 }
 
-/** The state of a single part has only one entry. */
+/** Returns why the part's enterprise declined, or null if it did not. The state of a part has only one entry. */
 function findDeclineReason(part: PartDocument<ParticipationState> | undefined): string | null {
   const [involvement] = Object.values(part?.state ?? {});
   return involvement ? declineReasonOf(involvement) : null;
@@ -199,25 +203,29 @@ function findDeclineReason(part: PartDocument<ParticipationState> | undefined): 
 
 /**
  * Updates the totals of participation. It is called once for each part that an event has changed.
- * @param part the part's key
+ * @param partKey the key of the part in the table `participation`
  */
-function addUpParticipation(changed: Changed<PartDocument<ParticipationState>>, part: string, tables: Tables): void {
-  const { enterprise, asOf } = changed.after;
-  tables.pastMemberTotals.put([enterprise, asOf], totalParticipation(changed, tables));
+function addUpParticipation(
+  partChange: Changed<PartDocument<ParticipationState>>,
+  partKey: string,
+  tables: Tables,
+): void {
+  const { enterprise, asOf } = partChange.after;
+  tables.pastMemberTotals.put([enterprise, asOf], totalParticipation(partChange, tables));
   // If the enterprise takes part after all, null replaces its earlier reason.
-  const reason = findDeclineReason(changed.after);
-  if (reason !== findDeclineReason(changed.before)) tables.declines.append({ reason, part, asOf });
+  const reason = findDeclineReason(partChange.after);
+  if (reason !== findDeclineReason(partChange.before)) tables.declines.append({ reason, part: partKey, asOf });
 }
 
 function noteSavings(fact: FactOfEnterprise, partId: string, row: FactRow, tables: Tables): void {
-  const changed = notePart(fact, row.asOf, folds.savings, tables.savings, partId);
-  if (!changed) return;
-  tables.pastSavingsTotals.put(row.asOf, totalSavings(changed, tables));
-  for (const change of savingChanges(changed.before?.state ?? {}, changed.after.state, row.asOf))
+  const partChange = notePart(fact, row.asOf, folds.savings, tables.savings, partId);
+  if (!partChange) return;
+  tables.pastSavingsTotals.put(row.asOf, totalSavings(partChange, tables));
+  for (const change of savingChanges(partChange.before?.state ?? {}, partChange.after.state, row.asOf))
     tables.savingChanges.append({ ...row, body: JSON.stringify(change) });
 }
 
-/** Lists the action once an enterprise is involved in it. */
+/** Stores or updates the times of the fact's joint action, once an enterprise is involved in that joint action. */
 function noteAction(
   fact: FactOfEnterprise,
   partId: string,
@@ -249,12 +257,14 @@ const toRow = (fact: Fact, asOf: Instant): FactRow => ({
   body: JSON.stringify(fact),
 });
 
+/** Stores whether an order was delivered or billed as promised, if the event tells that. */
 function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<OutcomeDocument>): void {
   const outcome = findOrderOutcome(event, after);
   if (!outcome) return;
   outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }
 
+/** Stores the association's last event, time and rules, and returns the time. The time never runs backwards. */
 function noteTime(event: Recorded, times: Documents<AssociationTime>): Instant {
   const { sequence, recordedAt } = event;
   const previous = times.get(wholeAssociation);

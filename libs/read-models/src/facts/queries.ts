@@ -69,27 +69,31 @@ type StateWithTime<Name extends FoldName> = {
   readonly time: TimeAndRules;
 };
 
-/** Queries on figures and on the facts behind them. @throws NothingRecorded for an association without events */
+/**
+ * Queries on the figures of participation, savings and reliability, and on the facts behind them. A fact is what an
+ * event means for these figures. `await nextTurn()` lets the server answer other requests during a long query.
+ * @throws NothingRecorded for an association without events
+ */
 export class IndicatorQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
   /** @param asOf a moment in the past; now if it is left out */
   async participation(scope: Scope = {}, asOf?: Instant): Promise<Dated<Participation>> {
     const figures = await this.figures(scope, asOf);
-    if (figures) return dated(figures, figures.participation);
+    if (figures) return withTime(figures, figures.participation);
     const { state, time } = await this.currentState(scope, 'participation');
-    return dated(time, participation.view(state, time.asOf));
+    return withTime(time, participation.view(state, time.asOf));
   }
 
   /**
-   * The rate among the enterprises that were members long enough within the period.
+   * Returns the share of members that took part in the period. Only those that were members long enough count.
    * @param among only these enterprises, such as those of a cluster
    */
   async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Dated<Ratio>> {
     const { state: memberships, time } = await this.currentState({}, 'memberships');
     const participants = await this.participants(period);
     const members = among ? pick(memberships, among) : memberships;
-    return dated(time, participationRate(participants, members, period, time.rules.participation));
+    return withTime(time, participationRate(participants, members, period, time.rules.participation));
   }
 
   /** Who was a member and when, by the events up to this number. */
@@ -109,9 +113,11 @@ export class IndicatorQueries {
       .select('body')
       .execute();
     const recorded = rows.map(({ body }) => JSON.parse(body) as Fact);
-    const superseded = new Set(recorded.map(({ supersedes }) => supersedes));
-    const binding = recorded.filter((fact) => fact.fact !== 'committed' || (fact.binding && !superseded.has(fact.id)));
-    return new Set(binding.map(({ action }) => action.id));
+    const supersededIds = new Set(recorded.map(({ supersedes }) => supersedes));
+    const bindingFacts = recorded.filter(
+      (fact) => fact.fact !== 'committed' || (fact.binding && !supersededIds.has(fact.id)),
+    );
+    return new Set(bindingFacts.map(({ action }) => action.id));
   }
 
   /** The enterprises that fulfilled an obligation within the period. */
@@ -131,9 +137,9 @@ export class IndicatorQueries {
   /** @param asOf a moment in the past; now if it is left out */
   async savings(scope: Scope = {}, asOf?: Instant): Promise<Dated<readonly SavingsFigure[]>> {
     const figures = await this.figures(scope, asOf);
-    if (figures) return dated(figures, figures.savings);
+    if (figures) return withTime(figures, figures.savings);
     const { state, time } = await this.currentState(scope, 'savings');
-    return dated(time, savings.view(state, time.asOf));
+    return withTime(time, savings.view(state, time.asOf));
   }
 
   /** What the savings of each joint action add up to. */
@@ -141,20 +147,20 @@ export class IndicatorQueries {
     return this.reader.find('actionSavings', {}, sql`ORDER BY key`);
   }
 
-  /** The figures at each of these moments, which must be in order. Other requests are answered before each. */
+  /** Returns the figures at each of these moments, which must be in order. */
   async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
     const { asOf: now, sequence } = await this.time();
     const isWholeAssociation = Object.keys(scope).length === 0;
-    let folded: Promise<FiguresAt[]> | undefined;
+    let foldedFigures: Promise<FiguresAt[]> | undefined;
     const figures: FiguresAt[] = [];
     for (const [index, asOf] of moments.entries()) {
       const read = async () => {
         if (isWholeAssociation) return this.figuresOfAllAt(asOf);
         // The facts are folded once for all moments, and only if a figure is not cached.
-        folded ??= foldFiguresAt(moments, this.facts(scope, moments.at(-1)));
-        return orThrow((await folded)[index], 'the figures at a moment');
+        foldedFigures ??= foldFiguresAt(moments, this.facts(scope, moments.at(-1)));
+        return orThrow((await foldedFigures)[index], 'the figures at a moment');
       };
-      // No later event changes a figure of the past.
+      // No later event changes a figure of the past, so its version in the cache is the constant 'past'.
       figures.push(await this.reader.cached(['figures', scope, asOf], read, asOf < now ? 'past' : `${sequence}`));
     }
     return figures;
@@ -169,10 +175,10 @@ export class IndicatorQueries {
   async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
     const rules = reliabilityRules(time.rules);
-    return dated(time, calculateReliability(state, enterprise, time.asOf, rules));
+    return withTime(time, calculateReliability(state, enterprise, time.asOf, rules));
   }
 
-  /** `Reliability.expected` of all enterprises that had an obligation. */
+  /** Returns the share of its obligations that each enterprise is expected to keep, for all that had an obligation. */
   async expectedOfAll(): Promise<Readonly<Record<string, string | null>>> {
     const { state, time } = await this.currentState({}, 'reliability');
     const rules = reliabilityRules(time.rules);
@@ -184,11 +190,7 @@ export class IndicatorQueries {
     const { state, time } = await this.currentState({}, 'reliability');
     const { participation, savings } = await this.figuresOfAllMembers();
     const rules = reliabilityRules(time.rules);
-    return dated(time, {
-      participation,
-      savings,
-      reliability: reliability.view(state, time.asOf, rules),
-    });
+    return withTime(time, { participation, savings, reliability: reliability.view(state, time.asOf, rules) });
   }
 
   /**
@@ -229,8 +231,8 @@ export class IndicatorQueries {
   }
 
   /**
-   * When an obligation of an enterprise was due, and for which joint action. Obligations named after a booking, a run
-   * or a sale are found by that id; if there are several parts, the latest is returned.
+   * Returns the latest fact that says when an obligation of an enterprise was due, and for which joint action.
+   * @param id the id of the obligation, or of the booking, run or sale that the obligation is named after
    */
   async obligation(enterprise: EnterpriseId, id: string) {
     const row = await this.selectFacts({ enterprise })
@@ -248,8 +250,8 @@ export class IndicatorQueries {
   }
 
   /**
-   * Figures of the past, computed from the facts, and present figures of all members, computed from stored totals.
-   * Undefined for present figures of one enterprise or joint action, which are computed from `currentState`.
+   * Returns figures of the past, or the present figures of all members. Returns undefined if the present figures of one
+   * enterprise or joint action are asked for. The caller then computes them from `currentState`.
    */
   private async figures(scope: Scope, asOf?: Instant): Promise<FiguresAt | undefined> {
     if (asOf !== undefined || scope.start !== undefined) {
@@ -280,6 +282,7 @@ export class IndicatorQueries {
     return time as TimeAndRules;
   }
 
+  /** Returns the present state of one indicator, merged from the stored states of each enterprise and joint action. */
   async state<Name extends FoldName>(name: Name, { enterprise, action }: Scope): Promise<IndicatorStates[Name]> {
     if (name === 'reliability' && action === undefined)
       return (await readObligations(this.reader, enterprise)) as IndicatorStates[Name];
@@ -293,4 +296,4 @@ export class IndicatorQueries {
   }
 }
 
-const dated = <Figure>({ sequence, asOf }: LogTime, figure: Figure): Dated<Figure> => ({ figure, sequence, asOf });
+const withTime = <Figure>({ sequence, asOf }: LogTime, figure: Figure): Dated<Figure> => ({ figure, sequence, asOf });

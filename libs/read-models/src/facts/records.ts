@@ -1,4 +1,4 @@
-// Queries on what members kept and broke: their records, and their reliability over time.
+// Queries on the obligations that members kept and broke: each member's record, and its reliability over time.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   forecastCheck,
@@ -33,7 +33,10 @@ export class RecordQueries {
     return buildMemberRecord(state[enterprise] ?? {}, asOf, rules);
   }
 
-  /** The figure at each of these moments, which must be in order: by what had been recorded, and by today's rules. */
+  /**
+   * Returns the member's reliability at each of these moments, which must be in order. Each figure uses the facts that
+   * had been recorded by its moment, and the association's present rules.
+   */
   async overTime(enterprise: EnterpriseId, moments: readonly Instant[]): Promise<(Reliability & LogTime)[]> {
     const { rules } = await this.currentTimeAndRules();
     const recordedFacts = await this.obligationFacts(enterprise, moments.at(-1));
@@ -44,7 +47,10 @@ export class RecordQueries {
     });
   }
 
-  /** Reads the facts of all members. Other requests are answered between two of them. */
+  /**
+   * Checks how well members' reliability predicted what they then did. This reads the facts of all members, so it lets
+   * the server answer other requests after each member (`nextTurn`).
+   */
   forecasts(): Promise<ForecastCheck & LogTime> {
     return this.reader.cached(['forecasts'], async () => {
       const { asOf, sequence, rules } = await this.currentTimeAndRules();

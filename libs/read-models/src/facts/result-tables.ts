@@ -1,9 +1,10 @@
-// Stores what results are computed from.
+// Stores the facts from which results are computed. Results say what members spent, saved and kept in joint actions.
+// For each joint action, `resultTimes` has its last event, so that queries know when a cached result is outdated.
 import { latest, type Fact, type Instant, type ResultFact } from '@jointly/kernel';
 import { documents, rows, type Writers } from '@jointly/projections';
 import type { ActionTimes, FactRow } from './documents';
 
-/** Stands for the enterprise of a fact that the results of every member need. */
+/** The value in the column `enterprise` for a fact that concerns the results of every member. */
 export const everyMember = '*';
 
 export type ResultTimes = ActionTimes & { readonly kind: string };
@@ -27,7 +28,8 @@ type Tables = Writers<typeof resultTables>;
 type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
 
 export function storeResultFact(fact: ResultFact, time: EventTime, tables: Tables): void {
-  // What the association bears is in no member's results. Every other fact without an enterprise concerns all members.
+  // A `borne` fact is a cost that the association bears, which is in no member's results. Every other fact without an
+  // enterprise concerns all members.
   const enterprise = fact.enterprise ?? (fact.fact === 'borne' ? null : everyMember);
   tables.resultFacts.append({ actionId: fact.action.id, enterprise, asOf: time.asOf, body: JSON.stringify(fact) });
   noteResultChange(fact, time, tables);
@@ -42,8 +44,8 @@ export function noteResultChange(fact: Fact | ResultFact, time: EventTime, { res
 }
 
 /**
- * Returns a text that changes whenever the results of a joint action may have changed: with each of its events, and
- * with the time until the last moment that its facts name has passed.
+ * Returns a text that changes whenever the results of a joint action may have changed. The text changes with each event
+ * of the joint action. Until `lastAt`, the latest time that its facts name, the text also changes with the clock.
  */
 export function cacheVersion({ sequence, lastAt }: Pick<ActionTimes, 'sequence' | 'lastAt'>, now: Instant): string {
   const isOver = now > lastAt;

@@ -1,4 +1,6 @@
-// Reads the dated lines that all results are sums of.
+// Reads result lines. A line is something that counts for one member in one joint action on one day, such as a saving.
+// Every result is a sum of such lines. Lines are computed from stored facts, and are cached: the third argument of
+// `reader.cached` is a version, and an answer is kept until it changes. `await nextTurn()` lets other requests run.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
 import {
@@ -26,7 +28,7 @@ import { cacheVersion, everyMember, type ResultTimes } from './result-tables';
 
 type Subject = Pick<Scope, 'action' | 'enterprise'>;
 
-/** Only what had been recorded by this time, and up to the event of this number. */
+/** Limits a query to the facts that were recorded by the time `asOf`, and up to the event with the number `upTo`. */
 interface KnowledgeLimit {
   readonly asOf?: Instant | undefined;
   readonly upTo?: number | undefined;
@@ -36,15 +38,15 @@ type Times = KnowledgeLimit & { readonly period?: Period | undefined };
 
 const pageSize = 2_000;
 
-/** `flat` takes many times as long for long lists. */
+/** Joins lists of lines into one. `Array.flat` takes many times as long for long lists. */
 const concatLines = (lists: readonly (readonly ResultLine[])[]) => ([] as ResultLine[]).concat(...lists);
 
-/** These two compute their result once for each list of facts. */
+/** `oncePerState` remembers a function's result for each list of facts, for as long as that same list is in use. */
 const buildLinesOnce = oncePerState(linesOfFacts);
 
-const buildAccountOnce = oncePerState((recorded: readonly ResultFact[]) => ({
-  items: new Map(recorded.filter((fact) => fact.fact === 'item').map((item) => [item.id, item])),
-  changesByDisputes: recorded.filter((fact) => fact.fact === 'disputed'),
+const buildAccountOnce = oncePerState((recordedFacts: readonly ResultFact[]) => ({
+  items: new Map(recordedFacts.filter((fact) => fact.fact === 'item').map((item) => [item.id, item])),
+  changesByDisputes: recordedFacts.filter((fact) => fact.fact === 'disputed'),
 }));
 
 /** @throws NothingRecorded for an association without events */
@@ -58,7 +60,7 @@ export class ResultQueries {
     this.indicators = new IndicatorQueries(reader);
   }
 
-  /** The same queries, whose `lines` know only what had been recorded by then. */
+  /** Returns a copy of these queries whose lines use only the facts within the limit. */
   knownAt(limit: KnowledgeLimit): ResultQueries {
     return new ResultQueries(this.reader, limit);
   }
@@ -72,8 +74,8 @@ export class ResultQueries {
   }
 
   /**
-   * Those of these joint actions, or of all, in which anybody was involved.
-   * @param from leaves out those that had ended before then. Their results no longer changed.
+   * Lists the joint actions in which anybody was involved. With `actionId`, only the named joint actions are looked at.
+   * @param from leaves out joint actions whose results had stopped changing before this time
    */
   async actions(actionId?: Scope['action'], from?: Instant): Promise<ActionRef[]> {
     const actions = await this.reader.find('resultTimes', { actionId }, sql`AND "lastAt" >= ${from ?? ''}`);
@@ -85,54 +87,64 @@ export class ResultQueries {
     return buildAccountOnce(await this.factsOfMember(enterprise, {}));
   }
 
-  /** Returns the same list until the member has new facts. Facts are only added, so their number shows a change. */
-  private async factsOfMember(enterprise: EnterpriseId, known: KnowledgeLimit): Promise<readonly ResultFact[]> {
+  /** Returns a member's facts. The list is cached until their number changes, since facts are only ever added. */
+  private async factsOfMember(
+    enterprise: EnterpriseId,
+    knowledgeLimit: KnowledgeLimit,
+  ): Promise<readonly ResultFact[]> {
     const factCount = await this.reader.count('resultFacts', { enterprise: [enterprise, everyMember] });
-    const read = () => this.resultFacts({ enterprise }, known);
-    return this.reader.cached(['resultFacts', enterprise, known], read, `${factCount}`);
+    const read = () => this.resultFacts({ enterprise }, knowledgeLimit);
+    return this.reader.cached(['resultFacts', enterprise, knowledgeLimit], read, `${factCount}`);
   }
 
-  /** Reads no other member's facts. */
+  /** Returns the lines of one member, without reading the facts of other members. */
   private async linesOfMember(
     enterprise: EnterpriseId,
     action: Scope['action'],
-    known: KnowledgeLimit,
+    knowledgeLimit: KnowledgeLimit,
   ): Promise<ResultLine[]> {
-    const now = await this.judgedAt(known);
+    const now = await this.judgedAt(knowledgeLimit);
     const lines = [
-      ...buildLinesOnce(await this.factsOfMember(enterprise, known)),
-      ...commitmentLines(await this.obligations({ enterprise }, known), now),
+      ...buildLinesOnce(await this.factsOfMember(enterprise, knowledgeLimit)),
+      ...commitmentLines(await this.obligations({ enterprise }, knowledgeLimit), now),
     ];
-    const wanted = action === undefined ? undefined : new Set([action].flat());
-    return lines.filter((line) => line.enterprise === enterprise && (!wanted || wanted.has(line.action.id)));
+    const wantedActionIds = action === undefined ? undefined : new Set([action].flat());
+    return lines.filter(
+      (line) => line.enterprise === enterprise && (!wantedActionIds || wantedActionIds.has(line.action.id)),
+    );
   }
 
   /**
-   * All lines of each joint action, as the same list until it changes. Reads nothing of those that had ended before the
-   * period began, or that were not known yet.
+   * Returns one list of lines for each joint action. A list is the same object until its joint action changes. Joint
+   * actions are skipped if they had ended before the period began, or had no facts yet at `asOf`.
    */
   async linesByAction(
     actionId?: Scope['action'],
     { period, ...requestedLimit }: Times = {},
   ): Promise<(readonly ResultLine[])[]> {
-    const known = { ...requestedLimit, ...this.limit };
+    const knowledgeLimit = { ...requestedLimit, ...this.limit };
     // "Z" sorts after every time.
-    const within = sql`AND "lastAt" >= ${period?.from ?? ''} AND since <= ${known.asOf ?? 'Z'}`;
-    const actions = await this.reader.find('resultTimes', { actionId }, within);
-    const now = await this.judgedAt(known);
+    const timeCondition = sql`AND "lastAt" >= ${period?.from ?? ''} AND since <= ${knowledgeLimit.asOf ?? 'Z'}`;
+    const actions = await this.reader.find('resultTimes', { actionId }, timeCondition);
+    const now = await this.judgedAt(knowledgeLimit);
     const lines: ResultLine[][] = [];
-    for (const action of actions) lines.push(await this.linesOfAction(action, known, now));
+    for (const action of actions) lines.push(await this.linesOfAction(action, knowledgeLimit, now));
     return lines;
   }
 
-  /** A payment changes one joint action, so only that one is read again. Other requests are answered before each. */
-  private linesOfAction({ actionId, sequence, asOf, lastAt }: ResultTimes, known: KnowledgeLimit, now: Instant) {
-    const isAllKnown = asOf <= (known.asOf ?? asOf) && sequence <= (known.upTo ?? sequence);
-    const limit = isAllKnown ? {} : known;
+  /** Returns the lines of one joint action. Each joint action is cached apart, since an event changes only one. */
+  private linesOfAction(
+    { actionId, sequence, asOf, lastAt }: ResultTimes,
+    knowledgeLimit: KnowledgeLimit,
+    now: Instant,
+  ) {
+    const isAllKnown = asOf <= (knowledgeLimit.asOf ?? asOf) && sequence <= (knowledgeLimit.upTo ?? sequence);
+    const limit = isAllKnown ? {} : knowledgeLimit;
     const read = async () => {
       await nextTurn();
       const lines = await this.read({ action: actionId }, limit, now);
-      // An event that arrived meanwhile may be in a part of what was read.
+      // If an event arrived during the reading, only some of the queries may have seen it. The lines are then read
+      // again without that event.
       const isUnchanged = (await this.reader.get('resultTimes', actionId))?.sequence === sequence;
       return isUnchanged || !isAllKnown ? lines : this.read({ action: actionId }, { upTo: sequence }, now);
     };
@@ -145,8 +157,12 @@ export class ResultQueries {
     return earliest(asOf ?? lastEventAt, lastEventAt);
   }
 
-  private async read(subject: Subject, known: KnowledgeLimit, now: Instant): Promise<ResultLine[]> {
-    return resultLines(await this.resultFacts(subject, known), await this.obligations(subject, known), now);
+  private async read(subject: Subject, knowledgeLimit: KnowledgeLimit, now: Instant): Promise<ResultLine[]> {
+    return resultLines(
+      await this.resultFacts(subject, knowledgeLimit),
+      await this.obligations(subject, knowledgeLimit),
+      now,
+    );
   }
 
   private async resultFacts({ action, enterprise }: Subject, { asOf, upTo }: KnowledgeLimit): Promise<ResultFact[]> {
@@ -158,22 +174,23 @@ export class ResultQueries {
       .orderBy(place)
       .limit(pageSize);
     const storedFacts: ResultFact[] = [];
-    let after = 0;
+    let lastReadPlace = 0;
     for (;;) {
-      const page = await query.where(place, '>', after).execute();
+      const page = await query.where(place, '>', lastReadPlace).execute();
       storedFacts.push(...page.map(({ body }) => JSON.parse(body) as ResultFact));
-      const last = page[pageSize - 1];
-      if (!last) return storedFacts;
-      after = last.place;
+      const lastOfFullPage = page[pageSize - 1];
+      if (!lastOfFullPage) return storedFacts;
+      lastReadPlace = lastOfFullPage.place;
       await nextTurn();
     }
   }
 
+  /** Returns the state of members' obligations. With a limit, the facts up to that limit are folded again. */
   private async obligations(subject: Subject, { asOf, upTo = Infinity }: KnowledgeLimit): Promise<ReliabilityState> {
     if (!asOf && upTo === Infinity) return this.indicators.state('reliability', subject);
-    const folded = new FoldInParts(folds.reliability);
+    const reliabilityFold = new FoldInParts(folds.reliability);
     for await (const page of this.indicators.facts(subject, asOf))
-      for (const fact of page) if (fact.since <= upTo) folded.take(fact);
-    return folded.state;
+      for (const fact of page) if (fact.since <= upTo) reliabilityFold.take(fact);
+    return reliabilityFold.state;
   }
 }

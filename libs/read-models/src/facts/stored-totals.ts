@@ -1,4 +1,6 @@
-// Reads what the figures of all members are computed from: few rows, however many events there are.
+// Reads the stored totals from which the whole association's participation and savings are computed. The tables
+// `pastMemberTotals` and `pastSavingsTotals` keep the totals after each change, under a key that ends with its time.
+// So the totals at any moment are in the row with the highest key up to that moment.
 import type { Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
@@ -10,7 +12,8 @@ import type { facts } from './projection';
 type Facts = Reader<typeof facts>;
 
 /**
- * Present figures list the reasons of declines by the keys of their parts, and those at a moment as the parts appeared.
+ * How the reasons for declining invitations are sorted. Each answer belongs to a row of the table `participation`.
+ * Present figures sort by the keys of these rows. Figures of a given moment sort by when these rows were added.
  */
 type ReasonOrder = 'byKey' | 'byAppearance';
 
@@ -31,12 +34,12 @@ export async function readTotals(reader: Facts, asOf: Instant, reasonOrder: Reas
 
 /** The number of the last event with facts that had been recorded by then, or 0. */
 export async function readSequenceAt(reader: Facts, asOf: Instant): Promise<number> {
-  const recorded = reader.from('facts').select('sequence').where('asOf', '<=', asOf);
-  const last = await recorded
+  const recordedFacts = reader.from('facts').select('sequence').where('asOf', '<=', asOf);
+  const lastFact = await recordedFacts
     .orderBy(sql`"asOf" DESC, rowid DESC`)
     .limit(1)
     .executeTakeFirst();
-  return last?.sequence ?? 0;
+  return lastFact?.sequence ?? 0;
 }
 
 async function readMemberTotals(reader: Facts, asOf: Instant): Promise<MemberTotals[]> {
@@ -62,6 +65,7 @@ async function readSavingsTotals(reader: Facts, asOf: Instant): Promise<SavingsT
   return row && parseDocument<SavingsTotals>(row);
 }
 
+/** Counts the declined invitations by their reason. Only the last answer to each invitation up to `asOf` counts. */
 function readDeclines(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): Promise<FigureTotals['declined']> {
   // With max(), SQLite takes the other columns from the row that has the maximum.
   const lastAnswers = reader

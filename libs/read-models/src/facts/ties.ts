@@ -36,8 +36,8 @@ export class TieQueries {
       const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
       const isHire = fact.fact !== 'tie';
       const subject = `${actionId} ${fact.action.part ?? ''}`;
-      // A correction takes the place and the time of the first tie of the joint action, or of that part of it.
-      // So both have the subject as their key. Every other tie gets a new key.
+      // A correction replaces the first tie about the same subject, and keeps that tie's position and time. So the
+      // first tie and its corrections are stored under the subject. Every other tie gets a new key.
       const isKeyedBySubject = !isHire && (fact.isCorrection ?? !ties.has(subject));
       const key = isKeyedBySubject ? subject : String(ties.size);
       const parties = isHire ? [fact.enterprise, fact.counterparty] : fact.parties;

@@ -11,8 +11,9 @@ import { wholeAssociation, type Changed, type Documents } from '@jointly/project
 import type { ActionSavings, MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 
 /**
- * What figures of all members are computed from, so that they do not have to read every part in every action. The
- * tables are those of the read model or, for a figure of the past, in memory.
+ * The running totals of participation and savings. With them, a figure of all members does not have to read the state
+ * of every enterprise in every joint action. Such a state is called a "part". The tables are the read model's own or,
+ * for a figure of the past, tables in memory.
  */
 export interface Totals {
   readonly partTotals: Table<PartTotals>;
@@ -24,8 +25,9 @@ type Table<Document extends object> = Pick<Documents<Document>, 'get' | 'put'>;
 type ChangedPart<Name extends keyof IndicatorStates> = Changed<PartDocument<IndicatorStates[Name]>>;
 
 /**
- * Changes the totals when a part in an action has changed, and returns the member's. A `course` holds counts and how
- * they change as time passes, such as an obligation that comes due next week.
+ * Updates the totals of participation after a part has changed, and returns the member's new totals. A `course` holds
+ * counts and how they change as time passes, such as an obligation that comes due next week. `updatedTotal` takes the
+ * old counts out of a total and puts the new ones in.
  */
 export function totalParticipation(
   { before, after }: ChangedPart<'participation'>,
@@ -33,36 +35,37 @@ export function totalParticipation(
 ): MemberTotals {
   const { actionId, enterprise, asOf } = after;
   // The state of a single part has only one entry.
-  const earlier = before && Object.values(before.state)[0];
-  const current = orThrow(Object.values(after.state)[0], 'the involvement of a changed part');
-  // The pieces of a part, such as bookings, are added up here. The member's total counts each step once.
+  const earlierInvolvement = before && Object.values(before.state)[0];
+  const involvement = orThrow(Object.values(after.state)[0], 'the involvement of a changed part');
+  // A member can have several pieces in one joint action, such as bookings. First, the counts of these are added up.
   const partId = [actionId, enterprise];
   const earlierCourse = partTotals.get(partId)?.course ?? {};
-  const earlierCounts = earlier ? timelineOfPiece(earlier, asOf) : {};
-  const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(current, asOf), asOf);
+  const earlierCounts = earlierInvolvement ? timelineOfPiece(earlierInvolvement, asOf) : {};
+  const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(involvement, asOf), asOf);
   partTotals.put(partId, { course });
+  // Then the member's total is updated. It counts each step, such as being invited, only once for each joint action.
   const total = memberTotals.get(enterprise)?.course ?? {};
-  const changed = {
+  const newTotals = {
     enterprise,
     course: updatedTotal(total, timelineOfSteps(earlierCourse), timelineOfSteps(course), asOf),
   };
-  memberTotals.put(enterprise, changed);
-  return changed;
+  memberTotals.put(enterprise, newTotals);
+  return newTotals;
 }
 
 function withSavingsChange(total: SavingsTotals | undefined, { before, after }: ChangedPart<'savings'>): SavingsTotals {
-  const earlier = sumSavingLines(Object.values(before?.state ?? {}));
-  return { sums: changedSums(total?.sums ?? {}, earlier, sumSavingLines(Object.values(after.state))) };
+  const earlierSums = sumSavingLines(Object.values(before?.state ?? {}));
+  return { sums: changedSums(total?.sums ?? {}, earlierSums, sumSavingLines(Object.values(after.state))) };
 }
 
 /** Updates the association's totals when the savings of a part have changed, and returns them. */
 export function totalSavings(part: ChangedPart<'savings'>, { savingsTotals }: Totals): SavingsTotals {
-  const changed = withSavingsChange(savingsTotals.get(wholeAssociation), part);
-  savingsTotals.put(wholeAssociation, changed);
-  return changed;
+  const newTotals = withSavingsChange(savingsTotals.get(wholeAssociation), part);
+  savingsTotals.put(wholeAssociation, newTotals);
+  return newTotals;
 }
 
-/** Updates the totals of the part's joint action. Their keys are in the same order as those of its parts. */
+/** Updates the savings of the part's joint action. The key begins with the kind, so it sorts as the parts' keys do. */
 export function totalSavingsOfAction(
   part: ChangedPart<'savings'>,
   { actionSavings }: { readonly actionSavings: Table<ActionSavings> },

@@ -1,23 +1,24 @@
 // An auditor reviews all outflows: money that left a book, and claims or values that it gave up. This file decides
-// whether a posting is an outflow, and in which group of the review it is listed. The accounts of its double entry
-// decide the former, so that a new kind of entry is found too. The kind only chooses the group.
+// whether a posting is an outflow, and in which group of the review it is listed. The accounts of the double entry
+// decide whether it is an outflow, so that a new kind of posting is found too. The posting's kind chooses the group.
+// All amounts are in minor units. In the lines of a posting, a debit is above zero and a credit below.
 import { sumBy } from 'es-toolkit';
 import { categoryOfAccount, isMoneyAccount, loanSettlementId, openingKind, type Posting } from '@jointly/domain';
 import { sumMinor } from '@jointly/kernel';
 import type { AccountItemKind, ItemDocument } from '../documents';
 import type { Leaving, ReviewGroup } from './documents';
 
-/** The posting's item, and a way to find the others of its account. */
+/** The posting's item, and a function that finds other items by their ids. */
 interface Items {
   readonly item: ItemDocument;
   readonly find: (id: string) => ItemDocument;
 }
 
-/** What the posting debits to these accounts, less what it credits to them. */
+/** Returns what the posting debits to the accounts that match the pattern, less what it credits to them. */
 const sumNetDebit = ({ lines }: Posting, accounts: RegExp): number =>
   sumMinor(lines.filter(({ account }) => accounts.test(account)));
 
-/** How much of the posting's item is matched with items of these kinds. */
+/** Returns how much of the posting's item is matched with items of these kinds, as a payment is with its bills. */
 function sumMatchedWith({ itemId, matches }: Posting, kinds: readonly AccountItemKind[], { find }: Items): number {
   return sumBy(matches, ({ debit, credit, minor }) => {
     if (debit !== itemId && credit !== itemId) return 0;
@@ -28,7 +29,7 @@ function sumMatchedWith({ itemId, matches }: Posting, kinds: readonly AccountIte
 /** `ADVANCED` is a cost that names no supplier. */
 const supplierBills: readonly AccountItemKind[] = ['INVOICE', 'ADVANCED'];
 
-/** Undefined if nothing left. */
+/** Returns the group and the amounts of an outflow, or undefined if the posting is not an outflow. */
 export function classifyPosting(posting: Posting, items: Items): Leaving | undefined {
   const moneyLines = posting.lines.filter(({ account }) => isMoneyAccount(account));
   const moneyIn = sumMinor(moneyLines);
@@ -40,10 +41,13 @@ export function classifyPosting(posting: Posting, items: Items): Leaving | undef
   return givenUp > 0 ? classifyCredit(posting, givenUp, items) : undefined;
 }
 
-/** The posting appears in the review, but adds to none of its totals. */
+/** Makes the result for a posting that appears in the review, but adds to none of the review's totals. */
 const listWithoutAmounts = (group: ReviewGroup): Leaving => ({ group, moneyOut: 0, givenUp: 0 });
 
-/** The cash book counts reversals and opening balances apart from the money that went out. */
+/**
+ * Classifies a posting that lowers the book's money. Reversals and opening balances get no amounts, because the cash
+ * book does not count them as money that went out.
+ */
 function classifyMoneyOut(posting: Posting, moneyOut: number, items: Items): Leaving {
   const { undoes, action } = posting;
   if (action?.kind === openingKind) return listWithoutAmounts('OPENING');
@@ -56,11 +60,13 @@ function classifyMoneyOut(posting: Posting, moneyOut: number, items: Items): Lea
 }
 
 function groupOfPayment(posting: Posting, moneyOut: number, items: Items): ReviewGroup {
+  // `bound` is set on an advance, which is reserved for one joint action.
   if (posting.bound) return 'ADVANCE';
-  const forBills = sumMatchedWith(posting, [...supplierBills, 'EXCHANGE_DIFFERENCE'], items);
-  return forBills >= moneyOut ? 'BILL_PAYMENT' : 'PAY_OUT';
+  const amountForBills = sumMatchedWith(posting, [...supplierBills, 'EXCHANGE_DIFFERENCE'], items);
+  return amountForBills >= moneyOut ? 'BILL_PAYMENT' : 'PAY_OUT';
 }
 
+/** Chooses the group for money that went out without being a payment to a party. `to` is the receiving account. */
 function groupOfSpending({ to = '' }: Posting): ReviewGroup {
   const category = categoryOfAccount(to);
   if (category === 'SHORTFALL' || to === 'loss' || to === 'reserve') return 'SHORTFALL';
@@ -92,14 +98,14 @@ const groupsOfCredits: Partial<Record<AccountItemKind, ReviewGroup>> = {
   REVERSAL: 'REVERSAL',
 };
 
-/** A party owes less, or is owed more, although it paid nothing. */
+/** Classifies a posting after which a party owes less, or is owed more, although the party paid nothing. */
 function classifyCredit(posting: Posting, givenUp: number, items: Items): Leaving | undefined {
   const { kind } = items.item;
   if (kind === 'OPENING') return listWithoutAmounts('OPENING');
-  // The member owes the instalments in place of the loan.
+  // Settling a loan gives up nothing, because the member owes instalments in place of the loan.
   if (posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId)) return undefined;
   if (!supplierBills.includes(kind)) return { group: groupsOfCredits[kind] ?? 'OTHER', moneyOut: 0, givenUp };
-  // Nothing leaves by a supplier's bill until it is paid, unless it settles a claim on that supplier.
-  const setOff = sumMatchedWith(posting, ['CHARGE', 'OPENING'], items);
-  return setOff > 0 ? { group: 'SET_OFF', moneyOut: 0, givenUp: setOff } : undefined;
+  // An unpaid bill from a supplier is an outflow only as far as it is set off against a claim on that supplier.
+  const setOffAmount = sumMatchedWith(posting, ['CHARGE', 'OPENING'], items);
+  return setOffAmount > 0 ? { group: 'SET_OFF', moneyOut: 0, givenUp: setOffAmount } : undefined;
 }

@@ -1,4 +1,5 @@
-// What the books say has left: money that went out, and claims or values that were given up.
+// The types of outflows, which an auditor reviews. An outflow is money that left a book, or a claim or a value that the
+// book gave up, as in a write-off.
 import type { Static } from '@sinclair/typebox';
 import { enumSchema, type Instant, type Money, type SealedAt } from '@jointly/kernel';
 
@@ -31,7 +32,7 @@ export const reviewGroupSchema = enumSchema('ReviewGroup', 'How money left, or h
 });
 export type ReviewGroup = Static<typeof reviewGroupSchema>;
 
-/** In minor units. */
+/** How an outflow is classified: its group in the review, and its amounts in minor units. */
 export interface Leaving {
   readonly group: ReviewGroup;
   /** What counts as money out in the cash book. */
@@ -40,15 +41,15 @@ export interface Leaving {
   readonly givenUp: number;
 }
 
-/** A posting by which something left. A dismissed notice and a short cash count are kept in the same form. */
+/** A posting that is an outflow. A dismissed notice of payment, and cash missing at a count, have this form too. */
 export interface Outflow extends Leaving {
-  /** The id of its item. */
+  /** The id of the posting's item on the account. */
   readonly id: string;
   /** The number of the first event about it. */
   readonly since: number;
   /** Null for the association's own book. */
   readonly book: string | null;
-  /** Without a sign. */
+  /** The posting's amount, without a sign. */
   readonly amount: Money;
   /** When it was recorded. */
   readonly at: Instant;
@@ -59,7 +60,7 @@ export interface Outflow extends Leaving {
   readonly isPayment?: boolean;
   /** Set for a transfer of money to the book's capital. */
   readonly isToCapital?: boolean;
-  /** The later postings that took some of it back. The amount is below zero for those that restored it. */
+  /** The later postings that reversed some of the outflow. `minor` is below zero if a posting undid a reversal. */
   readonly reversals: readonly { readonly sequence: number; readonly datedAt: Instant; readonly minor: number }[];
 }
 

@@ -7,18 +7,18 @@ import type { AccountTables, EventOfType } from '../tables';
 import { classifyPosting } from './classify';
 import type { Outflow } from './documents';
 
-/** Call this once the item is posted. */
+/** Stores a posting if it is an outflow, and adds it to any outflow that it reverses. Post the item first. */
 export function noteOutflow(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
   const { data: posting, sequence } = event;
-  const find = (id: string) => tables.items.getOrThrow(id);
-  const item = find(posting.itemId);
+  const findItem = (id: string) => tables.items.getOrThrow(id);
+  const item = findItem(posting.itemId);
   const amount = absoluteAmount(posting.amount);
   const reversal = { sequence, datedAt: item.datedAt, minor: amount.minor };
   const changesOutflow = addReversal(item.undoesId, reversal, tables);
-  const leaving = classifyPosting(posting, { item, find });
-  if (!leaving) return;
+  const classification = classifyPosting(posting, { item, find: findItem });
+  if (!classification) return;
   tables.outflows.put(item.id, {
-    ...leaving,
+    ...classification,
     // A reversal changes the figures of the outflow that it undoes or restores, so it must not count itself too.
     ...(changesOutflow && { givenUp: 0 }),
     id: item.id,
@@ -29,15 +29,18 @@ export function noteOutflow(event: EventOfType<'ItemPosted'>, tables: AccountTab
     datedAt: item.datedAt,
     purpose: item.reason ?? posting.purpose ?? null,
     paper: item.evidence,
-    isPayment: posting.kind === 'PAYMENT' && leaving.moneyOut > 0,
-    isToCapital: posting.to === 'equity' && leaving.moneyOut > 0,
+    isPayment: posting.kind === 'PAYMENT' && classification.moneyOut > 0,
+    isToCapital: posting.to === 'equity' && classification.moneyOut > 0,
     reversals: [],
   });
 }
 
 type Reversal = Outflow['reversals'][number];
 
-/** Reversing a reversal restores what that had taken back. Returns whether any of these items is an outflow. */
+/**
+ * Adds a reversal to the outflow of the undone item. If the undone item is itself a reversal, the item that it had
+ * undone counts again, and gets the reversal with the opposite sign. Returns whether any outflow was changed.
+ */
 function addReversal(undoneId: string | null, reversal: Reversal, tables: AccountTables): boolean {
   if (undoneId === null) return false;
   const outflow = tables.outflows.get(undoneId);
@@ -47,7 +50,7 @@ function addReversal(undoneId: string | null, reversal: Reversal, tables: Accoun
   return changesEarlierOutflow || outflow !== undefined;
 }
 
-/** Call this once the bill's notice is dismissed. */
+/** Stores a member's notice of payment for the review. Call this when an officer dismisses the notice on the bill. */
 export function noteDismissal(event: Recorded, bill: ItemDocument, { outflows }: AccountTables): void {
   if (!bill.paymentNotice) return;
   const { amount, reason, evidence, paidAt } = bill.paymentNotice;

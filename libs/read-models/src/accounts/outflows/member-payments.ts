@@ -27,10 +27,13 @@ const checkedFields = [
 /** What is needed to check a payment's text. */
 export type CheckedPayment = Pick<ItemDocument, (typeof checkedFields)[number]>;
 
-/** Gives the member that a text names, by the id of the payment. */
+/** Finds the payments whose text names another member. The result maps each payment's id to that member's id. */
 export type MisdirectedFinder = (payments: CheckedPayment[]) => Promise<ReadonlyMap<string, string>>;
 
-/** Looks among the largest payments that are dated in the period and are not reversed. */
+/**
+ * Returns the payments whose text names another member. It checks payments that are dated in the period and are not
+ * reversed. If there are more than `limit`, only the largest are checked, and `areAllNamesChecked` is false.
+ */
 export async function readMisdirected(
   reader: Reader<typeof accounts>,
   period: ReviewPeriod,
@@ -49,8 +52,11 @@ export async function readMisdirected(
     .limit(limit + 1)
     .execute();
   const payments = rows.slice(0, limit).map(({ fields }) => parseFields<CheckedPayment>(checkedFields, fields));
-  const named = await findNamedMembers(payments);
-  const items = indexBy(await reader.byIds('items', [...named.keys()]), 'id');
-  const misdirected = [...named].map(([id, namedId]): MisdirectedPayment => ({ ...getOrThrow(items, id), namedId }));
+  const namedMemberIds = await findNamedMembers(payments);
+  const items = indexBy(await reader.byIds('items', [...namedMemberIds.keys()]), 'id');
+  const misdirected = [...namedMemberIds].map(([id, namedId]): MisdirectedPayment => ({
+    ...getOrThrow(items, id),
+    namedId,
+  }));
   return { misdirected, areAllNamesChecked: rows.length <= limit };
 }

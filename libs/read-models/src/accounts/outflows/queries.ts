@@ -13,13 +13,13 @@ import type { CountedOutflow, Outflow } from './documents';
 
 type AccountReader = Reader<typeof accounts>;
 
-/** It includes its start and not its end. Null stands for no limit. */
+/** The period of a review. It includes its start and not its end. Null stands for no limit. */
 export type ReviewPeriod = Record<'periodStartsAt' | 'periodEndsAt', Instant | null>;
 
 /** The most postings that one review reads. */
 export const mostOutflows = 20_000;
 
-/** Texts that sort before and after all times stand for the missing limits. */
+/** Returns the period's limits as texts to compare with. A missing limit sorts before or after all times. */
 export const toReviewBounds = ({ periodStartsAt, periodEndsAt }: ReviewPeriod) => ({
   start: periodStartsAt ?? '',
   end: periodEndsAt ?? 'z',
@@ -33,7 +33,7 @@ export interface Outflows {
   readonly books: readonly { readonly book: string | null; readonly moneyOut: number }[];
 }
 
-/** All that is dated or was recorded in the period. Only what is dated in it has figures. */
+/** Reads the outflows that are dated or were recorded in the period. Only those dated in it count towards totals. */
 export async function readOutflows(reader: AccountReader, period: ReviewPeriod, limit: number): Promise<Outflows> {
   const { start, end } = toReviewBounds(period);
   const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`;
@@ -44,14 +44,14 @@ export async function readOutflows(reader: AccountReader, period: ReviewPeriod, 
     .distinct()
     .orderBy('book')
     .execute();
-  const parts = await mapAsync(bookRows, ({ book }) => {
+  const bookResults = await mapAsync(bookRows, ({ book }) => {
     const outflows = storedOutflows.slice(0, limit).filter((outflow) => outflow.book === book);
     return readBook(reader, book, outflows, period);
   });
   return {
-    outflows: parts.flatMap(({ outflows }) => outflows),
+    outflows: bookResults.flatMap(({ outflows }) => outflows),
     isComplete: storedOutflows.length <= limit,
-    books: parts.map(({ book, moneyOut }) => ({ book, moneyOut })),
+    books: bookResults.map(({ book, moneyOut }) => ({ book, moneyOut })),
   };
 }
 
@@ -62,13 +62,13 @@ async function readBook(
   period: ReviewPeriod,
 ) {
   const request = ifSet({ book, datedFrom: period.periodStartsAt, datedUntil: period.periodEndsAt });
-  const closedBy = (await findClosing(reader, request)) ?? Infinity;
+  const closingSequence = (await findClosing(reader, request)) ?? Infinity;
   const uncovered = await findUncovered(reader, book, storedOutflows, period);
   const shortCounts = await listShortCounts(reader, book, period);
   const outflows = [...storedOutflows, ...shortCounts].map((outflow) => {
     const uncoveredMinor = uncovered.get(outflow.id);
     return {
-      ...countInPeriod(period, outflow, closedBy),
+      ...countInPeriod(period, outflow, closingSequence),
       uncovered: uncoveredMinor === undefined ? null : money(uncoveredMinor, outflow.amount.currency),
     };
   });
@@ -76,24 +76,31 @@ async function readBook(
 }
 
 /**
- * Money that is reversed counts in no period, as in the cash book, unless its year was closed before. What was given up
- * counts until the date of its reversal, as in the statement.
- * @param closedBy the number of the event that closed the year in which the period ends
+ * Returns the outflow with the amounts that count in the period, after its reversals.
+ * - Money that went out is lowered by all reversals, as in the cash book, except those after the year was closed.
+ * - An amount that was given up is lowered by reversals dated before the period's end, as in the annual statement.
+ * @param closingSequence the number of the event that closed the year in which the period ends
  */
-function countInPeriod(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
+function countInPeriod(period: ReviewPeriod, outflow: Outflow, closingSequence: number) {
   const { start, end } = toReviewBounds(period);
   const { amount, moneyOut, givenUp, datedAt, reversals } = outflow;
-  const counted = reversals.filter((reversal) =>
-    moneyOut > 0 ? reversal.sequence < closedBy : reversal.datedAt < end,
+  const countedReversals = reversals.filter((reversal) =>
+    moneyOut > 0 ? reversal.sequence < closingSequence : reversal.datedAt < end,
   );
-  const unreversed = amount.minor - sumBy(counted, ({ minor }) => minor);
+  const unreversedAmount = amount.minor - sumBy(countedReversals, ({ minor }) => minor);
   const isDatedInPeriod = start <= datedAt && datedAt < end;
-  const count = (figure: number) => (isDatedInPeriod ? Math.min(figure, unreversed) : 0);
-  return { ...outflow, moneyOut: count(moneyOut), givenUp: count(givenUp), isReversed: unreversed <= 0 };
+  const amountInPeriod = (figure: number) => (isDatedInPeriod ? Math.min(figure, unreversedAmount) : 0);
+  return {
+    ...outflow,
+    moneyOut: amountInPeriod(moneyOut),
+    givenUp: amountInPeriod(givenUp),
+    isReversed: unreversedAmount <= 0,
+  };
 }
 
 /**
- * By the id of each payment: what was open of it at the end of the period, or was an advance and had been written off.
+ * Returns the uncovered part of each payment, by the payment's id. That is the part that had settled no bill at the end
+ * of the period, plus the part of an advance that had been written off.
  */
 async function findUncovered(
   reader: AccountReader,
@@ -103,7 +110,7 @@ async function findUncovered(
 ): Promise<Map<string, number>> {
   const { end } = toReviewBounds(period);
   const payments = outflows.filter(({ isPayment }) => isPayment);
-  const open = await reader
+  const openAmounts = await reader
     .from('openChanges', { book })
     .where('item', 'in', jsonList(idsOf(payments)))
     .where(unindexed(sql`"datedAt" < ${end}`))
@@ -113,13 +120,18 @@ async function findUncovered(
     .execute();
   const advanceIds = idsOf(payments.filter(({ group }) => group === 'ADVANCE'));
   const advances = await reader.byIds('items', advanceIds);
-  const lost = advances.filter(({ writtenOff, settledAt }) => writtenOff.minor > 0 && (settledAt ?? end) < end);
-  const uncovered = new Map(open.map(({ item, minor }) => [item, minor]));
-  for (const { id, writtenOff } of lost) uncovered.set(id, (uncovered.get(id) ?? 0) + writtenOff.minor);
+  const writtenOffAdvances = advances.filter(
+    ({ writtenOff, settledAt }) => writtenOff.minor > 0 && (settledAt ?? end) < end,
+  );
+  const uncovered = new Map(openAmounts.map(({ item, minor }) => [item, minor]));
+  for (const { id, writtenOff } of writtenOffAdvances) uncovered.set(id, (uncovered.get(id) ?? 0) + writtenOff.minor);
   return uncovered;
 }
 
-/** A year can be closed although its count found less cash than the books have. That posts nothing. */
+/**
+ * Makes an outflow for each closing of a year at which less cash was counted than the books show. Such a closing posts
+ * nothing, so these outflows are not stored.
+ */
 async function listShortCounts(reader: AccountReader, book: string | null, period: ReviewPeriod): Promise<Outflow[]> {
   const { start, end } = toReviewBounds(period);
   const queries = new YearQueries(reader, book);
@@ -127,8 +139,8 @@ async function listShortCounts(reader: AccountReader, book: string | null, perio
   const { timeZone = 'UTC' } = (await reader.get('timeZones', wholeAssociation)) ?? {};
   const counts = await mapAsync(closings, async (closing) => {
     const { yearChangeId: id, sequence: since, cashCounted, closedAt: at, note: purpose, evidence } = closing;
-    const missing = (await queries.cashAtCount(closing, timeZone)) - cashCounted.minor;
-    const figures = { amount: money(missing, cashCounted.currency), moneyOut: 0, givenUp: 0, reversals: [] };
+    const missingCash = (await queries.cashAtCount(closing, timeZone)) - cashCounted.minor;
+    const figures = { amount: money(missingCash, cashCounted.currency), moneyOut: 0, givenUp: 0, reversals: [] };
     const datedAt = momentBefore(closing.endsAt);
     return {
       ...figures,

@@ -1,4 +1,5 @@
-// Keeps the closings of each book, and moves what is posted late to the first open day.
+// Stores the closings of each book's financial years. A closed year never changes. So a posting that is dated in a
+// closed year counts on the first day after the closed years, and returns to its own date if its year is reopened.
 import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, orThrow, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
@@ -19,14 +20,17 @@ interface BookEvent {
   readonly data: { readonly book?: string };
 }
 
-/** A date in a closed year moves to the first open day. `belongsAt` then keeps it, and is otherwise null. */
+/**
+ * Returns the accounting date (`datedAt`) for a posting. A date in a closed year moves to the first open day.
+ * `belongsAt` is then the original date, and is otherwise null.
+ */
 export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: AccountTables) {
   const lastClosing = standingClosings(years.get(data.book ?? associationBook) ?? noYears).at(-1);
   const openFrom = lastClosing?.endsAt ?? date;
   return { datedAt: latest(date, openFrom), belongsAt: date < openFrom ? date : null };
 }
 
-/** What was moved out of a reopened year returns to its own date, or to the first day that is open now. */
+/** Moves late postings back when a year is reopened: to their own dates, or else to the first day that is open. */
 function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, tables: AccountTables): void {
   const { data } = event;
   // Late postings were moved to the first moment after the year, so only rows with that date are looked at.
@@ -38,10 +42,10 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
     const entry = moveBack(row);
     tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
     if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt: entry.datedAt });
-    const moved = { ...entry, day: localDay(entry.datedAt, tables) };
+    const movedEntry = { ...entry, day: localDay(entry.datedAt, tables) };
     addToTotals(row, tables, -1);
-    addToTotals(moved, tables);
-    return moved;
+    addToTotals(movedEntry, tables);
+    return movedEntry;
   });
 }
 
@@ -73,9 +77,9 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
     changeYears(event, tables, { waiting: { yearChangeId: event.data.yearChangeId, endsAt: event.data.yearEndsAt } }),
   YearReopened: (event, tables) => {
     changeYears(event, tables, (bookYears) => {
-      const last = standingClosings(bookYears).at(-1);
+      const lastClosing = standingClosings(bookYears).at(-1);
       const closings = bookYears.closings.map((closing) =>
-        closing === last ? { ...closing, reopenedAt: event.recordedAt } : closing,
+        closing === lastClosing ? { ...closing, reopenedAt: event.recordedAt } : closing,
       );
       return { closings, waiting: null };
     });

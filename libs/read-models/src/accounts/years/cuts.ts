@@ -18,7 +18,7 @@ export interface YearCuts {
   readonly closing: Cut;
 }
 
-/** The cut at the boundary of a year, as the book stands now. */
+/** Returns the cut at the start or the end of a year. If a closing covers that moment, the cut has its `sequence`. */
 export function cutAt(until: Instant, years: BookYears): Cut {
   const coveringClosing = standingClosings(years).find(({ endsAt }) => until <= endsAt);
   return { until, sequence: coveringClosing?.sequence ?? null };
@@ -37,7 +37,7 @@ export const cutsOfClosing = ({ startsAt, endsAt, sequence, previousSequence }: 
   closing: { until: endsAt, sequence },
 });
 
-/** The cuts of the year before a statement's, as they stood when that statement was made. */
+/** Takes the cuts of an annual statement, and returns the previous year's cuts as they stood when it was made. */
 export function cutsBefore({ opening }: YearCuts, rule: YearRule, years: BookYears): YearCuts {
   const closing = years.closings.find(
     ({ sequence, endsAt }) => sequence === opening.sequence && endsAt === opening.until,

@@ -13,14 +13,15 @@ export interface ProposedClosing extends FinancialYear {
 }
 
 export interface Closing extends ProposedClosing {
+  /** The number of the annual statement. It counts from 1 for each year, since a year can be closed again. */
   readonly number: number;
   /** The number of the closing event. The year contains only postings before it. */
   readonly sequence: number;
   /** The number of the event that closed the year before. Null for the first closed year. */
   readonly previousSequence: number | null;
-  /** Whether its statement shows a party's debts and its credit apart. Earlier statements set them off. */
+  /** Whether the statement shows a party's debts apart from its credit. Earlier releases showed only the difference. */
   readonly isGross: boolean;
-  /** Whether its statement has the savings of `results`. Earlier statements add up every baseline. */
+  /** Whether the statement shows savings as the query `results` does. Earlier releases added up every baseline. */
   readonly showsResults: boolean;
   readonly closedAt: Instant;
   readonly approvedById: PersonId;

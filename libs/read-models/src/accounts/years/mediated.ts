@@ -1,4 +1,5 @@
-// What mediators took off members' bills for shared costs. The books have it in one account with what was written off.
+// Adds up what mediators of disputes took off members' bills for shared costs. The books have these amounts in the
+// account `loss`, together with write-offs. They are told apart by the item that caused each loss.
 import { isChangeByDispute } from '@jointly/domain';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { sql } from 'kysely';
@@ -6,10 +7,10 @@ import { unindexed, type Reader } from '../../reader';
 import type { accounts } from '../projection';
 import type { Cut } from './cuts';
 
-/** The id of a transfer that books a loss, or takes its tax off it, is that of its cause with "_loss" or "_tax". */
+/** Returns the id of the item that caused a transfer to `loss`. The transfer's id is that id plus "_loss" or "_tax". */
 const toCauseId = (transferId: string): string => transferId.replace(/_(loss|tax)$/, '');
 
-/** The sum of these losses before a cut, in minor units. */
+/** Returns what mediators took off bills, in minor units. The `Cut` limits the postings by date and by event number. */
 export async function sumMediated(reader: Reader<typeof accounts>, book: string | null, { until, sequence }: Cut) {
   const losses = await reader
     .from('entries', { book, account: 'loss', kind: 'TRANSFER' })
@@ -20,9 +21,9 @@ export async function sumMediated(reader: Reader<typeof accounts>, book: string 
     .select(['itemId', 'minor'])
     .execute();
   const causeIds = losses.map(({ itemId }) => toCauseId(itemId));
-  const mediated = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
+  const causesByDispute = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
     isChangeByDispute({ itemId: id, ...ifSet({ undoes: undoesId ?? undefined }) }),
   );
-  const mediatedIds = new Set(mediated.map(({ id }) => id));
+  const mediatedIds = new Set(causesByDispute.map(({ id }) => id));
   return sumMinor(losses.filter(({ itemId }) => mediatedIds.has(toCauseId(itemId))));
 }

@@ -30,7 +30,8 @@ const toBalances = (sums: readonly AccountSum[]): Balances =>
 const withFees = (sums: readonly AccountSum[]): Balances =>
   new Map([...toBalances(sums), ...feeLines(sumBy(sums, ({ fee }) => fee))]);
 
-const toCounted = ({ until, sequence }: Cut): Counted => ({
+/** Turns a cut into the filter that selects its entries. */
+const toEntryFilter = ({ until, sequence }: Cut): Counted => ({
   ownUntil: until,
   ...(sequence !== null && { upTo: sequence - 1 }),
 });
@@ -41,7 +42,7 @@ async function countPostings(entries: Entries): Promise<number> {
   return n;
 }
 
-/** The texts of instants all have one length, so this sorts right after the instant, even after the last one. */
+/** Returns a text that sorts after the instant and before every later one, since all instants have one length. */
 const momentAfter = (at: Instant) => `${at} ` as Instant;
 
 type Line = [account: string, minor: number];
@@ -54,6 +55,7 @@ function withFeeLines(lines: readonly Line[]): Line[] {
   return orderBy(allLines, [([, minor]) => Math.sign(minor)], ['desc']);
 }
 
+/** Adds up what each party owes to the book. The keys are the parties' accounts. */
 function sumDebts(open: readonly ItemDocument[]): Balances {
   const byParty = groupBy(
     open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'),
@@ -80,43 +82,44 @@ export class YearQueries {
     return (await first.executeTakeFirst())?.datedAt ?? null;
   }
 
-  /** The sums of the postings. */
+  /** Returns the balance of each account at a cut, exactly as it was posted. */
   async posted(cut: Cut): Promise<Balances> {
-    return toBalances(await this.sums(toCounted(cut)));
+    return toBalances(await this.sums(toEntryFilter(cut)));
   }
 
-  /** The cash in the books at the end of the day of a count. The books of a closed year are those at its closing. */
+  /** Returns the cash in the books at the end of the day of a count. With `sequence`, later events don't count. */
   async cashAtCount({ countedAt, sequence }: { countedAt: Instant; sequence?: number }, timeZone: string) {
     const nextDay = localTime(countedAt, timeZone).add({ days: 1 }).startOfDay();
     const posted = await this.posted({ until: instant(nextDay.epochMilliseconds), sequence: sequence ?? null });
     return posted.get('cash') ?? 0;
   }
 
-  /** The sums of the postings, with the fees of joint actions as income. */
+  /** Returns the balance of each account at a cut, with the fees of joint actions shown as income. */
   async balances(cut: Cut): Promise<Balances> {
-    return withFees(await this.sums(toCounted(cut)));
+    return withFees(await this.sums(toEntryFilter(cut)));
   }
 
-  /** Like `balances`, for all that counts before a moment. Late postings count on their first open day. */
+  /** Like `balances`, but by accounting dates. A posting for a closed year counts on the first day that was open. */
   async balancesCounting(datedUntil: Instant): Promise<Balances> {
     return withFees(await this.sums({ datedUntil }));
   }
 
   /**
-   * What each party owes at a cut, without deducting its credit. Nothing for a closing whose statement set them off.
+   * Returns what each party owes at a cut, without deducting the party's credit. The result is empty for a closing
+   * whose statement shows only the difference of debts and credit.
    */
   async debtsApart(cut: Cut): Promise<Balances> {
     const { closings } = await this.years();
     if (closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross)) return new Map();
-    return sumDebts(await this.openWhere(toCounted(cut)));
+    return sumDebts(await this.openWhere(toEntryFilter(cut)));
   }
 
-  /** What all parties owe by the entries of a period that has no start. */
+  /** Returns what all parties owe together at the end of a period. The period must have no start. */
   async totalDebts(period: InBook): Promise<number> {
     return sum([...sumDebts(await this.openWhere(period)).values()]);
   }
 
-  /** The items that are open by the entries with an earlier accounting date, the earliest due first. */
+  /** Returns the items that are open if only entries dated before `datedUntil` count, the earliest due first. */
   openBefore(datedUntil: Instant, maxItems: number): Promise<ItemDocument[]> {
     return this.openWhere({ datedUntil }, { maxItems });
   }
@@ -126,7 +129,7 @@ export class YearQueries {
     return this.openWhere({ until: momentAfter(asOf) }, { maxItems, hasPastDueDates: true });
   }
 
-  /** The sums of what is open now, by the side that is entitled, and by whether it counts from `laterFrom` on. */
+  /** Adds up the open items, grouped by the side that is owed the money and by whether they predate `laterFrom`. */
   sumOpenItems(laterFrom: Instant) {
     return this.reader
       .from('items', { book: this.book, isOpen: 1 })
@@ -150,7 +153,7 @@ export class YearQueries {
     return (await sumMediated(this.reader, this.book, closing)) - (await sumMediated(this.reader, this.book, opening));
   }
 
-  /** The number of postings in a year that belong to an earlier one, which was closed before them. */
+  /** Counts the postings that were moved into this year because their own year was closed already. */
   async countLate({ opening, closing }: YearCuts): Promise<number> {
     if (opening.sequence === null) return 0;
     return countPostings(
@@ -158,7 +161,7 @@ export class YearQueries {
     );
   }
 
-  /** The postings that count within a period, in the order in which they were recorded, or by their days first. */
+  /** Returns a page of a period's postings, in the order of their recording. `byDay` sorts them by day first. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest, byDay = false): Promise<Page<Posting>> {
     const entries = byDay ? this.fromDayOfPage(from, until, page) : this.fromFirstOfPage(from, until, page);
     const postings = entries
@@ -177,7 +180,7 @@ export class YearQueries {
     }));
   }
 
-  /** The number of those postings on all pages. */
+  /** Counts the postings on all pages of `journal`. */
   journalLength(from: Instant | null, until: Instant | null): Promise<number> {
     return countPostings(this.datedBetween(from, until));
   }
@@ -199,25 +202,25 @@ export class YearQueries {
     return rows.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
   }
 
-  private sums(counted: Counted): Promise<AccountSum[]> {
-    return sumAccounts(this.reader, this.inThisBook(counted));
+  private sums(filter: Counted): Promise<AccountSum[]> {
+    return sumAccounts(this.reader, this.inThisBook(filter));
   }
 
-  private openWhere(counted: Counted, options?: OpenItemOptions): Promise<ItemDocument[]> {
-    return readOpenItems(this.reader, this.inThisBook(counted), options);
+  private openWhere(filter: Counted, options?: OpenItemOptions): Promise<ItemDocument[]> {
+    return readOpenItems(this.reader, this.inThisBook(filter), options);
   }
 
-  private inThisBook(counted: Counted): Counted {
-    return { ...counted, ...ifSet({ book: this.book }) };
+  private inThisBook(filter: Counted): Counted {
+    return { ...filter, ...ifSet({ book: this.book }) };
   }
 
-  /** The first page begins at the period's first posting, and not at the founding. */
+  /** Selects the entries to search for a page. The first page skips all entries before the period's first posting. */
   private fromFirstOfPage(from: Instant | null, until: Instant | null, { after }: PageRequest): Entries {
     const first = this.datedBetween(from, until).select(sql<number>`min(+sequence)`.as('first'));
     return this.entries().where('sequence', '>=', from && after === undefined ? first : 0);
   }
 
-  /** With a cursor, the search in the index of days begins there and not at the edge of the period. */
+  /** Selects the entries to search for a page by days. A cursor replaces one edge of the period, for a short search. */
   private fromDayOfPage(from: Instant | null, until: Instant | null, { after, backward }: PageRequest): Entries {
     if (after === undefined) return this.datedBetween(from, until);
     return backward ? this.datedBetween(from, null) : this.datedBetween(null, until);
@@ -233,7 +236,7 @@ export class YearQueries {
   }
 }
 
-/** The balances of every closing in every book, in the order of the log. `verify` derives them again. */
+/** Reads the balances of every closing in every book, in the order of the log, so that an audit can check them. */
 export async function readClosedBalances(reader: Reader<typeof accounts>) {
   const allClosings = (await reader.find('years')).flatMap(({ book, closings }) =>
     closings.map((closing) => ({ book, ...closing })),

@@ -14,8 +14,8 @@ import { sum, sortBy, uniq } from 'es-toolkit';
 import type { StatementSection } from './shapes';
 
 /**
- * Joint actions post their fees straight to the reserve. Statements and the journal add these two lines, which show
- * the same amount as income that was put into the reserve.
+ * Returns two lines that show the fees of joint actions as income that was put into the reserve. Statements and the
+ * journal add these lines, because joint actions post their fees straight to the reserve.
  * @param toReserve what was posted to the reserve, debits positive
  */
 export function feeLines(toReserve: number): [account: string, minor: number][] {
@@ -27,22 +27,26 @@ export function feeLines(toReserve: number): [account: string, minor: number][] 
 }
 
 /**
- * Gives each party's debts an account of their own, so that its credit is no longer set off against them. The book's
- * own account has the items of many unrelated parties, and a deposit pays no other bill.
+ * Moves each party's debts to an account of their own, so that the party's credit is not set off against them. A party
+ * that owes 100 and has paid a deposit of 30 is shown with both amounts, and not as owing 70. Setting them off would
+ * mislead: a deposit pays no other bill, and the book's own account has the items of many unrelated parties.
  */
 export function withDebtsApart(balances: Balances, debts: Balances): Balances {
-  const apart = new Map(balances);
+  const splitBalances = new Map(balances);
   for (const [account, minor] of debts) {
-    apart.set(account, (balances.get(account) ?? 0) - minor);
-    apart.set(`${account}:debts`, minor);
+    splitBalances.set(account, (balances.get(account) ?? 0) - minor);
+    splitBalances.set(`${account}:debts`, minor);
   }
-  return apart;
+  return splitBalances;
 }
 
 /** These groups have a row for each joint action. */
 const groupsByAction: readonly AccountGroup[] = ['USE', 'ACTION_INCOME', 'ACTION_COSTS', 'EQUIPMENT'];
 
-/** The sums of a class by `<group> <joint action> <category>`. Each is positive on its usual side. */
+/**
+ * Adds up the balances of one class of accounts for each row of the statement. A row's key is
+ * `<group> <joint action> <category>`. Debits are positive for assets and expenses, and credits for the other classes.
+ */
 function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, number> {
   const sign = accountClass === 'ASSET' || accountClass === 'EXPENSE' ? 1 : -1;
   const sums = new Map<string, number>();
@@ -57,15 +61,15 @@ function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, n
   return sums;
 }
 
-/** One class of accounts, with the year before beside it. */
+/** Builds the section for one class of accounts, such as the income, with the previous year's amounts beside it. */
 export function buildSection(
   accountClass: AccountClass,
-  year: Balances,
-  before: Balances,
+  yearBalances: Balances,
+  previousBalances: Balances,
   currency: Currency,
 ): StatementSection {
-  const sums = sumByRow(accountClass, year);
-  const previousSums = sumByRow(accountClass, before);
+  const sums = sumByRow(accountClass, yearBalances);
+  const previousSums = sumByRow(accountClass, previousBalances);
   const rows = uniq([...sums.keys(), ...previousSums.keys()]).map((key) => {
     const [group, actionId, categoryAccount] = key.split(' ') as [AccountGroup, string, string];
     return {
