@@ -49,7 +49,7 @@ export const batchShape = defineDocument(
 export interface BatchDocument extends Omit<ListedDocumentOf<typeof batchShape>, 'reason'> {
   /** Undefined after a reversal that was not proposed first, since only its proposal has a reason. */
   readonly reason: DocumentOf<typeof sealedText> | null | undefined;
-  /** The reason of the reversal that waits. */
+  /** The reason that was given for a proposed reversal, while that proposal waits for approval. */
   readonly reasonToReverse?: DocumentOf<typeof sealedText> | undefined;
 }
 

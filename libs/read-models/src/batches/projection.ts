@@ -36,7 +36,7 @@ function addBatch(
 ): void {
   const { batchId: id, book: bookId = null, datedAt, lines } = event.data;
   const deciders = { proposedById: event.metadata.actor, decidedById: null, reason: null };
-  const waiting = { status: 'PROPOSED', proposalId: proposalOn(id), since: event.sequence } as const;
+  const proposalFields = { status: 'PROPOSED', proposalId: proposalOn(id), since: event.sequence } as const;
   tables.batches.put(id, {
     id,
     bookId,
@@ -44,7 +44,7 @@ function addBatch(
     total: totalOfLines(lines),
     ...kindFields,
     ...deciders,
-    ...waiting,
+    ...proposalFields,
   });
   tables.lines.put(id, {
     lines: lines.map(({ party, dueAt = kindFields.dues?.dueAt ?? null, document = null, ...line }) => {
@@ -56,16 +56,16 @@ function addBatch(
 const updateBatch = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
   batches.update(event.data.batchId, change);
 
-/** The line as taken back, followed by the one that corrects it. */
+/** Returns the line marked as reversed. If it has a replacement, a second line with the corrected amount follows. */
 function takeBack(line: BatchLineDocument, replacement: BatchLine | undefined, dueAt?: Instant): BatchLineDocument[] {
-  const reversed = { ...line, isReversed: true };
-  if (!replacement) return [reversed];
-  return [reversed, { ...line, itemId: replacement.itemId, amount: replacement.amount, ...ifSet({ dueAt }) }];
+  const reversedLine = { ...line, isReversed: true };
+  if (!replacement) return [reversedLine];
+  return [reversedLine, { ...line, itemId: replacement.itemId, amount: replacement.amount, ...ifSet({ dueAt }) }];
 }
 
-/** The terms of a run after its due date or its amounts were corrected. The next run begins with these amounts. */
-function correctTerms(dues: NonNullable<BatchDocument['dues']>, reversed: DataOfType<BatchEvent, 'BatchReversed'>) {
-  const { lines, replacements = [], dueAt = dues.dueAt } = reversed;
+/** Returns the terms of a run of dues with the corrected due date and amounts. The next run starts from these terms. */
+function correctTerms(dues: NonNullable<BatchDocument['dues']>, reversal: DataOfType<BatchEvent, 'BatchReversed'>) {
+  const { lines, replacements = [], dueAt = dues.dueAt } = reversal;
   // Each replacement has the same index as the line that it replaces.
   const correctAmount = (kind: BatchLine['kind'], amount: Money) => {
     const index = lines.findIndex((line) => line.kind === kind && line.amount.minor === amount.minor);
@@ -80,7 +80,7 @@ function correctTerms(dues: NonNullable<BatchDocument['dues']>, reversed: DataOf
   };
 }
 
-/** No proposal to reverse the batch waits any longer. */
+/** The fields of a batch for which no proposed reversal waits. */
 const noReversal = { proposalId: null, reasonToReverse: undefined };
 
 const folds: FoldsInto<Tables, BatchEvent> = {

@@ -53,7 +53,7 @@ export function toAction(
     deliveryAt: purchase.deliveryAt ?? null,
     demanded: toVolume(demandPool(purchase)),
     committed: toVolume(committed),
-    // All participants see the same coarse step, so that it reveals no member's quantity.
+    // `told` is the coarse step of progress that was published to members. An exact figure could reveal a quantity.
     progress: progress.told,
     thresholdMet: purchase.thresholdMet ?? null,
     gap: toVolume(calculateGap(purchase, committed)),

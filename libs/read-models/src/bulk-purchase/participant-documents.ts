@@ -85,6 +85,6 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
 /** One member's part in one purchase. Other members don't see it, unless the association's rule allows it. */
 export interface ParticipantDocument extends ListedDocumentOf<typeof participantShape> {
   readonly purchaseId: string;
-  /** The last time that officers changed its order, of which the member is told. */
+  /** How and when officers last changed the member's order. The member is notified of this change. */
   readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED' | 'OF_LEFTOVERS'; readonly at: Instant };
 }

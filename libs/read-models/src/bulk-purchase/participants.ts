@@ -24,8 +24,8 @@ function updateParticipant(
   const { purchaseId, enterpriseId } = data;
   if (enterpriseId === undefined) return;
   const key = [purchaseId, enterpriseId];
-  const known = participants.get(key) ?? { ...newParticipant, purchaseId, enterpriseId, since: sequence };
-  participants.put(key, withChange(known, change));
+  const participant = participants.get(key) ?? { ...newParticipant, purchaseId, enterpriseId, since: sequence };
+  participants.put(key, withChange(participant, change));
 }
 
 const newParticipant = {
@@ -42,7 +42,7 @@ const newParticipant = {
   allocations: [],
 } as const;
 
-/** The demand or commitment in an event, with how the member gave its consent. */
+/** Returns the demand or the commitment in an event, with the fields that say how the member gave its consent. */
 const withConsent = <Declared extends { readonly consent: Consent }>({
   data,
   metadata,
@@ -77,7 +77,7 @@ export function updatePrepayment(
   if (enterpriseId === undefined) return;
   const { prepayments, charges, currency } = state as Purchase;
   const requestedMinor = prepayments.get(enterpriseId, 0);
-  // What a member has to pay before the order is one of its charges.
+  // The prepayment is billed as a charge. It counts as settled if the member has no unsettled charge.
   const settled = charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
   const newDueAt = event.type === 'PrepaymentChanged' ? event.data.dueAt : undefined;
   updateParticipant(event, tables, ({ prepayment }) => {
@@ -112,22 +112,22 @@ export function updateWrongMember(
   );
 }
 
-/** A commitment that is corrected to zero counts as withdrawn. */
+/** Applies an officer's correction to a commitment. A commitment that is corrected to zero counts as withdrawn. */
 function correctCommitment(
   { data, occurredAt: at }: RecordedOfType<BulkPurchaseEvent, 'CommitmentCorrected'>,
-  part: ParticipantDocument,
+  participant: ParticipantDocument,
 ): Partial<ParticipantDocument> {
   const { quantity, estimatedCost } = data;
   if (Number(quantity.value) === 0) {
     return {
-      ...withCommitmentStatus(part, 'WITHDRAWN'),
+      ...withCommitmentStatus(participant, 'WITHDRAWN'),
       ...withoutGoods,
-      isTakenOut: part.confirmedCost !== null,
+      isTakenOut: participant.confirmedCost !== null,
       mended: { how: 'REMOVED', at },
     };
   }
   return {
-    commitment: part.commitment && { ...part.commitment, quantity, estimatedCost, status: 'BINDING' },
+    commitment: participant.commitment && { ...participant.commitment, quantity, estimatedCost, status: 'BINDING' },
     isTakenOut: false,
     mended: { how: 'CORRECTED', at },
   };
@@ -156,13 +156,13 @@ export const participantFolds = changeFolds(updateParticipant)({
   CommitmentCorrected: correctCommitment,
   PurchasePartMoved: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'ADDED', at } }),
   LeftoverGoodsGiven: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'OF_LEFTOVERS', at } }),
-  CommitmentWithdrawn: (_event, part) => withCommitmentStatus(part, 'WITHDRAWN'),
-  PurchasePartLapsed: (_event, part) => ({
-    ...withCommitmentStatus(part, 'WITHDRAWN'),
+  CommitmentWithdrawn: (_event, participant) => withCommitmentStatus(participant, 'WITHDRAWN'),
+  PurchasePartLapsed: (_event, participant) => ({
+    ...withCommitmentStatus(participant, 'WITHDRAWN'),
     response: 'DECLINED',
     demand: null,
   }),
-  CommitmentReleased: (_event, part) => withCommitmentStatus(part, 'RELEASED'),
+  CommitmentReleased: (_event, participant) => withCommitmentStatus(participant, 'RELEASED'),
   MemberShareConfirmed: ({ data }) => ({ confirmedCost: data.cost }),
   MemberDeliveryShared: ({ data }) => ({ acceptedQuantity: data.quantity }),
   MemberCostAllocated: addAllocation,

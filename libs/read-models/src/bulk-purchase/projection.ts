@@ -61,16 +61,17 @@ export const bulkPurchases = defineProjection({
   aggregates: [bulkPurchase],
   tables,
   fold(event: Recorded<BulkPurchaseEvent>, tables, { before, after }: StreamStates<BulkPurchaseState>) {
-    // What waits for confirmation is shown as a proposal, and changes nothing here.
+    // A command from a signed paper waits for a second person. The events of that wait change no purchase.
     if (isAboutConfirmation(event)) return;
     applyFold(folds, event, tables);
-    const key = parseStreamId(event.stream).id;
+    // `before` and `after` are the purchase's states before and after the event.
+    const purchaseId = parseStreamId(event.stream).id;
     if (derivePurchasePhase(before) !== derivePurchasePhase(after))
-      tables.purchases.update(key, { phaseSince: event.occurredAt });
+      tables.purchases.update(purchaseId, { phaseSince: event.occurredAt });
     if (event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION' && derivePurchasePhase(after) !== 'DRAFT')
-      tables.purchases.update(key, { qualityEditedAt: event.occurredAt });
-    const purchase = tables.purchases.getOrThrow(key);
-    tables.actions.putLazily(key, () => toAction(event.association, after, purchase));
+      tables.purchases.update(purchaseId, { qualityEditedAt: event.occurredAt });
+    const purchase = tables.purchases.getOrThrow(purchaseId);
+    tables.actions.putLazily(purchaseId, () => toAction(event.association, after, purchase));
     if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);
     if (event.type === 'PurchasePartMoved') updateWrongMember(event, tables);
     if (changesPrepayment(event)) updatePrepayment(event, tables, after);

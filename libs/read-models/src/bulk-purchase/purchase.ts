@@ -41,20 +41,22 @@ const retireOffer = (purchase: PurchaseDocument, id = ''): PurchaseDocument => (
 /** Adds a delivery, or replaces the one that it corrects. A delivery that is corrected to zero is removed. */
 function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acceptedQuantity }: PurchaseDocument) {
   const data = dataWithSealPlaces(event);
-  const corrected = deliveries.find((delivery) => delivery.id === data.corrects);
-  const evidence = data.evidence ?? corrected?.evidence;
-  const originalId = corrected?.originalId ?? data.corrects;
+  const oldDelivery = deliveries.find((delivery) => delivery.id === data.corrects);
+  const evidence = data.evidence ?? oldDelivery?.evidence;
+  const originalId = oldDelivery?.originalId ?? data.corrects;
   const delivery = {
     id: data.deliveryId,
     quantity: data.quantity,
     ...ifSet({ reference: data.reference, evidence, originalId }),
     recordedAt: data.arrivedAt ?? event.occurredAt,
     recordedById: event.metadata.actor,
-    inspection: data.keepsInspection ? (corrected?.inspection ?? null) : null,
+    inspection: data.keepsInspection ? (oldDelivery?.inspection ?? null) : null,
   };
-  const updated = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];
+  const newDeliveries = oldDelivery
+    ? deliveries.with(deliveries.indexOf(oldDelivery), delivery)
+    : [...deliveries, delivery];
   return {
-    deliveries: updated.filter(({ quantity }) => quantity.value !== '0'),
+    deliveries: newDeliveries.filter(({ quantity }) => quantity.value !== '0'),
     // This is the total of all deliveries. It is unknown until the new one has been inspected too.
     acceptedQuantity: data.keepsInspection ? acceptedQuantity : null,
   };
@@ -67,7 +69,7 @@ function withInvoiceChange({ invoices }: PurchaseDocument, id: Invoice['id'], ch
 /** Links the invoices to the allocation that shares them among the members. */
 function markInvoicesAllocated(event: EventOfType<'CostsAllocated'>, tables: BulkPurchaseTables): void {
   const { allocationId, invoiceIds, again } = event.data;
-  // Invoices that are only shared again, by other quantities, keep their first allocation.
+  // `again` means that the same invoices are shared anew after quantities changed. They keep their first allocation.
   if (again) return;
   const markAllocated = (invoice: Invoice): Invoice => {
     if (!invoiceIds.includes(invoice.id)) return invoice;
@@ -96,39 +98,42 @@ export const purchaseFolds = {
       return { terms: data.terms, movedAt: { ...movedAt, demandClosesAt: occurredAt } };
     },
     PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
-      const moved = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
-      return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
+      const movedDates = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
+      return {
+        terms: termsWithDates(terms, data),
+        movedAt: { ...movedAt, ...mapValues(movedDates, () => occurredAt) },
+      };
     },
     BaselineDeclared: (event, { baselines }) => {
-      const { baselineId: id, ...declared } = dataWithSealPlaces(event);
+      const { baselineId: id, ...declaration } = dataWithSealPlaces(event);
       const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
-      return { baselines: [...baselines, { id, ...declared, ...status }] };
+      return { baselines: [...baselines, { id, ...declaration, ...status }] };
     },
     BaselineVerified: (event, { baselines }) => {
       const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;
-      const remaining = baselines.filter(({ id }) => id !== event.data.corrects);
-      return { baselines: withChangesWhere(remaining, { id: event.data.baselineId }, verification) };
+      const remainingBaselines = baselines.filter(({ id }) => id !== event.data.corrects);
+      return { baselines: withChangesWhere(remainingBaselines, { id: event.data.baselineId }, verification) };
     },
     BaselineRejected: ({ data }, { baselines }) => ({
       baselines: baselines.filter(({ id }) => id !== data.baselineId),
     }),
     OfferRecorded: (event, purchase) => {
-      const corrected = retireOffer(purchase, event.data.corrects);
-      return { ...withOffer(event, corrected), award: corrected.award };
+      const correctedPurchase = retireOffer(purchase, event.data.corrects);
+      return { ...withOffer(event, correctedPurchase), award: correctedPurchase.award };
     },
     PaperBidEntered: withOffer,
     PaperBidConfirmed: (event, purchase) => {
-      const corrected = retireOffer(purchase, event.data.corrects);
-      const offers = withChangesWhere(corrected.offers, { id: event.data.offerId }, { expired: false });
-      return { offers, award: corrected.award };
+      const correctedPurchase = retireOffer(purchase, event.data.corrects);
+      const offers = withChangesWhere(correctedPurchase.offers, { id: event.data.offerId }, { expired: false });
+      return { offers, award: correctedPurchase.award };
     },
     OfferExpired: ({ data }, { offers }) => ({
       offers: withChangesWhere(offers, { id: data.offerId }, { expired: true }),
     }),
     AwardProposed: (event) => {
-      const { approvalsNeeded: approvalsOutstanding, ...proposed } = dataWithSealPlaces(event);
+      const { approvalsNeeded: approvalsOutstanding, ...proposal } = dataWithSealPlaces(event);
       const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
-      return { award: { ...proposed, ...decisions } };
+      return { award: { ...proposal, ...decisions } };
     },
     AwardApproved: (event, { award }) => ({
       award: award && {

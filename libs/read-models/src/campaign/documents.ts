@@ -69,8 +69,10 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
 export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape> {
   /** The ids of the account items for this campaign that are not settled yet. */
   readonly open: readonly string[];
+  /** Whether a funding is open, in which members are asked to pledge money. */
   readonly isFunding: boolean;
   /** When the rule for sales was last edited, after the planning. */
   readonly salesRuleEditedAt?: Instant;
+  /** How the campaign ended. Null while it is planned or under way. */
   readonly ended: 'CLOSED' | 'CANCELLED' | null;
 }

@@ -24,10 +24,11 @@ import { union } from 'es-toolkit';
 
 type LaterEventType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
+/** For each event after a campaign's opening, a function that returns the fields that the event changes. */
 const changesByEvent: {
   readonly [Type in LaterEventType]: (
     event: RecordedOfType<CampaignEvent, Type>,
-    known: CampaignDocument,
+    storedCampaign: CampaignDocument,
   ) => Partial<CampaignDocument>;
 } = {
   ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
@@ -38,9 +39,16 @@ const changesByEvent: {
     return { salesRule: text, salesRuleEditedAt: occurredAt };
   },
   CampaignBudgetProposed: (event, { budget }) => {
-    const { lines, assetIds, evidence, renamed, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
-    const marked = budget?.correctedAfterSpending.map((line) => newNameOfLine(renamed, line));
-    const correctedAfterSpending = union(marked ?? [], corrected);
+    const {
+      lines,
+      assetIds,
+      evidence,
+      renamed,
+      correctedAfterSpending: newlyCorrectedLines = [],
+    } = dataWithSealPlaces(event);
+    // Lines that were corrected after money was spent stay listed in later budgets, also if they are renamed.
+    const earlierCorrectedLines = budget?.correctedAfterSpending.map((line) => newNameOfLine(renamed, line));
+    const correctedAfterSpending = union(earlierCorrectedLines ?? [], newlyCorrectedLines);
     return { proposedBudget: { lines, assetIds, evidence, correctedAfterSpending } };
   },
   CampaignBudgetApproved: ({ data: { renamed } }, { proposedBudget: budget, costs }) => ({
@@ -118,7 +126,7 @@ function derivePhase({ ended, open, isFunding, budget }: CampaignDocument): Camp
   return budget ? 'UNDERWAY' : 'PLANNED';
 }
 
-/** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
+/** The read model of campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
   foldVersion: 7,
@@ -133,17 +141,20 @@ export const campaigns = defineProjection({
     if (type in changesByEvent) {
       // TypeScript can't see that the function for this type fits the event.
       const findChanges = changesByEvent[type as LaterEventType];
-      return updateCampaign(campaigns, parseStreamId(stream).id, (known) => findChanges(event as never, known));
+      return updateCampaign(campaigns, parseStreamId(stream).id, (storedCampaign) =>
+        findChanges(event as never, storedCampaign),
+      );
     }
 
     // The stream of a funding has the same id as the joint action that is funded.
     const isFunding = isFundingAfter[type];
     if (isFunding !== undefined) return updateCampaign(campaigns, parseStreamId(stream).id, { isFunding });
 
-    // Events of accounts list the open amount of each item that they changed.
+    // In `standing`, an event of an account lists the open amount of each item that it changed.
     if (!('standing' in data)) return;
     for (const { action, itemId, open: openMinor } of data.standing) {
-      if (action) updateCampaign(campaigns, action.id, (known) => withOpenAmount(known, itemId, openMinor));
+      if (action)
+        updateCampaign(campaigns, action.id, (storedCampaign) => withOpenAmount(storedCampaign, itemId, openMinor));
     }
   },
 });
@@ -152,14 +163,18 @@ export const campaigns = defineProjection({
 function updateCampaign(campaigns: Documents<CampaignDocument>, actionId: string, change: Change<CampaignDocument>) {
   // Fundings and accounts also have events about joint actions of other kinds.
   if (!actionId.startsWith('campaign_')) return;
-  campaigns.update(actionId, (known) => {
-    const changed = withChange(known, change);
-    return { ...changed, phase: derivePhase(changed) };
+  campaigns.update(actionId, (storedCampaign) => {
+    const changedCampaign = withChange(storedCampaign, change);
+    return { ...changedCampaign, phase: derivePhase(changedCampaign) };
   });
 }
 
 /** Lists an account item among the campaign's open items for as long as a part of it is unpaid. */
-function withOpenAmount(known: CampaignDocument, itemId: string, openMinor: number): Partial<CampaignDocument> {
-  const otherItemIds = known.open.filter((openItemId) => openItemId !== itemId);
+function withOpenAmount(
+  storedCampaign: CampaignDocument,
+  itemId: string,
+  openMinor: number,
+): Partial<CampaignDocument> {
+  const otherItemIds = storedCampaign.open.filter((openItemId) => openItemId !== itemId);
   return { open: openMinor > 0 ? [...otherItemIds, itemId] : otherItemIds };
 }

@@ -45,11 +45,11 @@ function listGuarantees(consortium: Consortium) {
     isClaimWithdrawable: withdrawableClaim(consortium)?.guaranteeId === id,
     earlierDebt: earlierGuarantees?.get(id)?.debt ?? null,
   });
-  // A guarantee that was repaid is left only in its earlier version.
-  const repaid = [...(earlierGuarantees ?? [])].filter(([id]) => !guarantees.has(id));
+  // A repaid guarantee is removed from `guarantees`. `earlierGuarantees` still has its version before the repayment.
+  const repaidEntries = [...(earlierGuarantees ?? [])].filter(([id]) => !guarantees.has(id));
   return {
     guarantees: [...guarantees].map(([id, guarantee]) => toEntry(id, guarantee)),
-    repaidGuarantees: repaid.map(([id, guarantee]) => ({ ...toEntry(id, guarantee), debt: money(0, currency) })),
+    repaidGuarantees: repaidEntries.map(([id, guarantee]) => ({ ...toEntry(id, guarantee), debt: money(0, currency) })),
   };
 }
 
@@ -79,6 +79,7 @@ function listSignatures({ signatures, status, signedFrom }: Consortium): Consort
   }));
 }
 
+/** Lists the members whose number of shares can still be corrected, each with its present number. */
 function listCorrectableShares({ status, charges, shares }: Consortium): ConsortiumDocument['correctableShares'] {
   if (status !== 'FOUNDED') return [];
   const correctableCharges = charges.valueSeq().filter(({ isCorrectable }) => isCorrectable);

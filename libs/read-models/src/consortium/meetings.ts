@@ -13,21 +13,26 @@ export function storeMeeting(
   meetings: Documents<MeetingDocument>,
   consortium: Consortium,
 ): void {
-  const stored = meetings.get(meetingId);
+  const storedMeeting = meetings.get(meetingId);
   // A cancelled meeting is not in the consortium's state, so its stored document is used.
-  const fromState = toMeeting(consortium, meetingId, collectSignedLists(event, stored));
-  const meeting = fromState ?? orThrow(stored, 'the document of a cancelled meeting');
+  const fromState = toMeeting(consortium, meetingId, collectSignedLists(event, storedMeeting));
+  const meeting = fromState ?? orThrow(storedMeeting, 'the document of a cancelled meeting');
 
-  const minutes = event.type === 'MinutesRecorded' ? withSealPlaces(event.data.evidence, event) : stored?.minutes;
-  const movedAt = event.type === 'MeetingMoved' ? event.occurredAt : stored?.movedAt;
+  const minutes =
+    event.type === 'MinutesRecorded' ? withSealPlaces(event.data.evidence, event) : storedMeeting?.minutes;
+  const movedAt = event.type === 'MeetingMoved' ? event.occurredAt : storedMeeting?.movedAt;
   const isCancelled = event.type === 'MeetingCancelled';
   meetings.put(meetingId, {
     ...meeting,
     consortiumId: consortium.consortiumId,
     minutes: minutes ?? null,
     isCancelled,
-    ...ifSet({ movedAt, editedQuestion: stored?.editedQuestion, changedAgenda: findAgendaChange(event, stored) }),
-    since: stored?.since ?? event.sequence,
+    ...ifSet({
+      movedAt,
+      editedQuestion: storedMeeting?.editedQuestion,
+      changedAgenda: findAgendaChange(event, storedMeeting),
+    }),
+    since: storedMeeting?.since ?? event.sequence,
   });
 
   // A second call repeats the items that had no quorum. The first meeting shows whether there is such a call.
@@ -52,12 +57,12 @@ export function editMeetingText(
 }
 
 /** Returns when the agenda last changed, and all members whose proxies have ended by a change. */
-function findAgendaChange(event: Recorded<ConsortiumEvent>, stored: MeetingDocument | undefined) {
-  if (event.type !== 'AgendaChanged') return stored?.changedAgenda;
-  const proxies = stored?.proxies ?? [];
-  const endedNow = event.data.endsProxies ? proxies.map(({ enterpriseId }) => enterpriseId) : [];
-  const endedEarlier = stored?.changedAgenda?.endedProxies ?? [];
-  return { at: event.occurredAt, endedProxies: uniq([...endedEarlier, ...endedNow]) };
+function findAgendaChange(event: Recorded<ConsortiumEvent>, storedMeeting: MeetingDocument | undefined) {
+  if (event.type !== 'AgendaChanged') return storedMeeting?.changedAgenda;
+  const proxies = storedMeeting?.proxies ?? [];
+  const newlyEndedProxies = event.data.endsProxies ? proxies.map(({ enterpriseId }) => enterpriseId) : [];
+  const earlierEndedProxies = storedMeeting?.changedAgenda?.endedProxies ?? [];
+  return { at: event.occurredAt, endedProxies: uniq([...earlierEndedProxies, ...newlyEndedProxies]) };
 }
 
 /** Whether there is a second call of a meeting. A second call that was cancelled is not in the state. */
@@ -65,12 +70,13 @@ const isCalledAgain = ({ meetings }: Consortium, meetingId: string): boolean =>
   meetings.some(({ secondCallOf }) => secondCallOf === meetingId);
 
 /** Collects the signed lists of the votes that tellers counted, by the id of the agenda's item. */
-function collectSignedLists(event: Recorded<ConsortiumEvent>, stored: MeetingDocument | undefined) {
-  const signedLists = new Map(stored?.items.map(({ id, signedList }) => [id, signedList]));
+function collectSignedLists(event: Recorded<ConsortiumEvent>, storedMeeting: MeetingDocument | undefined) {
+  const signedLists = new Map(storedMeeting?.items.map(({ id, signedList }) => [id, signedList]));
   if (event.type === 'VotesReported') signedLists.set(event.data.itemId, withSealPlaces(event.data.evidence, event));
   return signedLists;
 }
 
+/** Builds the fields of a meeting that come from the consortium's state. Returns undefined for a cancelled meeting. */
 function toMeeting(consortium: Consortium, id: string, signedLists: ReturnType<typeof collectSignedLists>) {
   const meeting = consortium.meetings.get(id);
   if (!meeting) return undefined;

@@ -1,5 +1,5 @@
 // Computes the read model of consortia from their events. After each event, the consortium's document is built again
-// from its state (consortium.ts). If the event is about a meeting, that meeting's document is too (meetings.ts).
+// from its state (consortium.ts). If the event is about a meeting, its document is built too (meetings.ts).
 import {
   consortium as aggregate,
   rulePack,
@@ -83,7 +83,7 @@ function storeConsortium(event: Recorded<ConsortiumEvent>, { consortia }: Tables
   });
 }
 
-/** Finds the times of the changes that members are told of. The state lacks them, so the document keeps them. */
+/** Returns when each kind of change last happened, to notify members. The state lacks these times. */
 function findTimesOfChanges(
   { type, data, occurredAt }: Recorded<ConsortiumEvent>,
   stored: ConsortiumDocument | undefined,

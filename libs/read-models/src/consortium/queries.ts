@@ -9,12 +9,12 @@ import type { consortia } from './projection';
 export class ConsortiumQueries {
   constructor(private readonly reader: Reader<typeof consortia>) {}
 
-  /** Returns them in the order in which they were proposed. */
+  /** Returns the consortia in the order in which they were proposed. */
   consortia(page: PageRequest): Promise<Page<ConsortiumDocument>> {
     return this.reader.oldestFirst('consortia', page);
   }
 
-  /** Returns the newest first. */
+  /** Returns the consortia, the newest first. */
   newest(page: PageRequest): Promise<Page<ConsortiumDocument>> {
     return this.reader.newestFirst('consortia', page);
   }
@@ -45,7 +45,7 @@ export class ConsortiumQueries {
     return meetings.filter(({ endsAt }) => endsAt > time);
   }
 
-  /** The shares of each holder, at a time or now. */
+  /** Returns the capitalisation table: the number of shares of each holder, at the given time or else now. */
   async capTable(consortium: string, at?: Instant): Promise<HoldingDocument[]> {
     const changes = await this.reader
       .from('holdings', { consortium })
@@ -70,7 +70,7 @@ export class ConsortiumQueries {
     return new Map(ofPresentHolders.map(({ enterprise, at }) => [enterprise, at]));
   }
 
-  /** The rule packs of the product, and the association's own. */
+  /** Returns the built-in rule packs and the association's own. A rule pack has the rules of a law for statutes. */
   async rulePacks(): Promise<RulePackDocument[]> {
     return [...laws, ...(await this.reader.find('rulePacks'))];
   }

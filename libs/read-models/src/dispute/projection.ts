@@ -45,14 +45,14 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
   },
   ...changeFolds(updateDispute)({
     DisputeStatementAdded: (event, { statements }) => ({ statements: [...statements, toStatement(event)] }),
-    DisputeWithdrawn: (_event, known) => endUndecided(known, 'WITHDRAWN'),
+    DisputeWithdrawn: (_event, storedDispute) => endUndecided(storedDispute, 'WITHDRAWN'),
     DisputeOutcomeProposed: (event, { status, outcomes }) => {
       const { outcomeId: id, amount, excused, grounds } = dataWithSealPlaces(event);
-      const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
+      const proposal = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
       const decision = { proposedById: event.metadata.actor, decidedById: null, decidedAt: null };
       return {
         status: status === 'OPENED' ? 'MEDIATION' : status,
-        outcomes: [...outcomes, { id, ...proposed, status: 'PROPOSED', ...decision }],
+        outcomes: [...outcomes, { id, ...proposal, status: 'PROPOSED', ...decision }],
       };
     },
     DisputeOutcomeTurnedDown: (event, { status, outcomes }) => ({
@@ -64,7 +64,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
       const withoutEarlierDecision = withChangesWhere(outcomes, { status: 'DECIDED' }, { status: 'REPLACED' });
       return { status: 'DECIDED', outcomes: withDecision(event, withoutEarlierDecision, 'DECIDED') };
     },
-    DisputeLapsed: (_event, known) => endUndecided(known, 'LAPSED'),
+    DisputeLapsed: (_event, storedDispute) => endUndecided(storedDispute, 'LAPSED'),
   }),
 };
 

@@ -11,7 +11,7 @@ export class DisputeQueries {
     return this.reader.find('disputes', filter, sql`ORDER BY since`);
   }
 
-  /** The disputes about dues and opening items, the latest first. */
+  /** The disputes about the lines of batches, which are runs of dues and opening lists, the latest first. */
   ofBatches(): Promise<DisputeDocument[]> {
     return this.reader.find('disputes', {}, sql`AND action GLOB 'batch_*' ORDER BY since DESC`);
   }

@@ -23,7 +23,7 @@ type GrantDocument = FundingDocument['grants'][number];
 type FundingChange = Partial<FundingDocument>;
 
 const updateFunding = ({ data }: Recorded<FundingEvent>, { fundings }: Tables, change: Change<FundingDocument>): void =>
-  fundings.update(data.fundingId, (known) => withTotals(withChange(known, change)));
+  fundings.update(data.fundingId, (storedFunding) => withTotals(withChange(storedFunding, change)));
 
 /** Computes the totals of a funding from the pledges and grants that are in effect. */
 function withTotals(funding: FundingDocument): FundingDocument {
@@ -98,7 +98,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     }),
     ContributionSettlementRecorded: ({ data }) => ({ status: data.settled ? 'RECEIVED' : 'CALLED' }),
     ContributionRecalculated: ({ data: { amount: called, difference, itemId: chargeId, dueAt } }, { borne }) => {
-      // There is no difference if the money had gone back already.
+      // `difference` is how much more the member owes. It is zero if the money had been given back already.
       if (difference.minor === 0) return { status: 'RETURNED', called, borne: borne ?? difference };
       const owesMore = difference.minor > 0;
       return owesMore ? { status: 'CALLED', called, chargeId, dueAt } : { called };
@@ -159,9 +159,11 @@ function correctPledge({ data }: EventOfType<'PledgeCorrected'>, { pledges }: Fu
   const { pledgeId: id, enterpriseId, amount, inPlaceOf } = data;
   const newPledge = { id, enterpriseId, amount, status: 'NOT_CALLED', ...notCalledYet } as const;
   const isListed = pledges.some((pledge) => pledge.id === id);
-  const corrected = isListed ? withChangesWhere(pledges, { id }, { amount }) : [...pledges, newPledge];
-  if (!inPlaceOf) return { pledges: corrected };
-  return { pledges: withChangesWhere(corrected, { enterpriseId: inPlaceOf }, { amount: money(0, amount.currency) }) };
+  const correctedPledges = isListed ? withChangesWhere(pledges, { id }, { amount }) : [...pledges, newPledge];
+  if (!inPlaceOf) return { pledges: correctedPledges };
+  return {
+    pledges: withChangesWhere(correctedPledges, { enterpriseId: inPlaceOf }, { amount: money(0, amount.currency) }),
+  };
 }
 
 function addGrant(event: EventOfType<'GrantRecorded'>, { grants }: FundingDocument): FundingChange {
@@ -172,8 +174,8 @@ function addGrant(event: EventOfType<'GrantRecorded'>, { grants }: FundingDocume
 }
 
 /**
- * The part of a pledge or grant that was spent or lost is `borne` by its giver. This event counts all of it as borne.
- * Separate events follow for each party that gets a part of it back.
+ * Ends a funding that was cancelled or spent. `borne` is the part of a pledge or grant that its giver does not get
+ * back. It is set to the whole amount here. Separate events then lower it for each party that gets something back.
  */
 function cancelFunding(event: EventOfType<'FundingCancelled'>, funding: FundingDocument): FundingChange {
   const { lost, isSpent, reason } = dataWithSealPlaces(event);
@@ -206,7 +208,7 @@ export const fundings = defineProjection({
   categories: [funding.category],
   tables,
   fold(event: Recorded<FundingEvent>, tables) {
-    // What waits for confirmation is shown as a proposal, and changes nothing here.
+    // A command from a signed paper waits for a second person. The events of that wait change no funding.
     if (!isAboutConfirmation(event)) applyFold(folds, event, tables);
   },
 });

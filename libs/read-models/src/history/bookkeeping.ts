@@ -2,10 +2,10 @@
 import { systemActor, type RecordedEvent } from '@jointly/kernel';
 import { isLinkFromCommandLine } from './topics';
 
-/** The system records these, but they say what a meeting did, or what a coordinator has set to repeat. */
+/** Event types that the system records, but that report a meeting's decision or a round that a coordinator set up. */
 const decidedByPeople = new Set(['DecisionTaken', 'VotesCounted', 'OrderRoundOpened']);
 
-/** A person's command records these, but they only carry out what another event says. */
+/** Event types that a person's command records, but that only carry out what another event says. */
 const consequences = new Set([
   'ArticleAllotted',
   'AssetDepreciated',
@@ -39,7 +39,10 @@ const consequences = new Set([
   'VotesOfMemberCorrected',
 ]);
 
-/** An entry that replaces another one reverses it first. No other event says so, and its item has the number 0. */
+/**
+ * Whether the event reverses an entry because a correction replaces that entry. The id of such a reversal ends in "_0".
+ * No other event reports the reversal, so a history must not hide it.
+ */
 const reversesReplacedEntry = ({ data }: RecordedEvent): boolean => /^item_[^_]+_0$/.test(data['itemId'] as string);
 
 export function isBookkeeping(event: RecordedEvent): boolean {

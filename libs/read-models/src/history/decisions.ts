@@ -20,6 +20,7 @@ export function findCitedPapers(data: JsonValue | undefined): Paper[] {
   return papers;
 }
 
+/** The ways in which a proposal ends. Each has a table that tells, by event type, which proposals an event ends. */
 const endings = [
   ['APPROVES', allProposals.approved],
   ['REJECTS', allProposals.rejected],
@@ -33,11 +34,12 @@ export function listDecisionSteps(event: RecordedEvent): { readonly id: string; 
     if (id !== undefined) steps.push({ id, as: step });
   };
   for (const [step, table] of endings) {
-    const ended = lookUp(table, event);
-    if (!ended) continue;
+    const endedProposals = lookUp(table, event);
+    if (!endedProposals) continue;
     // An ending is the id of a proposal, or `{ partly: id }` if more people still have to approve.
-    for (const ending of [ended].flat()) add(typeof ending === 'string' ? ending : ending.partly, step);
+    for (const ending of [endedProposals].flat()) add(typeof ending === 'string' ? ending : ending.partly, step);
   }
+  // Some steps need no approval, but a second person checks them later. Both events name the thing in `idField`.
   for (const [openingType, checkingType, idField] of allProposals.byTwoPeople) {
     if (event.type === openingType) add(event.data[idField] as string | undefined, 'OPENS');
     else if (event.type === checkingType) add(event.data[idField] as string | undefined, 'CHECKS');

@@ -16,10 +16,10 @@ export interface EventFilter {
   readonly actor?: string | undefined;
   readonly topic?: readonly EventTopic[] | undefined;
   readonly type?: readonly string[] | undefined;
-  /** Only events about this member, and those about no single member. With null, only the latter. */
+  /** Leaves out the events about other members. With null, it leaves out every event about a single member. */
   readonly forMember?: string | null | undefined;
   readonly hasPaper?: boolean | undefined;
-  /** With `actor`, that person's postings stay, since they are their approvals of entries. */
+  /** Hides events that followed automatically. With `actor`, postings stay: they are that person's approvals. */
   readonly withoutBookkeeping?: boolean | null | undefined;
   /** The period in which they were recorded. It includes its start and not its end. */
   readonly start?: Instant | undefined;
@@ -38,10 +38,10 @@ export class EventQueries {
   }
 
   async count(filter: EventFilter): Promise<number> {
-    const counted = canUseCounts(filter)
+    const countQuery = canUseCounts(filter)
       ? this.counts(filter).select(sql<number>`total(count)`.as('count'))
       : this.matching(filter).select(sql<number>`count(*)`.as('count'));
-    return (await counted.executeTakeFirstOrThrow()).count;
+    return (await countQuery.executeTakeFirstOrThrow()).count;
   }
 
   /** The ids of all who have recorded something. */
@@ -89,13 +89,13 @@ export class EventQueries {
   }
 }
 
-/** Whether the table `eventCounts` can answer for this filter. */
+/** Whether the small table `eventCounts` suffices for this filter. It counts events by actor, type and topic. */
 const canUseCounts = ({ about, owner, forMember, hasPaper, start, end }: EventFilter): boolean =>
   [about, owner, forMember, hasPaper, start, end].every((condition) => condition === undefined);
 
 /** The conditions on the columns that events and their counts share. */
 function buildSharedConditions({ actor, type, topic, owner, withoutBookkeeping }: EventFilter) {
-  // The index of topics is the fastest way only to all events of one topic. With "+", SQLite does not use it.
+  // The index of topics helps only for a single topic without an owner. A "+" keeps SQLite from using that index.
   const topicColumn = topic?.length === 1 && owner === undefined ? sql`topic` : sql`+topic`;
   // The postings of an actor are their approvals, so they are kept. No event has the empty type.
   const keptType = actor ? 'ItemPosted' : '';

@@ -74,19 +74,20 @@ function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Doc
   counts.put(id, { type, topic, actor, isBookkeeping, count: (counts.get(id)?.count ?? 0) + 1 });
 }
 
-/** The first event of a stream gives the title. A correction changes only the title, and keeps the other fields. */
+/** Stores the title of a joint action, a cluster or the like, from its first event or from a correction. */
 function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
   const title = data['title'] ?? data['name'];
   if (typeof title !== 'string' || (revision > 0 && type !== 'TitleCorrected')) return;
   const { id } = parseStreamId(stream);
+  // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.
   if (titledStream({ association, data: { id } }) !== stream) return;
   titled.put(id, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(id), title });
 }
 
 /**
- * The ids of everything and everybody that an event is about: in its stream, its metadata, and every field whose name
- * ends in `Id` or `Ids`.
+ * Collects the ids of everything and everybody that an event is about. They are in the name of its stream, in its
+ * metadata, and in every field whose name ends in `Id` or `Ids`.
  */
 function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
   const ids = new Set<string>();

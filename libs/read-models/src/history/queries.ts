@@ -1,4 +1,5 @@
-// Finds the events about a thing or a person.
+// Finds the events about a thing or a person. The table `mentions` has a row for each id that an event contains. Its
+// column `as` gives the role of that id. An event's number in the log is its `sequence`.
 import { sql } from 'kysely';
 import type { Listed } from '../documents';
 import { EventQueries } from './event-queries';
@@ -24,7 +25,7 @@ export class HistoryQueries {
     });
   }
 
-  /** The types of all events about a thing or a person, each once. Those in the stream of `exceptOwner` are left out. */
+  /** The distinct types of the events about a thing or a person. Events in the stream of `exceptOwner` are skipped. */
   async typesAbout(id: string, exceptOwner = ''): Promise<string[]> {
     const rows = await this.reader
       .from('events')
@@ -48,7 +49,7 @@ export class HistoryQueries {
     return rows.map(({ sequence }) => sequence);
   }
 
-  /** Whether there is an event about both of these things or people, and not about the third one, if given. */
+  /** Whether some event is about both of these ids. Events that are also about the id `notAbout` don't count. */
   async hasEventAbout([firstId, secondId]: readonly [string, string], notAbout = '') {
     const isAlsoAbout = (id: string) =>
       sql<boolean>`EXISTS (SELECT 1 FROM ${this.sequencesAbout(id)} AS also WHERE also.sequence = mentions.sequence)`;

@@ -1,4 +1,5 @@
-// Finds the values that the sentence of an event names. The sentences are the texts `event.<type>` of each language.
+// Writes an event as a sentence for people. Each language has a text `event.<type>` with placeholders. This file finds
+// the values for these placeholders in the event.
 import type { TObject } from '@sinclair/typebox';
 import { memoize } from 'es-toolkit';
 import {
@@ -30,14 +31,14 @@ export const eventSchemas = new Map(
 
 /** What a sentence needs beside its event. Without the optional parts, it says less. */
 export interface Surroundings {
-  /** Null for a name that was erased. Undefined for a thing without a name, and for one that is not shown. */
+  /** Returns the name for an id. It is null if it was erased, and undefined if there is none or it is not shown. */
   readonly nameOf: (id: string) => string | null | undefined;
-  /** The text of a sealed field, if it is shown. */
+  /** Decrypts a sealed field, if its text may be shown. */
   readonly open?: (field: string, sealed: SealedField, event: RecordedEvent) => string | null | undefined;
-  /** The event that proposed what this one approves or rejects. It has the fields that this one lacks. */
+  /** For an approval or a rejection: the event of the proposal. It supplies the fields that the decision lacks. */
   readonly proposal?: RecordedEvent | undefined;
   readonly association?: ActiveAssociation;
-  /** The event after it in the log. */
+  /** Returns the event that follows in the log. */
   readonly next?: () => RecordedEvent | undefined;
 }
 
@@ -46,7 +47,7 @@ export function writeSentence(event: RecordedEvent, surroundings: Surroundings) 
   const t = translatorFor('en');
   const usedValues: TypedValue[] = [];
   const readContent = memoize((source: RecordedEvent) => listContent(source, surroundings));
-  // A message asks for the same value several times.
+  // A text can ask for the same value several times. `memoize` adds the value to `usedValues` only once.
   const writeValue = memoize((name: string) => {
     const values = findValues(name, event, surroundings, readContent);
     usedValues.push(...values);
@@ -64,7 +65,7 @@ export function describeEvent(event: RecordedEvent, surroundings: Surroundings):
 
 /**
  * Finds the values for one placeholder of a sentence, in the event or else in its proposal. The placeholder is a path:
- * "scope_end" leads into an object, and "lines_0" and "lines_length" into a list. "has_undoes" asks if a field is there.
+ * "scope_end" leads into an object, and "lines_0" and "lines_length" into a list. "has_undoes" asks if a field is set.
  */
 function findValues(
   field: string,
@@ -80,11 +81,13 @@ function findValues(
   const rawValue = field.startsWith('has_') ? true : readValue(source);
   const schemas = orThrow(eventSchemas.get(source.type), 'the schema of an event');
   const lastName = orThrow(path.at(-1), 'the name of a field');
-  return listValues(field, rawValue, schemas).flatMap((typed) => {
+  return listValues(field, rawValue, schemas).flatMap((typedValue) => {
     // A text that was erased is left out. A name that was erased stays, as null.
-    const text = isSealed(typed.value) ? (open?.(lastName, typed.value, source) ?? undefined) : typed.value;
-    const value = typed.type === 'REFERENCE' ? nameOf(text as string) : text;
-    return value === undefined ? [] : { ...typed, value };
+    const text = isSealed(typedValue.value)
+      ? (open?.(lastName, typedValue.value, source) ?? undefined)
+      : typedValue.value;
+    const value = typedValue.type === 'REFERENCE' ? nameOf(text as string) : text;
+    return value === undefined ? [] : { ...typedValue, value };
   });
 }
 
@@ -101,6 +104,7 @@ function listContent(event: RecordedEvent, surroundings: Surroundings): object {
   return { ...event.data, actor: actor === systemActor ? 'Jointly' : actor, ...deriveFields(event, surroundings) };
 }
 
+/** Computes the values that some sentences need and their events don't contain, such as the total of a batch. */
 function deriveFields({ type, stream, data, metadata }: RecordedEvent, { association, next }: Surroundings) {
   if (type === 'ItemEntered' || type === 'ItemPosted') {
     const item = data as EventOfType<typeof type>['data'];
@@ -117,7 +121,7 @@ function deriveFields({ type, stream, data, metadata }: RecordedEvent, { associa
   if (type === 'RulesChanged' && association) return compareWithFormerRules(data['rules'] as never, association);
   if (type !== 'CommitmentWithdrawn') return {};
   // No event says that a commitment was changed: one command withdraws it and makes another.
-  const following = next?.();
-  const isMadeAgain = following?.type === 'CommitmentMade' && following.metadata.commandId === metadata.commandId;
+  const nextEvent = next?.();
+  const isMadeAgain = nextEvent?.type === 'CommitmentMade' && nextEvent.metadata.commandId === metadata.commandId;
   return { isReplaced: metadata.command === 'MakeCommitment' || isMadeAgain };
 }

@@ -2,10 +2,11 @@ import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import type { history } from './projection';
 
+/** Queries on the versions of titles and other editable texts. The column `edited` says which text a row is. */
 export class TextQueries {
   constructor(private readonly reader: Reader<typeof history>) {}
 
-  /** The latest version of each text of these things. With `before`, the latest one before the event with that number. */
+  /** Returns the latest version of each text of these things. Only events with a number below `before` count. */
   async of(ids: readonly string[], before = Number.MAX_SAFE_INTEGER) {
     if (ids.length === 0) return [];
     // With max(), SQLite takes the other columns from the latest row.

@@ -9,6 +9,7 @@ export interface TextRow {
   readonly id: string;
   /** The thing in whose stream it is, such as the consortium of a meeting. */
   readonly owner: string;
+  /** Which of the thing's texts this is, such as its title or its purpose. */
   readonly edited: EditedText;
   /** Null for a category that has its standard name. */
   readonly text: string | null;
@@ -17,9 +18,10 @@ export interface TextRow {
   readonly at: Instant;
 }
 
+/** Makes the id under which the name of a book's category of income or expenses is stored. */
 export const categoryKey = (book: string, account: string): string => `${book}/${account}`;
 
-/** The field with the id of the part that each of these events gives a title. */
+/** These events give a title to a meeting, a run or a maintenance. Each value is the field that has that part's id. */
 const partIdFields: Readonly<Record<string, string>> = {
   MeetingCalled: 'meetingId',
   MeetingMoved: 'meetingId',
@@ -58,17 +60,17 @@ function findEnteredTexts(
 
 export function listTextVersions(event: Recorded): TextRow[] {
   const { id, category } = parseStreamId(event.stream);
-  const common = { owner: category === 'association' ? event.association : id, at: event.recordedAt };
+  const commonFields = { owner: category === 'association' ? event.association : id, at: event.recordedAt };
   if (event.type === 'TitleCorrected' || event.type === 'TextEdited') {
     const { data } = event as Recorded<TitleEvent>;
-    const edit = { ...common, formerText: data.formerText ?? null, isEdit: 1 } as const;
+    const edit = { ...commonFields, formerText: data.formerText ?? null, isEdit: 1 } as const;
     if ('title' in data) return [{ ...edit, id: data.subjectId, edited: 'TITLE', text: data.title }];
     return [{ ...edit, id: data.partId ?? data.subjectId, edited: data.edited, text: data.text }];
   }
-  const { subjectId, texts } = findEnteredTexts(event, common.owner);
+  const { subjectId, texts } = findEnteredTexts(event, commonFields.owner);
   const rows: TextRow[] = [];
   for (const [edited, text] of Object.entries(texts) as [EditedText, string | null | undefined][]) {
-    if (text !== undefined) rows.push({ ...common, id: subjectId, edited, text, formerText: null, isEdit: 0 });
+    if (text !== undefined) rows.push({ ...commonFields, id: subjectId, edited, text, formerText: null, isEdit: 0 });
   }
   return rows;
 }

@@ -37,7 +37,10 @@ export interface BilledParty {
   readonly registeredAs?: string;
 }
 
-/** @param registered the party that has the name in the register */
+/**
+ * Returns the name, address and tax number that an invoice states for a party.
+ * @param registered the record with the party's name in the register. For a consortium, this is a separate record.
+ */
 export const toBillingDetails = (party: BilledParty = {}, registered = party): BillingDetails => ({
   name: party.legalName ?? registered.name ?? null,
   address: party.address ?? null,

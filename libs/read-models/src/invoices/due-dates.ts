@@ -3,7 +3,10 @@
 import { wholeBillId, type Posting } from '@jointly/domain';
 import type { InvoiceTables } from './tables';
 
-/** The account may post a bill before or after its invoice gets a number, so the dates are kept for both cases. */
+/**
+ * Stores the kept due date or the increase that a posting has. If the invoice has its number already, the invoice is
+ * updated too. Otherwise it takes the stored dates when it gets its number.
+ */
 export function noteDueDate({ itemId, undoes, continues, amount, dueAt }: Posting, tables: InvoiceTables): void {
   const billId = wholeBillId(itemId);
   const isFirstPart = billId === itemId;
@@ -15,6 +18,6 @@ export function noteDueDate({ itemId, undoes, continues, amount, dueAt }: Postin
 
   const dates = isKeptDate ? { dueAt } : { ...tables.dueDates.get(billId), increase: { amount, dueAt } };
   tables.dueDates.put(billId, dates);
-  const issued = tables.items.get(billId);
-  if (issued) tables.invoices.update(issued.invoiceId, dates);
+  const invoicedItem = tables.items.get(billId);
+  if (invoicedItem) tables.invoices.update(invoicedItem.invoiceId, dates);
 }

@@ -1,4 +1,5 @@
-// Keeps the names, addresses and tax numbers that the next invoice would state. They stay sealed.
+// Stores the present names, addresses, tax numbers and payment accounts of sellers and buyers, for their next invoices.
+// Encrypted fields stay encrypted.
 import { associationBook, type AccountDetails } from '@jointly/domain';
 import { orThrow, parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';

@@ -1,5 +1,6 @@
 // Puts members' invoices together: the content from the joint action, the number from the book, and the title and
-// both parties' details as they stand in the log when the number is given.
+// both parties' details as they stand in the log when the number is given. A "billing" is a group of invoices that get
+// their numbers together. Each invoice is first stored without a number, and is completed at `InvoicesNumbered`.
 import {
   account,
   findMemberInvoice,
@@ -25,24 +26,25 @@ function addInvoice(billingId: string, invoice: UnissuedInvoice, { invoices, bil
   billings.put(billingId, { invoiceIds: [...(billings.get(billingId)?.invoiceIds ?? []), invoice.id] });
 }
 
+/** Gives the invoices of a billing consecutive numbers from `first`, and adds the present details of both parties. */
 function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTables): void {
   const { invoices, billings, parties, items } = tables;
   const { action, billingId, series, first } = event.data;
   const book = parties.get(bookOf(action.id));
   // The name of a consortium is in its record among the enterprises.
-  const registered = book?.registeredAs === undefined ? book : parties.get(book.registeredAs);
-  const seller = toBillingDetails(book, registered);
+  const registerRecord = book?.registeredAs === undefined ? book : parties.get(book.registeredAs);
+  const seller = toBillingDetails(book, registerRecord);
   for (const [index, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
     const { replaces, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
     const number = printedNumber(series, first + index);
-    const corrected = content.corrects === undefined ? undefined : invoices.get(content.corrects);
+    const correctedInvoice = content.corrects === undefined ? undefined : invoices.get(content.corrects);
     invoices.put(id, {
       seller,
       buyer: toBillingDetails(parties.get(content.enterpriseId)),
       ...withPresentTexts(content, tables),
       ...(content.itemId && tables.dueDates.get(content.itemId)),
       number,
-      correctsNumber: corrected?.replacedByNumber ?? corrected?.number ?? null,
+      correctsNumber: correctedInvoice?.replacedByNumber ?? correctedInvoice?.number ?? null,
       issuedAt: event.recordedAt,
       ...(content.paymentReference && book?.paymentAccount && { paymentAccount: book.paymentAccount }),
     });
@@ -54,9 +56,9 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
 /** Adds a note that cancels an invoice, and a new invoice in its place. The next event gives both their numbers. */
 function replaceInvoice(event: RecordedOfType<InvoiceBookEvent, 'MemberInvoiceReplaced'>, tables: InvoiceTables): void {
   const { invoiceId, billingId, enterpriseId } = event.data;
-  const replaced = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
+  const replacedInvoice = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
   const ids = { noteId: memberInvoiceId(billingId, invoiceId), newId: memberInvoiceId(billingId, enterpriseId) };
-  for (const invoice of toReplacements(replaced, ids, event.sequence)) addInvoice(billingId, invoice, tables);
+  for (const invoice of toReplacements(replacedInvoice, ids, event.sequence)) addInvoice(billingId, invoice, tables);
 }
 
 /** The read model of members' invoices and credit notes. */

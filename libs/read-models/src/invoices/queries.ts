@@ -21,8 +21,8 @@ export class InvoiceQueries {
     page: PageRequest,
     { book, actionId: action, enterpriseId: enterprise }: InvoiceFilter = {},
   ): Promise<Page<MemberInvoiceDocument>> {
-    const issued = this.reader.newestFirst('invoices', page, { status: 'ISSUED', book, action, enterprise });
-    return issued as Promise<Page<MemberInvoiceDocument>>;
+    const issuedInvoices = this.reader.newestFirst('invoices', page, { status: 'ISSUED', book, action, enterprise });
+    return issuedInvoices as Promise<Page<MemberInvoiceDocument>>;
   }
 
   async byIds(ids: readonly string[]): Promise<MemberInvoiceDocument[]> {
@@ -43,7 +43,10 @@ export class InvoiceQueries {
     return ids.map((id) => id && findNumber(id));
   }
 
-  /** An obligation that is posted as several items numbers all but the first, as in "item_ab_2". */
+  /**
+   * Returns the id of each item's invoice. One bill can be posted as several items, such as "item_ab" and "item_ab_2".
+   * The invoice is stored under the first item, so an id that is not found is tried again without its number.
+   */
   private async idsOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
     const withoutPartNumber = (id: string) => id.replace(/_\d+$/, '');
     const findInvoiceId = await this.reader.textByIds('items', 'invoiceId', [
@@ -57,11 +60,11 @@ export class InvoiceQueries {
     return this.reader.get('parties', id);
   }
 
-  /** What the next invoice would state about an enterprise, or about the owner of a book. Undefined if it is unknown. */
+  /** What the next invoice would state about an enterprise or a book's owner. Undefined for an unknown party. */
   async details(partyId: string): Promise<BillingDetails | undefined> {
     const party = await this.party(partyId);
     if (!party) return undefined;
-    const registered = party.registeredAs === undefined ? party : await this.party(party.registeredAs);
-    return toBillingDetails(party, registered);
+    const registerRecord = party.registeredAs === undefined ? party : await this.party(party.registeredAs);
+    return toBillingDetails(party, registerRecord);
   }
 }

@@ -11,11 +11,14 @@ export function noteTexts({ stream, revision, type, data }: Recorded, { actions 
   if (!isTitle && !isGoods) return;
   const { category, id } = parseStreamId(stream);
   if (!billingCategories.includes(category)) return;
-  const changed = isGoods ? { goods: data['text'] as string } : { title: data['title'] as string };
-  actions.put(id, { ...actions.get(id), ...changed });
+  const changedText = isGoods ? { goods: data['text'] as string } : { title: data['title'] as string };
+  actions.put(id, { ...actions.get(id), ...changedText });
 }
 
-/** A note that cancels an invoice has that invoice's title already, and keeps all its words. */
+/**
+ * Gives an invoice the present title of its joint action and the present name of the goods. A credit note that cancels
+ * an invoice has a title already. It is returned unchanged, so that it repeats the words of the cancelled invoice.
+ */
 export function withPresentTexts<Invoice extends UnissuedInvoice>(invoice: Invoice, { actions }: InvoiceTables) {
   const { title = '', goods } = actions.get(invoice.actionId) ?? {};
   if (goods === undefined || 'title' in invoice) return { title, ...invoice };

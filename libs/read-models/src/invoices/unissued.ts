@@ -1,4 +1,4 @@
-// The content of invoices that wait for their numbers.
+// Builds members' invoices that have no number yet. A later event numbers them, and adds the seller and the buyer.
 import { omit } from 'es-toolkit';
 import { makePaymentReference, memberInvoiceId, type findMemberInvoice, type InvoiceBookEvent } from '@jointly/domain';
 import { Decimal, money, parseStreamId, partId, negateMoney, type Money } from '@jointly/kernel';
@@ -13,6 +13,7 @@ const chooseKind = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE')
 
 /** The joint action of an invoice, its item on the member's account, and the invoice that it corrects. */
 function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invoices }: InvoiceTables) {
+  // The decision on a dispute changed a bill. Its event names the joint action and the items.
   if (event.type === 'DecisionInvoiced') {
     const { action, itemId, undoes } = event.data;
     const corrects = items.get(undoes)?.invoiceId;
@@ -24,8 +25,14 @@ function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invo
   const { category: actionKind, id: actionId } = parseStreamId(event.stream);
   const itemId = partId(actionKind === 'orderRound' ? 'item' : 'charge', billingId, enterpriseId);
   const isLeftToPay = total.minor > (prepaid?.minor ?? 0);
-  const toPay = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
-  return { actionKind, actionId, itemId, corrects: corrects && memberInvoiceId(corrects, enterpriseId), ...toPay };
+  const paymentFields = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
+  return {
+    actionKind,
+    actionId,
+    itemId,
+    corrects: corrects && memberInvoiceId(corrects, enterpriseId),
+    ...paymentFields,
+  };
 }
 
 export function toUnissuedInvoice(
@@ -35,22 +42,23 @@ export function toUnissuedInvoice(
 ): UnissuedInvoice {
   const { billingId, lastOf: _, lines, taxes, ...content } = bill;
   const origin = findOrigin(bill, event, tables);
-  const amount = (minor: number) => money(minor, bill.total.currency);
+  const toMoney = (minor: number) => money(minor, bill.total.currency);
   return {
     ...content,
     ...origin,
     id: memberInvoiceId(billingId, bill.enterpriseId),
     kind: chooseKind(bill.total),
     bookId: bookIdOf(origin.actionId),
-    lines: lines.map(({ minor, ...line }) => ({ ...line, amount: amount(minor) })),
-    taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: amount(net), tax: amount(tax) })),
+    lines: lines.map(({ minor, ...line }) => ({ ...line, amount: toMoney(minor) })),
+    taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: toMoney(net), tax: toMoney(tax) })),
     since: event.sequence,
   };
 }
 
 /**
  * Makes the two documents that replace an invoice. The first is a note that cancels it, and keeps its title and the
- * details of both parties. The second is the same invoice without these, so that it gets the present ones when issued.
+ * details of both parties. The second is a copy of the invoice without the title and the details, so that it gets the
+ * present title and details when it is issued.
  */
 export function toReplacements(
   invoice: MemberInvoiceDocument,
@@ -72,7 +80,7 @@ export function toReplacements(
     total: negateMoney(invoice.total),
     since,
   };
-  const replacing = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };
-  // The next event gives the numbers, so no other invoice has its place in the list.
-  return [note, { ...omit(content, ['seller', 'buyer', 'title']), ...replacing, since: since + 1 }];
+  const replacementFields = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };
+  // Lists are sorted by `since`, which must be unique. `since + 1` is free, because that event only gives the numbers.
+  return [note, { ...omit(content, ['seller', 'buyer', 'title']), ...replacementFields, since: since + 1 }];
 }

@@ -164,6 +164,6 @@ export const salePartShape = defineDocument('SalePart', 'One member’s part in 
 /** One member's part in a sale. Other members don't see it. */
 export interface SalePartDocument extends ListedDocumentOf<typeof salePartShape> {
   readonly saleId: string;
-  /** The latest correction of one of its deliveries. One that moved to another member is removed. */
+  /** The latest correction of one of the member's deliveries. A delivery moved to another member counts as removed. */
   readonly correctedDelivery?: { readonly at: Instant; readonly weighedAt: Instant; readonly isRemoved: boolean };
 }

@@ -29,12 +29,12 @@ interface Extras {
   readonly qualityEditedAt?: Instant;
   readonly termsCorrectedAt?: Instant;
   readonly deliveryCorrectedAt?: Instant;
-  /** The documents of offers by the buyer's id, of gate prices by their date, and of results by the lot's id. */
+  /** The evidence. The key is the buyer's id for an offer, the date for gate prices, and the lot's id for a result. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
 
 const tables = {
-  /** What the sale's state does not contain, kept until the next event. */
+  /** The `Extras` of each sale. Only the fold reads them. */
   beside: documents<Extras>(),
   sales: listed<JointSaleDocument>(),
   details: documents<SaleDetails>(),
@@ -50,7 +50,7 @@ export const jointSales = defineProjection({
   aggregates: [jointSale],
   tables,
   fold(event: Recorded<JointSaleEvent>, tables, { before, after }: StreamStates<JointSaleState>) {
-    // What waits for confirmation is shown as a proposal, and changes nothing here.
+    // These events are about commands and changes that wait for a second person. They change no sale.
     if (isAboutConfirmation(event) || isAboutChange(event)) return;
     const sale = after as Sale;
     const extras = updateExtras(event, tables, before as Sale, sale);
@@ -62,13 +62,13 @@ export const jointSales = defineProjection({
 
 /** Stores the sale's extras as they are after the event, and returns them. */
 function updateExtras(event: Recorded<JointSaleEvent>, { beside }: Tables, before: Sale, sale: Sale): Extras {
-  const known = beside.get(sale.saleId) ?? { since: event.sequence, phaseSince: event.occurredAt, papers: {} };
+  const earlierExtras = beside.get(sale.saleId) ?? { since: event.sequence, phaseSince: event.occurredAt, papers: {} };
   const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before) === salePhase(sale);
   const extras = {
-    ...known,
+    ...earlierExtras,
     ...findTimeOfChange(event, before, sale),
-    phaseSince: isSamePhase ? known.phaseSince : event.occurredAt,
-    papers: withPaper(known, event),
+    phaseSince: isSamePhase ? earlierExtras.phaseSince : event.occurredAt,
+    papers: withPaper(earlierExtras, event),
   };
   beside.put(sale.saleId, extras);
   return extras;
@@ -76,9 +76,9 @@ function updateExtras(event: Recorded<JointSaleEvent>, { beside }: Tables, befor
 
 function storePart(event: Recorded<JointSaleEvent>, { parts }: Tables, sale: Sale, enterpriseId: EnterpriseId): void {
   const key = [sale.saleId, enterpriseId];
-  const stored = parts.get(key);
-  const since = stored?.since ?? event.sequence;
-  const correctedDelivery = findCorrectedDelivery(event) ?? stored?.correctedDelivery;
+  const storedPart = parts.get(key);
+  const since = storedPart?.since ?? event.sequence;
+  const correctedDelivery = findCorrectedDelivery(event) ?? storedPart?.correctedDelivery;
   parts.putLazily(key, () => ({ ...toPart(sale, enterpriseId), since, ...ifSet({ correctedDelivery }) }));
 }
 
@@ -135,7 +135,7 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
     openedAt,
     ...times,
     phase: salePhase(sale),
-    // All participants see the same coarse step, so that it reveals no member's quantity.
+    // `told` is the coarse step of progress that was published to members. An exact figure could reveal a quantity.
     progress: progress.told,
     promised: totalQuantity(sale, [...promises.values()].flat()),
     handedOver: totalQuantity(sale, [...deliveries.values()]),
@@ -146,10 +146,10 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
 function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
   const { gatePrices, offers, lots, costs } = sale;
   return {
-    gatePrices: gatePrices.map((noted) => ({
+    gatePrices: gatePrices.map((notedPrices) => ({
       isCorrectedAfterOffer: false,
-      ...noted,
-      ...ifSet({ evidence: papers[noted.notedAt] }),
+      ...notedPrices,
+      ...ifSet({ evidence: papers[notedPrices.notedAt] }),
     })),
     offers: [...offers.values()].map((offer) => ({
       ...offer,

@@ -22,6 +22,7 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
     const { networkId: id, name, parentId = null } = data;
     networks.put(id, { id, name, parentId, ...noLeader, enterpriseIds: [], since });
   },
+  // An elected leader is shown only once a second person has confirmed the election, which is `NetworkConfirmed`.
   LeaderElected: documentsUnchanged,
   NetworkConfirmed: (event, tables) => {
     const { leadership } = event.data;
