@@ -6,7 +6,7 @@ import { CallOffQualityMark, EditMarkProducts } from '.';
 const reason = 'Created twice.';
 
 describe('A quality mark', () => {
-  it('is called off with its applications', () => {
+  it('drops its open applications and refuses new ones when it is called off', () => {
     const story = new MarkStory();
     story.applies(1);
     story.does(CallOffQualityMark, { reason });
@@ -18,7 +18,7 @@ describe('A quality mark', () => {
   });
 });
 
-describe('A corrected audit', () => {
+describe('A correction of a failed audit for a quality mark', () => {
   function failed() {
     const story = new MarkStory();
     story.applies(1);
@@ -26,13 +26,13 @@ describe('A corrected audit', () => {
     return { story, corrects: idIn(story.audits(1, 'APPLICATION', false), 'auditId') };
   }
 
-  it('opens the application again that it had ended', () => {
+  it('reopens the application that the wrong audit had ended', () => {
     const { story, corrects } = failed();
     story.decides(story.audits(1, 'APPLICATION', true, { corrects }));
     expect(story.licence(1)).toMatchObject({ standing: 'VALID', products: ['Sandals'] });
   });
 
-  it('can be about another member', () => {
+  it('can move the failure to another member, which reopens the first member’s application', () => {
     const { story, corrects } = failed();
     story.audits(2, 'APPLICATION', false, { corrects });
     expect([1, 2].map((member) => story.holder(member).application?.products)).toEqual([['Sandals'], undefined]);
@@ -49,7 +49,7 @@ describe('A corrected audit', () => {
   });
 });
 
-describe('The products on a licence', () => {
+describe('The product names on a quality mark’s licence', () => {
   const edit = { enterpriseId: memberId(1), products: ['Leather sandals'] };
 
   it('are edited by two people, and the licence keeps its code, its end and its earlier names', () => {
@@ -69,7 +69,7 @@ describe('The products on a licence', () => {
     expect([story.holder(1).code, story.licence(1, -1)?.products]).toEqual([code, ['Sandals']]);
   });
 
-  it('can’t be added to, and can’t be edited without a licence or by the member', () => {
+  it('can’t be extended by an unaudited product, or edited without a licence or by the licence holder', () => {
     const story = new MarkStory().licenses(1);
     expect([
       story.tries(EditMarkProducts, { ...edit, products: ['Sandals', 'Belts'] }).refusal?.code,
@@ -79,7 +79,7 @@ describe('The products on a licence', () => {
   });
 });
 
-describe('The end of a licence', () => {
+describe('The end date of a quality mark’s licence', () => {
   function moves(story: MarkStory, days: number) {
     story.approvesChanges = false;
     const move = { enterpriseId: memberId(1), products: ['Sandals'], endsAt: daysAfter(story.world.now, days) };
@@ -89,7 +89,7 @@ describe('The end of a licence', () => {
     return (refusal ?? (approval && story.world.ask(approval, { changeId, said }, verifier).refusal))?.code;
   }
 
-  it('shows its edited date for earlier days too, and keeps the day of the decision', () => {
+  it('is shown as edited even when an earlier day is looked up, while the date of the decision stays', () => {
     const story = new MarkStory().licenses(1);
     const decidedAt = story.licence(1)?.decidedAt;
     moves(story.wait(5), 10);
@@ -98,7 +98,7 @@ describe('The end of a licence', () => {
     expect([story.licence(1), story.licence(1, -3)]).toMatchObject([expected, expected]);
   });
 
-  it('moves within the time that was granted', () => {
+  it('can be moved only to a future day within the term that was granted', () => {
     const story = new MarkStory().licenses(1);
     expect([10, 20, 0, 10_000].map((days) => moves(story, days))).toEqual([
       undefined,

@@ -65,7 +65,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.standing).toBe('VALID');
   });
 
-  it('gives the status that a licence had on any day', () => {
+  it('reports the status that a licence had on any given day', () => {
     const story = new MarkStory().wait(10).licenses(1).wait(20);
     story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
     story.wait(30).decides(story.audits(1, 'LICENCE', true, {}, verifier));
@@ -73,7 +73,7 @@ describe('A quality mark', () => {
     expect(stood).toEqual([undefined, 'VALID', 'VALID', 'SUSPENDED', 'SUSPENDED', 'VALID', 'VALID', 'EXPIRED']);
   });
 
-  it('keeps each licence under its criteria; a new application uses the latest and keeps the code', () => {
+  it('keeps a licence under its old criteria until a new application passes the latest ones, and keeps its code', () => {
     const story = new MarkStory().licenses(1).renews(1);
     const before = story.holder(1);
     expect(code(story.applies(1, ['Boots']))).toBe('STALE_CRITERIA');
@@ -102,7 +102,7 @@ describe('A quality mark', () => {
     expect(story.applies(1, []).events).toEqual([]);
   });
 
-  it('can be given up by a former member, which can’t apply any more', () => {
+  it('can be given up by a former member, but a former member can’t apply for it', () => {
     const story = new MarkStory().licenses(1);
     for (const member of [1, 2])
       story.world.tell(enterpriseStream(testAssociation, memberId(member)), {
@@ -114,7 +114,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.standing).toBe('GIVEN_UP');
   });
 
-  it('stays valid if the finding is rejected, or if a later audit is passed in time', () => {
+  it('stays valid after a failed audit if the finding is rejected, or if a later audit is passed in time', () => {
     const story = new MarkStory().licenses(1).licenses(2);
     story.turnsDown(story.audits(1, 'LICENCE', false));
     const fault = story.audits(2, 'LICENCE', false);

@@ -20,8 +20,8 @@ function renews(story: MarkStory): void {
   story.wait(1);
 }
 
-describe('A licence that was given by mistake', () => {
-  it('counts for no day once a second person has approved its withdrawal', () => {
+describe('The withdrawal of a quality mark’s licence that was given by mistake', () => {
+  it('marks the licence as withdrawn for all past and future days once a second person approves', () => {
     const story = licensed();
     const approves = proposes(story);
     expect([approves(coordinator), story.licence(1)?.standing]).toEqual(['SAME_PERSON', 'VALID']);
@@ -34,7 +34,7 @@ describe('A licence that was given by mistake', () => {
     expect(story.tries(CallOffQualityMark, { reason: 'Not needed.' }).refusal).toBeUndefined();
   });
 
-  it('needs the member’s paper, which is kept apart from the readable input', () => {
+  it('needs the member’s signed paper, which is stored as evidence apart from the other input', () => {
     const story = licensed();
     const { data } = story.does(WithdrawMarkLicence, input).events[0] ?? {};
     expect(data?.['said']).toEqual({ markId: story.id, enterpriseId: memberId(1) });
@@ -42,7 +42,7 @@ describe('A licence that was given by mistake', () => {
     expect(WithdrawMarkLicence.input.required).toContain('evidence');
   });
 
-  it('gives way to the licence that it replaced', () => {
+  it('restores the earlier licence that the mistaken one had replaced', () => {
     const story = licensed();
     const earlier = story.licence(1);
     renews(story);
@@ -50,7 +50,7 @@ describe('A licence that was given by mistake', () => {
     expect([story.licence(1), refusalOf(story)]).toEqual([earlier, 'NOTHING_TO_WITHDRAW']);
   });
 
-  it('does not bring back a licence that was given up since', () => {
+  it('does not restore the earlier licence if the member has given up the mark since', () => {
     const story = licensed();
     renews(story);
     story.applies(1, []);
@@ -58,14 +58,14 @@ describe('A licence that was given by mistake', () => {
     expect(story.licence(1)).toMatchObject({ standing: 'GIVEN_UP', products: ['Sandals'] });
   });
 
-  it('is not confused with one that was given after the proposal', () => {
+  it('can’t be approved if the licence was renewed after the withdrawal was proposed', () => {
     const story = licensed();
     const approves = proposes(story);
     renews(story);
     expect(approves()).toBe('NOTHING_TO_WITHDRAW');
   });
 
-  it('is not withdrawn by its holder, during a notice, or after a suspension', () => {
+  it('is refused to the licence holder, after a failed audit, and after a suspension', () => {
     const story = licensed();
     expect(refusalOf(story, delegateOf(memberId(1)))).toBe('NOT_PERMITTED');
     const audit = story.audits(1, 'LICENCE', false);

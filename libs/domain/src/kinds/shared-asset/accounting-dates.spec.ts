@@ -18,10 +18,10 @@ function owedByDate({ world }: AssetStory): Record<string, number> {
 describe.each([
   ['one person enters', 600],
   ['a second person approves later', 2_600],
-])('What %s', (_title, birr) => {
+])('An amount for a shared asset that %s', (_title, birr) => {
   const waitDays = (story: AssetStory, count: number) => story.at(daysAfter(story.world.now, count));
 
-  it('counts on the day of the cost, and so does its voiding', () => {
+  it('is booked on the day the cost was incurred if it is a cost, and is reversed on that day if voided', () => {
     const story = new AssetStory();
     const incurredAt = story.world.now;
     const cost = { category: 'MAINTENANCE', variable: false, amount: etb(birr), supplierId } as const;
@@ -32,7 +32,7 @@ describe.each([
     expect(owedByDate(story)).toEqual({ [incurredAt]: 0 });
   });
 
-  it('counts on the day of the acquisition, and so does a corrected price', () => {
+  it('is booked on the day of the acquisition if it is the purchase price, even after a correction', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const acquiredAt = story.world.now;
     for (const price of [birr, birr + 100]) {

@@ -9,7 +9,7 @@ describe('A corrected tariff', () => {
   const right = { ...hourlyTariff, member: price('250') };
   const idOfTariff = ({ asset }: AssetStory) => asset.tariffs.first()?.tariffId ?? '';
 
-  it('bills its uses again by the differences that were shown, and leaves those of a later tariff', () => {
+  it('bills its past uses again by the previewed difference, and does not change bills under a later tariff', () => {
     const story = new AssetStory();
     const corrects = idOfTariff(story);
     story.uses(1, tomorrow(8), tomorrow(10));
@@ -35,7 +35,7 @@ describe('A corrected tariff', () => {
   });
 });
 
-it('The absentees and the supplier of a finished run are corrected, and members’ parts stay', () => {
+it('Correcting the absentees and the supplier of a completed joint run does not change what each member pays', () => {
   const story = new AssetStory();
   const times = { start: tomorrow(8), end: tomorrow(12), joiningEndsAt: tomorrow(7) };
   const terms = { title: 'Planing', capacity: kg(100), sharing: 'EQUAL', estimatedCost: etb(100) } as const;

@@ -41,13 +41,16 @@ describe('A corrected purchase of an asset', () => {
     expect([corrected, postponed]).toEqual([wrong, dueAt]);
   });
 
-  it.each([7, 40])('loses value in the books every 30 days from the purchase, if it is corrected after %i', (days) => {
-    const { story, boughtAt } = correctedAfter(days);
-    story.at(daysAfter(boughtAt, 61));
-    const entries = listData(story, 'AssetDepreciated');
-    const total = sumMinor(entries.map((data) => data['amount'] as Money));
-    expect([total, entries.at(-1)?.['until']]).toEqual([120_00, daysAfter(boughtAt, 60)]);
-  });
+  it.each([7, 40])(
+    'is still depreciated every 30 days from the day of purchase, if it is corrected after %i days',
+    (days) => {
+      const { story, boughtAt } = correctedAfter(days);
+      story.at(daysAfter(boughtAt, 61));
+      const entries = listData(story, 'AssetDepreciated');
+      const total = sumMinor(entries.map((data) => data['amount'] as Money));
+      expect([total, entries.at(-1)?.['until']]).toEqual([120_00, daysAfter(boughtAt, 60)]);
+    },
+  );
 });
 
 describe('A corrected cost of an asset', () => {
@@ -55,7 +58,7 @@ describe('A corrected cost of an asset', () => {
   const spends = (story: AssetStory, birr: number) =>
     idIn(story.does(commands.RecordAssetCost, cost(birr), treasurer), 'costId');
 
-  it('replaces the wrong one and keeps its day', () => {
+  it('replaces the wrong cost and keeps that cost’s date', () => {
     const story = new AssetStory();
     const corrects = spends(story, 890);
     const incurredAt = story.world.now;
@@ -75,7 +78,7 @@ describe('A corrected cost of an asset', () => {
   });
 });
 
-describe('A corrected hire price', () => {
+describe('A corrected baseline price for hiring an asset elsewhere', () => {
   function verifies(story: AssetStory, rate: string, correction: { corrects?: string } = {}) {
     const quote = { rate: price(rate), source: 'A firm', quotedAt: monday('00:00'), evidence: paper, ...correction };
     const baselineId = idIn(
@@ -85,7 +88,7 @@ describe('A corrected hire price', () => {
     return { baselineId, events: story.does(commands.VerifyHireBaseline, { baselineId }, verifier).events };
   }
 
-  it('is marked and changes the saving of a billed use, whose bill stays', () => {
+  it('changes the saving of a billed use but not its bill, and is flagged with isAfterUse', () => {
     const story = new AssetStory();
     const { baselineId: corrects } = verifies(story, '3500');
     story.uses(1, tomorrow(8), tomorrow(12));
@@ -98,7 +101,7 @@ describe('A corrected hire price', () => {
     expect(story.owes(first)).toBe(800_00);
   });
 
-  it('is not marked if no use was compared with the wrong one', () => {
+  it('is not flagged with isAfterUse if no use was compared with the wrong price', () => {
     const story = new AssetStory();
     const { events } = verifies(story, '350', { corrects: verifies(story, '3500').baselineId });
     expect(events.map(({ data }) => data['isAfterUse'])).toEqual([undefined]);
@@ -141,7 +144,7 @@ describe('Maintenance', () => {
   });
 });
 
-describe('A run that is moved', () => {
+describe('A joint run that is moved to another time', () => {
   const inDays = (count: number) => {
     const start = daysAfter(tomorrow(8), count);
     return { start, end: daysAfter(tomorrow(12), count), joiningEndsAt: start };
@@ -168,7 +171,7 @@ describe('A run that is moved', () => {
     expect(leaves()).toBeUndefined();
   });
 
-  it('must give its members a day to leave also if it is put off shortly before its start', () => {
+  it('is refused if members get less than a day to leave, even when it is postponed shortly before its start', () => {
     const { story, runId } = ready();
     const { start } = inDays(3);
     story.at(daysAfter(start, -0.25));
@@ -176,14 +179,14 @@ describe('A run that is moved', () => {
     expect(story.tries(commands.MoveRun, putOff).refusal?.code).toBe('NO_TIME_TO_LEAVE');
   });
 
-  it('must give its members a day to leave', () => {
+  it('is refused if its members get less than a day to leave it', () => {
     const { story, runId } = ready();
     const hasty = { runId, ...inDays(4), joiningEndsAt: tomorrow(10) };
     expect(story.tries(commands.MoveRun, hasty).refusal?.code).toBe('NO_TIME_TO_LEAVE');
   });
 });
 
-it('Shares that were issued can be withdrawn, and those that a holder passed on can’t', () => {
+it('Issued shares can be withdrawn, unless their holder has passed them on', () => {
   const story = new AssetStory({ shareCapital: { shares: 100, capPercent: 60 } });
   story.does(commands.IssueShare, { enterpriseId: first, shares: 50 });
   story.does(commands.TransferShare, { enterpriseId: first, to: memberId(2), shares: 5 }, delegateOf(first));

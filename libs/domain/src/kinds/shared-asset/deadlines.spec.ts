@@ -28,7 +28,7 @@ const since = (story: AssetStory, count: number) =>
     .map(({ type }) => type);
 
 describe('deadlines of an asset', () => {
-  it('come up one at a time, the earliest first', () => {
+  it('fall due one at a time, the earliest first', () => {
     const story = new AssetStory();
     const late = story.book(1, later(monday('10:00'), 72 * hour), later(monday('11:00'), 72 * hour));
     const soon = story.book(2, later(monday('10:00'), 48 * hour), later(monday('11:00'), 48 * hour));
@@ -39,7 +39,7 @@ describe('deadlines of an asset', () => {
     expect(next(story)).toMatchObject({ name: 'depreciation' });
   });
 
-  it('are ordered by time if a booking and a hold have theirs on the same day', () => {
+  it('are ordered by time of day if those of a booking and a hold fall on the same day', () => {
     const story = new AssetStory({ rules: { cutOffHours: 0 } });
     story.book(1, monday('09:00'), monday('10:00'));
     const slot = { start: monday('12:00'), end: monday('13:00') };

@@ -17,7 +17,7 @@ function used(): { story: AssetStory; readings: string[] } {
 }
 
 describe('a member’s debt for its uses', () => {
-  it('equals the bills by the present readings less its payments, after any corrections', () => {
+  it('equals its bills by the corrected meter readings minus its payments, after any corrections', () => {
     const correction = fc.record({ of: fc.constantFrom(0, 1), tenths: fc.integer({ min: 1000, max: 1090 }) });
     const payment = fc.record({ birr: fc.integer({ min: 1, max: 30_000 }) });
     const steps = fc.array(fc.oneof(correction, payment), { maxLength: 12 });

@@ -81,7 +81,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect([story.owes(supplierId), story.balance('party:association')]).toEqual([-9_000_00, -1_000_00]);
   });
 
-  it('shares its surplus by shares, which lowers a debt or gives credit', () => {
+  it('divides its surplus in proportion to the shares held, which lowers a member’s debt or gives it credit', () => {
     story.at(tomorrow(24 * 10));
     story.does(ProposeDistribution, {}, treasurer);
     const { distributionId, surplus } = story.pool.proposed!.distribution;
@@ -114,7 +114,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect([story.fund, story.pool.takings]).toEqual([fund, pool.takings]);
   });
 
-  it('is ignored by the settlement of purchases', () => {
+  it('triggers no command in the process that settles purchases', () => {
     expect(story.world.log.flatMap((event) => settlementProcess.react(event))).toEqual([]);
   });
 });
@@ -134,7 +134,7 @@ describe('the charges of a booking:', () => {
     expect(story.balance(incomeAndCostAccounts)).toBe(-30_000_00);
   });
 
-  it('a bill that was too high and is paid becomes credit, which the next one uses', () => {
+  it('a paid bill that was too high leaves a credit, which is used for the next bill', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     story.pay(first, 20_000_00);
@@ -182,7 +182,7 @@ describe('the charges of a booking:', () => {
     expect(story.openOn(first)).toEqual({ [chargeId]: 100_00 });
   });
 
-  it('a no-show that was handed over in time is charged for its use alone', () => {
+  it('a no-show that turns out to have been handed over in time is charged for the use, without the fee', () => {
     const story = new AssetStory({ tariff });
     const bookingId = story.book(1, tomorrow(8), tomorrow(10));
     story.at(tomorrow(12));
@@ -192,7 +192,7 @@ describe('the charges of a booking:', () => {
     expect(story.balance(incomeAndCostAccounts)).toBe(-10_000_00);
   });
 
-  it('an enterprise that is no member is charged and pays like any other', () => {
+  it('an enterprise that is not a member is charged and pays like a member', () => {
     const story = new AssetStory({ tariff, members: 1, rules: { nonMembers: true } });
     story.admit(second);
     story.uses(2, tomorrow(8), tomorrow(10));
@@ -201,7 +201,7 @@ describe('the charges of a booking:', () => {
     expect(story.owes(second)).toBe(0);
   });
 
-  it('a charge names its booking, and a contribution its funding', () => {
+  it('a charge for a use refers to its booking, and a charge for a contribution refers to its funding', () => {
     const story = new AssetStory({ tariff }).funds(1_000);
     const bookingId = story.uses(1, tomorrow(8), tomorrow(10));
     const parts = story.world.log.filter(({ type }) => type === 'ItemPosted').map(({ data }) => data['action']);

@@ -66,7 +66,7 @@ it('an asset that is loaded from a snapshot reaches the same state as one folded
   );
 });
 
-describe('the version of the snapshot', () => {
+describe('the version number of an asset’s snapshot', () => {
   interface Golden {
     readonly version: number;
     readonly states: string;

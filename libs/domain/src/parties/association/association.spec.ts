@@ -64,7 +64,7 @@ describe('an association', () => {
     start.when(CreateAssociation, creation, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('is founded once', () => {
+  it('can’t be founded a second time', () => {
     const again = given(founded()).known({ platform: [operatorAppointed] });
     again.when(CreateAssociation, creation, { actor: operator }).refuses('ASSOCIATION_EXISTS');
   });
@@ -104,7 +104,7 @@ describe('the rules of an association', () => {
   const costLimit = money(50_000, 'ETB');
   const changed = { type: 'RulesChanged', data: { rules: { ...foundingRules('ETB'), costLimit, version: 2 } } };
 
-  it('can be changed singly by a coordinator, and each change raises their version', () => {
+  it('can be changed one at a time by a coordinator, and each change raises their version', () => {
     const start = given(...associationWith());
     start.when(ChangeRules, { costLimit }).then(changed);
     const both = { ...changed.data.rules, awardApprovals: 7, version: 3 };
@@ -192,7 +192,7 @@ describe('a role', () => {
     },
   );
 
-  it('is given up by its holder, and only where it is held', () => {
+  it('can be given up by its holder, and can’t be revoked from a person who does not hold it', () => {
     const revocation = { personId: hawi, role: 'TREASURER' as const, reason: 'Term is over.' };
     given(...associationWith(roleGranted(hawi, 'TREASURER')))
       .when(RevokeRole, revocation, { actor: hawi })
@@ -270,7 +270,7 @@ describe('an auditor', () => {
     grant({ end: tomorrow }).refuses('AUDIT_NOT_BOUNDED');
   });
 
-  it('is the only role with a scope', () => {
+  it('is the only role that can be given a scope', () => {
     grant({ scope }, 'VERIFIER').refuses('SCOPE_NOT_ALLOWED');
   });
 });

@@ -66,7 +66,7 @@ describe('When a coordinator changes the association’s rules,', () => {
     expect(rulesIn(story)).toMatchObject(change);
   });
 
-  it('only the loosened ones wait for approval, even if all rules are sent', () => {
+  it('only the loosened rules wait for approval, even if all rules are sent', () => {
     const story = new Story(usual);
     const { version: _, ...all } = rulesIn(story) as SomeRules & { version: number };
     const same = { purchaseFee: '0', invoiceTolerance: '0.020' };
@@ -82,7 +82,7 @@ describe('When a coordinator changes the association’s rules,', () => {
     expect(story.tries(ConfirmRules, { ruleChangeId }, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('a delegate of a member for which the coordinator does not act can confirm them', () => {
+  it('loosened rules can be confirmed by the delegate of a member for which the coordinator does not act', () => {
     const story = new Story();
     const own = memberId(1);
     const other = memberId(2);
@@ -112,7 +112,7 @@ describe('The limit for sealed bids', () => {
     expect([rulesAfter(low), rulesAfter(low.next.when(ChangeRules, limit(500), { key: 'low' }))]).toEqual([1_000, 500]);
   });
 
-  it.each([2_000, 0])('is raised, or ended with zero, once another person confirms it: %d', (minor) => {
+  it.each([2_000, 0])('changes to %d, which raises or removes it, only once another person confirms', (minor) => {
     const proposed = low.next.when(ChangeRules, limit(minor), { key: 'high' });
     const change = idOf(proposed);
     proposed.then({ type: 'RulesProposed', data: { ...change, rules: limit(minor) } });
@@ -139,14 +139,14 @@ describe('The limit for sealed bids', () => {
     expect(rulesAfter(replaced.next.when(ConfirmRules, idOf(replaced), { actor: treasurer }))).toBe(0);
   });
 
-  it('is confirmed without an id if it was proposed in an earlier version', () => {
+  it('can be confirmed without a proposal id if an earlier software version recorded the proposal without one', () => {
     const data = { rules: limit(2_000) };
     const proposed = given(...associationWith(roleGranted(treasurer, 'TREASURER'), { type: 'RulesProposed', data }));
     expect(rulesAfter(proposed.when(ConfirmRules, {}, { actor: treasurer }))).toBe(2_000);
   });
 });
 
-it('A new association waits three months for reliability, unless it states a minimum of observations alone', () => {
+it('A new association requires three months of history for a reliability score, unless it sets only a minimum number of observations', () => {
   const stated = [{}, { reliabilityMinimumObservations: 12 }, { reliabilityMinimumMonths: 6 }];
   expect(stated.map((some) => foundingRules(etb(0).currency, some).reliability)).toEqual([
     { halfLifeDays: 365, minimumObservations: 3, minimumMonths: 3 },

@@ -30,7 +30,7 @@ describe('an auditor', () => {
       .then({ type: 'LogInspected', data: { personId: hawi, at: 'CHECKPOINT' } });
   });
 
-  it('sees nothing once the permit is over, and neither does anybody without one', () => {
+  it('can inspect nothing after the permit has ended, or without a permit', () => {
     const start = given().known(under({}));
     start.when(InspectLog, look, { actor: hawi, now: end }).refuses('NOT_PERMITTED');
     start.when(InspectLog, look, { actor: stranger }).refuses('NOT_PERMITTED');

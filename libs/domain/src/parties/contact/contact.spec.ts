@@ -71,7 +71,7 @@ describe('a telephone number for sign-in codes', () => {
     );
   });
 
-  it('invalidates the codes that were sent to it once it is lost, changed or removed', () => {
+  it('stops accepting the codes already sent to it once it is reported lost, changed or removed', () => {
     const { story, personId, proposes } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const sent = () => {
@@ -103,7 +103,7 @@ describe('a telephone number for sign-in codes', () => {
     expect(sends('EMAIL')).toBe(1);
   });
 
-  it('counts as unconfirmed if an earlier version changed it without a second person', () => {
+  it('counts as unconfirmed if an earlier software version changed it without a second person', () => {
     const { story, personId, isConfirmed } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const corrected = { type: 'EntryCorrected', data: { subjectId: personId, phone: '+251922000001' } };

@@ -27,14 +27,14 @@ function registered() {
 }
 
 describe('A telephone number that a person entered for themselves', () => {
-  it('is not confirmed after they were signed out everywhere', () => {
+  it('can’t be confirmed after the person was signed out everywhere', () => {
     const { story, personId, enters, confirms } = registered();
     const contactId = enters();
     story.does(SignOutEverywhere, { personId }, personId);
     expect([confirms(contactId), confirms(enters())]).toEqual(['NOT_FOUND', undefined]);
   });
 
-  it('is not confirmed after their phone was reported lost, or after that report was confirmed', () => {
+  it('can’t be confirmed after the person’s phone was reported lost, or after that report was confirmed', () => {
     const { story, personId, enters, confirms } = registered();
     const beforeReport = enters();
     const reportId = idIn(story.does(ReportLostPhone, { personId }, treasurer), 'reportId');
@@ -44,7 +44,7 @@ describe('A telephone number that a person entered for themselves', () => {
     expect(confirms(beforeConfirmation)).toBe('NOT_FOUND');
   });
 
-  it('is not confirmed by the officer who recorded the login that was used, who can still reject it', () => {
+  it('can be rejected, but not confirmed, by the officer who recorded the person’s login', () => {
     const { story, decision, enters, confirms } = registered();
     const contactId = enters();
     expect([confirms(contactId, coordinator), confirms(contactId)]).toEqual(['SAME_PERSON', undefined]);

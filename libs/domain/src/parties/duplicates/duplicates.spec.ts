@@ -27,7 +27,7 @@ function register() {
 }
 
 describe('Duplicate entries of one enterprise', () => {
-  it('are joined by a second officer, and the duplicate’s delegate then acts for the original', () => {
+  it('are merged once a second officer confirms, and the duplicate’s delegate then acts for the original', () => {
     const { story, entry, acts, proposed } = register();
     const join = proposed();
     expect(story.tries(ConfirmJoin, join, coordinator).refusal?.code).toBe('SAME_PERSON');
@@ -48,7 +48,7 @@ describe('Duplicate entries of one enterprise', () => {
     expect([acts(delegateOf(duplicateId), originalId), story.world.log.length]).toEqual([false, length]);
   });
 
-  it('are not joined if the duplicate was billed while the proposal waited', () => {
+  it('are not merged if the duplicate was billed while the proposal waited', () => {
     const { story, proposed } = register();
     const { joinId } = proposed();
     bills(story, duplicateId, 100_00, 30);
@@ -57,7 +57,7 @@ describe('Duplicate entries of one enterprise', () => {
     story.does(RejectJoin, { joinId, duplicateId }, treasurer);
   });
 
-  it('can’t each be joined to the other', () => {
+  it('can’t be merged in both directions, each into the other', () => {
     const { story, proposed } = register();
     const back = { duplicateId: originalId, originalId: duplicateId };
     const joinId = idIn(story.does(JoinEntries, { ...firms, ...back }), 'joinId');
@@ -65,7 +65,7 @@ describe('Duplicate entries of one enterprise', () => {
     expect(story.tries(ConfirmJoin, { joinId, ...back }, treasurer).refusal?.code).toBe('ENTRY_IS_DUPLICATE');
   });
 
-  it('are not joined to themselves, to a person, or so that a membership is lost', () => {
+  it('can’t be merged with themselves, with a person, or so that a membership is lost', () => {
     const { story } = register();
     story.does(EndMembership, { enterpriseId: originalId, reason: 'Expelled.' });
     const codes = [duplicateId, treasurer, originalId].map(

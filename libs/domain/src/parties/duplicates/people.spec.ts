@@ -44,7 +44,7 @@ describe('The mandates of a person who was entered twice', () => {
     expect(originalActs()).toBe(true);
   });
 
-  it('pass to an officer, whose login was confirmed with the role', () => {
+  it('pass to the original entry at once if it is an officer’s, whose login was confirmed with the role', () => {
     const { story, terms, join, originalActs } = enteredTwice({ identity });
     story.grant(terms.originalId, 'INSPECTOR');
     join();
@@ -61,20 +61,20 @@ describe('The mandates of a person who was entered twice', () => {
 });
 
 describe('The duplicate entry of a person', () => {
-  it('can be joined to an entry with an unconfirmed login if it has no mandate', () => {
+  it('can be merged into an entry with an unconfirmed login if it has no mandate', () => {
     const { story, terms } = enteredTwice({ identity });
     const duplicateId = idIn(story.does(RegisterPerson, { name: 'Yusuf A.' }), 'personId');
     expect(story.tries(JoinEntries, { ...terms, duplicateId, enterpriseIds: [] }).refusal).toBeUndefined();
   });
 
-  it('can’t be given a role once it is joined', () => {
+  it('can’t be given a role once it is merged into the original', () => {
     const { story, terms, join } = enteredTwice();
     join();
     const { refusal } = story.tries(GrantRole, { personId: terms.duplicateId, role: 'TREASURER' });
     expect(refusal?.code).toBe('ENTRY_IS_DUPLICATE');
   });
 
-  it('gets no code to sign in until the entries are separated', () => {
+  it('gets no sign-in code while it is merged into the original', () => {
     const { story, terms, join } = enteredTwice();
     const sends = () => story.tries(SendSignInCode, { personId: terms.duplicateId, contact: 'PHONE' }, systemActor);
     join();

@@ -43,7 +43,7 @@ describe('registering an enterprise', () => {
     given().known(known).when(RegisterEnterprise, registration).then(enterpriseRegistered());
   });
 
-  it('is for a coordinator', () => {
+  it('is permitted only to a coordinator', () => {
     given().known(known).when(RegisterEnterprise, registration, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
@@ -101,7 +101,7 @@ describe('a membership', () => {
       .refuses('ALREADY_A_MEMBER');
   });
 
-  it('is proposed to end with a reason', () => {
+  it('is not ended at once: EndMembership records a proposal, and needs a reason', () => {
     const { events } = given(...memberPress())
       .known(known)
       .when(EndMembership, leaving);
@@ -164,7 +164,7 @@ describe('erasing an enterprise', () => {
   const left = { type: 'MembershipEnded', data: leaving };
   const start = given(...memberPress(delegateAppointed(hawi), left)).known({ association });
 
-  it('is for a coordinator, once it is no member', () => {
+  it('is permitted only to a coordinator, and only once the enterprise is no longer a member', () => {
     start.when(EraseEntry, erasure).then(erased);
     start.when(EraseEntry, erasure, { actor: hawi }).refuses('NOT_PERMITTED');
     given(...memberPress())

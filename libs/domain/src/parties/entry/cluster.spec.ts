@@ -53,7 +53,7 @@ describe('The cluster of a joint action', () => {
     expect(clusterOf(story)).toBe(clusterId);
   });
 
-  it('must be one that exists, and a quality mark has none', () => {
+  it('can’t be changed to an unknown cluster, and can’t be set for a quality mark', () => {
     const refusals = [moves(new CampaignStory(), 'cluster_none'), moves(new MarkStory())];
     expect(refusals.map(({ refusal }) => refusal?.field)).toEqual(['clusterId', 'actionId']);
   });

@@ -60,7 +60,7 @@ describe('a wrong entry in the register', () => {
     supplier.when(CorrectEntry, { id: supplierId, yearOfBirth: '1980' }).refuses('NO_CONTACT');
   });
 
-  it('is confirmed by another officer, exactly as they saw it, or rejected', () => {
+  it('is corrected only if another officer confirms exactly the proposed change, and that officer can also reject it', () => {
     const story = new AssetStory().knows(hawi);
     const proposes = (name: string) => {
       const id = idIn(story.does(CorrectEntry, { id: hawi, name }), 'correctionId');
@@ -80,7 +80,7 @@ describe('a wrong entry in the register', () => {
     expect(confirms(rejected, treasurer)).toBe('NOT_FOUND');
   });
 
-  it('can have its title corrected if it is a joint action, but can’t be erased then', () => {
+  it('can have its title corrected, but can’t be erased, if it is a joint action', () => {
     const title = 'Niger seed for the rainy season';
     const story = new PurchaseStory().open();
     const { world } = story;
@@ -109,7 +109,7 @@ describe('a login that was entered wrong', () => {
   const whose = (identity: string) =>
     story.world.state<IdentityState>(identityStream(testAssociation, identity)).personId;
 
-  it('is corrected by two people who both know the right one', () => {
+  it('is corrected only when two people both state the right login', () => {
     expect([confirms(treasurer), corrects(right)]).toEqual(['NOT_FOUND', undefined]);
     expect(whose(right)).toBeUndefined();
     expect([confirms(coordinator), confirms(stranger), confirms(treasurer, identityOf(hawi))]).toEqual([

@@ -19,7 +19,7 @@ function calledMeeting(more: object = {}) {
   return { story, called, partId, itemId, edits, question };
 }
 
-describe('The question on an agenda', () => {
+describe('The wording of a question on a meeting’s agenda', () => {
   it('is edited by one person before the notice period, and the event keeps the old words', () => {
     const { story, partId, edits, question } = calledMeeting();
     expect(edits({}, delegateOf(memberId(1))).refusal?.code).toBe('NOT_PERMITTED');
@@ -28,7 +28,7 @@ describe('The question on an agenda', () => {
     expect(edits().events).toEqual([]);
   });
 
-  it('takes a second person in the notice period, who sees both wordings', () => {
+  it('needs a second person’s approval to change during the notice period, and that person sees both wordings', () => {
     const { story, edits, question } = calledMeeting();
     story.wait(2);
     const proposed = edits({ former: { question: 'Open on Sundays?' } });
@@ -41,7 +41,7 @@ describe('The question on an agenda', () => {
     expect(changes).toMatchObject([{ before: [{ value: 'Open on Sundys?' }], after: [{ value: 'Open on Sundays?' }] }]);
   });
 
-  it('can’t be edited for a meeting that has ended, and takes a second person if that meeting is called again', () => {
+  it('can’t be edited after the meeting has ended, and needs a second person’s approval if the meeting is called again', () => {
     const { story, called, partId, itemId, edits } = calledMeeting();
     story.begins(called);
     story.ends(itemId);
@@ -50,7 +50,7 @@ describe('The question on an agenda', () => {
     expect(edits({ partId: secondId, itemId: `${secondId}_01` }).events).toMatchObject([{ type: 'ChangeProposed' }]);
   });
 
-  it('can’t be changed once a member has voted, even by an edit that already waits', () => {
+  it('can’t be changed once a member has voted, even by an edit that was proposed before the vote', () => {
     const { story, called, itemId, edits, question } = calledMeeting();
     story.begins(called);
     const proposed = edits();
@@ -70,7 +70,7 @@ describe('The question on an agenda', () => {
     expect([online.edits().refusal?.code, inRoom.edits().refusal?.code]).toEqual(['VOTING_BEGAN', 'VOTING_BEGAN']);
   });
 
-  it('is not given to another kind of motion, or to an unknown item', () => {
+  it('can’t be set for a motion of a kind that has no question, or for an unknown agenda item', () => {
     const { partId, edits } = calledMeeting();
     const codes = [`${partId}_02`, `${partId}_03`].map((itemId) => edits({ itemId }).refusal?.code);
     expect(codes).toEqual(['NO_SUCH_TEXT', 'NOT_FOUND']);

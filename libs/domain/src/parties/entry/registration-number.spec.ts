@@ -50,17 +50,17 @@ describe('A corrected registration number', () => {
     expect([numbers(), reserve(wrong, other), reserve(right, other)]).toEqual([[right], other, firm]);
   });
 
-  it('is free again if it is rejected', () => {
+  it('is free for other enterprises again if the correction is rejected', () => {
     const { story, reserve, propose, numbers } = register();
     story.does(RejectCorrection, propose(), treasurer);
     expect([numbers(), reserve(wrong, other), reserve(right, other)]).toEqual([[wrong], firm, other]);
   });
 
-  it('proposes nothing if the enterprise has it already', () => {
+  it('records no proposal if it equals the enterprise’s present number', () => {
     expect(register().story.does(CorrectEntry, { ...correction, legalIdentity: wrong }).events).toEqual([]);
   });
 
-  it('can’t be that of another entry, until that is joined to this one', () => {
+  it('is refused if another entry has that number, until the two entries are merged', () => {
     const { story, reserve, propose } = register();
     reserve(right, other);
     expect(story.tries(CorrectEntry, correction).refusal?.code).toBe('NUMBER_TAKEN');
@@ -76,7 +76,7 @@ describe('A corrected registration number', () => {
 });
 
 describe('The kind of an enterprise', () => {
-  it('is shown to the approver beside the present one', () => {
+  it('is shown to the approver with its present and its proposed value when a change is proposed', () => {
     const { story, entry } = register();
     const { kind, clusterId } = entry();
     story.tries(ReclassifyEnterprise, { enterpriseId: firm, size: 'MICRO', clusterId, kind: 'FAMILY' });
@@ -86,7 +86,7 @@ describe('The kind of an enterprise', () => {
     expect(shown).toContainEqual(['kind', kind, 'FAMILY']);
   });
 
-  it('is corrected, but never to a consortium', () => {
+  it('can be corrected, but never changed to a consortium', () => {
     const { story, entry } = register();
     const same = { enterpriseId: firm, size: 'MICRO', clusterId: entry().clusterId } as const;
     story.does(ReclassifyEnterprise, { ...same, kind: 'FAMILY' });

@@ -15,7 +15,7 @@ import {
 } from '../../testing';
 import { CorrectEntry } from './commands';
 
-describe('Editing texts', () => {
+describe('Editing the texts of a register entry or a joint action', () => {
   it('renames the goods of a purchase and keeps their unit', () => {
     const story = new PurchaseStory().open();
     const { item } = story.purchase;
@@ -39,7 +39,7 @@ describe('Editing texts', () => {
     expect(changes).toMatchObject([{ before: [{ value: 'Grade 1' }], after: [{ value: 'Grade 3' }] }]);
   });
 
-  it('records the former words of what changes, and nothing for what stays', () => {
+  it('records the former wording of each changed text, and nothing for unchanged ones', () => {
     const story = new SaleStory();
     const former = { name: 'Cocoa', goods: 'Cocao' };
     const { events } = story.does(CorrectEntry, { id: story.id, name: 'Cocoa', goods: 'Cocoa beans', former });
@@ -54,7 +54,7 @@ describe('Editing texts', () => {
     expect(story.world.state<{ title: string }>(story.stream).title).toBe('Made in Adama');
   });
 
-  it('refuses a text that the thing does not have', () => {
+  it('refuses a field that the entry does not have, such as goods for a cluster', () => {
     const story = new CampaignStory();
     const edits = [
       { id: story.id, goods: 'Oil' },

@@ -6,7 +6,7 @@ const linked = { type: 'IdentityLinked', data: { personId: hawi } };
 const known = { person: [personRegistered(hawi)] };
 
 describe('a login identity', () => {
-  it('is linked to the person who was entered with it, once', () => {
+  it('is linked only once, to the person who was registered with it', () => {
     given().known(known).when(LinkIdentity, link).then(linked);
     given(linked).known(known).when(LinkIdentity, link).then();
   });

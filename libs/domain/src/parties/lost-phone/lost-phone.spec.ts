@@ -47,7 +47,7 @@ describe('A person who has lost their phone', () => {
     expect([signIn(report.reportId), signIn(report.reportId)]).toEqual([undefined, 'CODE_USED']);
   });
 
-  it('gets codes again at a new number', () => {
+  it('gets sign-in codes again once a new number is confirmed', () => {
     const { story, personId, confirm, getsCodes } = reported();
     confirm();
     const contactId = idIn(story.does(CorrectEntry, { id: personId, phone: '+251922000001' }), 'contactId');

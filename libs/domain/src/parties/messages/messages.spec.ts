@@ -25,14 +25,14 @@ describe('a notification message', () => {
     second.next.when(ClaimMessage, claim, by(minutes(4))).then(again);
   });
 
-  it('is followed by a message with a new id once it was sent', () => {
+  it('gets a new message id when it is claimed again after the previous message was sent', () => {
     const { events } = sent.next.when(ClaimMessage, claim, by(minutes(1)));
     expect(events).toEqual([
       { type: 'MessageClaimed', data: { ...claim, messageId: expect.not.stringMatching(messageId) } },
     ]);
   });
 
-  it('is not claimed by a server that has not seen that another one sent it', () => {
+  it('can’t be claimed by a server that does not know yet that another server has sent it', () => {
     sent.next.when(ClaimMessage, { ...claim, seen: 'none' }, by(minutes(1))).then();
   });
 
@@ -50,7 +50,7 @@ describe('a notification message', () => {
   });
 });
 
-it('BeginMessages records the log for which messages have begun', () => {
+it('BeginMessages records the id of the event log for which the sending of messages has begun', () => {
   const log = { log: 'log_0' };
   const begun = given().when(BeginMessages, log, { actor: systemActor, association: platform });
   expect(begun.state<MessagesState>().begun).toBe('log_0');

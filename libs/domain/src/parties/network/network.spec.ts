@@ -60,7 +60,7 @@ const mandate = (story: Story, enterpriseId: EnterpriseId, person = leader) => {
   return mandateFor(enterprise, person, 'COMMIT', story.world.now);
 };
 
-describe('A network', () => {
+describe('A network of members', () => {
   it('gives its elected leader a mandate from each member, including later ones, until they leave', () => {
     const story = new Story();
     knows(story, leader);
@@ -76,7 +76,7 @@ describe('A network', () => {
     expect(mandate(story, second)).toBeUndefined();
   });
 
-  it('needs a second person for its leader and for members that joined on paper', () => {
+  it('needs a second person to confirm its leader and the members that joined on paper', () => {
     const story = new Story();
     knows(story, leader);
     const networkId = formed(story, 'Bonanza');
@@ -196,7 +196,7 @@ it('A leader’s promise to sell is valued at the traders’ price against the m
   expect([promises(626), promises(625)]).toEqual(['ABOVE_MANDATE', undefined]);
 });
 
-describe('The leader of a larger network', () => {
+describe('The leader of a network that contains smaller networks', () => {
   const upper = 'person_upper' as PersonId;
 
   /** A country with a region, in which two families have a leader of their own. */
@@ -213,7 +213,7 @@ describe('The leader of a larger network', () => {
   const led = (story: Story, by = upper) => [first, second].map((member) => mandate(story, member, by) !== undefined);
 
   it.each(['country', 'regional'] as const)(
-    'can promise for a family only within the limit of the family’s own leader (%s network)',
+    'can promise goods for a family only within the mandate limit of the family’s own leader (%s network)',
     (where) => {
       const { story, [where]: networkId } = region();
       const promises = (quantity: number) => {

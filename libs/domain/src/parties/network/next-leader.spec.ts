@@ -60,7 +60,7 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
     expect(leads()).toEqual([false, true]);
   });
 
-  it('stays if the election of the next one is rejected', () => {
+  it('stays in office if the election of the next leader is rejected', () => {
     const { story, networkId, elects, leads } = led();
     const electionId = elects();
     story.does(DismissLeader, { networkId, electionId });
@@ -68,7 +68,7 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
     expect(story.tries(DismissLeader, { networkId, electionId }).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('stays if a treasurer rejects the election, who can’t dismiss the present leader', () => {
+  it('stays in office if a treasurer rejects the next election, and can’t be dismissed by a treasurer', () => {
     const { story, networkId, elects, leads } = led();
     const electionId = elects();
     story.does(DismissLeader, { networkId, electionId }, treasurer);

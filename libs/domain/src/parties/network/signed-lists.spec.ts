@@ -15,7 +15,7 @@ import {
 import { actsFor, type EnterpriseState } from '../../party-states/enterprise/state';
 import { ConfirmNetwork, ElectLeader, FormNetwork, JoinNetwork, LeaveNetwork } from '.';
 
-it('Two people who both recorded members of a network on paper confirm each other’s lists', () => {
+it('Two people who each recorded members of a network from a signed list can confirm each other’s lists', () => {
   const story = new Story();
   const personId = 'person_leader' as PersonId;
   story.world.tell(personStream(testAssociation, personId), personRegistered(personId));
@@ -39,7 +39,7 @@ it('Two people who both recorded members of a network on paper confirm each othe
   expect(led()).toEqual([true, true]);
 });
 
-it('Whoever confirms a leader does not confirm members that were recorded after the election', () => {
+it('Confirming a network’s leader does not also confirm members that were recorded after the election', () => {
   const story = new Story();
   const personId = 'person_leader' as PersonId;
   story.world.tell(personStream(testAssociation, personId), personRegistered(personId));
@@ -58,7 +58,7 @@ it('Whoever confirms a leader does not confirm members that were recorded after 
   expect(confirms({})).toMatchObject({ enterpriseIds: [memberId(2)], leadership: { personId } });
 });
 
-it('A member that left before its signed list was confirmed, and joined again, keeps its leader after a restore', () => {
+it('A member that left a network before its signed list was confirmed, and rejoined, keeps its leader after a restore', () => {
   const story = new Story();
   const personId = 'person_leader' as PersonId;
   story.world.tell(personStream(testAssociation, personId), personRegistered(personId));

@@ -35,8 +35,8 @@ function confirmWord(story: RepricingStory) {
   );
 }
 
-describe('A round with newer approved prices', () => {
-  it('bills its former prices unless it takes the newer ones', () => {
+describe('An order round whose supplier has newer approved prices', () => {
+  it('bills its former prices as long as it has not taken over the newer ones', () => {
     const story = withCheese(cheese('1.8')).agreed([cheese('18'), salt]);
     expect(billOf(story.closedWith())).toBe(2080);
   });
@@ -58,7 +58,7 @@ describe('A round with newer approved prices', () => {
     ['a step that the quantity fits', { step: '3', caseSize: '3' }, undefined],
     ['other capitals', { name: 'Cheese' }, undefined],
     ['another code', { code: 'BRIE' }, 'WITHDRAWN'],
-  ])('binds nobody to more than it accepted after %s', (_change, changed, outcome) => {
+  ])('bills no member more than it accepted when the new price list brings %s', (_change, changed, outcome) => {
     const story = withCheese(cheese('18', usual));
     story.takes([cheese('18', { ...usual, ...changed }), salt]);
     const counts = outcome === undefined || outcome === 'CHEAPER';
@@ -67,7 +67,7 @@ describe('A round with newer approved prices', () => {
     expect(billOf(story.closedWith())).toBeLessThanOrEqual(13_156);
   });
 
-  it('bills a corrected price to a member that says yes, also after the deadline', () => {
+  it('bills a higher price to a member that accepts it, even after the deadline', () => {
     const story = withCheese(cheese('1.8')).closedWith();
     story.takes([cheese('18'), salt]);
     expect(story.answers(['SALT']).refusal?.code).toBe('LINE_DOES_NOT_WAIT');
@@ -75,7 +75,7 @@ describe('A round with newer approved prices', () => {
     expect([billOf(story), story.round.billing?.borne.minor]).toEqual([11_800, 0]);
   });
 
-  it('drops a line without a yes, and takes neither answers nor prices after the order', () => {
+  it('drops a dearer line that the member has not accepted, and refuses answers and new prices once it is ordered', () => {
     const story = withCheese(cheese('1.8')).closedWith();
     story.takes([cheese('18'), salt]);
     expect(billOf(story)).toBe(1000);
@@ -93,7 +93,7 @@ describe('A round with newer approved prices', () => {
     expect(story.basket()).toEqual([['BRIE'], []]);
   });
 
-  it('restores a line once it costs no more than was accepted, unless the member has said no', () => {
+  it('puts a line back in the basket when its price falls to the accepted one, unless the member has declined it', () => {
     const story = withCheese(cheese('18'));
     story.fill(bekele, { CHEESE: 1 });
     for (const articles of [[cheese('180'), salt], [salt], [cheese('19'), salt]]) story.takes(articles);
@@ -104,7 +104,7 @@ describe('A round with newer approved prices', () => {
     expect(story.basket(bekele)).toEqual([[], []]);
   });
 
-  it('restores nothing to a member that has left', () => {
+  it('puts no line back in the basket of a member that has left the association', () => {
     const story = withCheese(cheese('18'));
     story.takes([article('BRIE', '9')]);
     story.does(EndMembership, { enterpriseId: ama, reason: 'Moved away.' });
@@ -112,7 +112,7 @@ describe('A round with newer approved prices', () => {
     expect([story.basket(), story.basket(bekele)[0]]).toEqual([[[], []], ['SALT']]);
   });
 
-  it('states each commitment anew, and an emptied basket as not binding', () => {
+  it('records each member’s commitment again at the new prices, as not binding if its basket is now empty', () => {
     const story = withCheese(cheese('18'));
     story.takes([cheese('10'), article('SALT', '6')]);
     const facts = story.facts('committed');
@@ -122,7 +122,7 @@ describe('A round with newer approved prices', () => {
     ]);
   });
 
-  it('refuses what was entered at prices that it no longer has', () => {
+  it('refuses baskets, phone orders and answers that were entered for an outdated price list', () => {
     const story = withCheese(cheese('1.8'));
     story.takes([cheese('18'), salt]);
     const seen = { enterpriseId: ama, version: 1 };
@@ -134,7 +134,7 @@ describe('A round with newer approved prices', () => {
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(Array(3).fill('PRICES_CHANGED'));
   });
 
-  it('takes only the newest version, and only once', () => {
+  it('takes over only the newest version of the price list, and only once', () => {
     const story = withCheese(cheese('18'))
       .agreed([salt])
       .agreed([cheese('9'), salt]);
@@ -157,7 +157,7 @@ describe('A round with newer approved prices', () => {
     expect([answer(['CHEESE']).refusal?.code, answer([]).refusal]).toEqual(['ABOVE_MANDATE', undefined]);
   });
 
-  it('waits for the papers and orders by phone that it would change, and for no others', () => {
+  it('refuses new prices that would change a paper or phone order that is not confirmed yet', () => {
     const story = withCheese(cheese('1.8'));
     const caller = story.members[2]!;
     story.does(RecordPhoneOrder, { enterpriseId: caller, lines: basketLines({ CHEESE: 1 }) });
@@ -180,20 +180,20 @@ describe('A round with newer approved prices', () => {
     { freightBy: 'WEIGHT' },
     { paidAhead: true },
     { slipFrom: etb(900) },
-  ])('keeps the terms that members accepted against %j', (dearer) => {
+  ])('keeps the terms that members accepted when the new price list has the worse term %j', (dearer) => {
     const story = withCheese(cheese('18'), agreed);
     const { terms } = story.round;
     story.takes([cheese('18', { weight: '1' }), { ...salt, weight: '1' }], { ...agreed, ...dearer });
     expect([story.round.version, story.round.terms]).toEqual([2, terms]);
   });
 
-  it('takes lower freight and the supplier’s minimum order', () => {
+  it('takes over a lower freight charge and a new minimum order', () => {
     const story = withCheese(cheese('18'), agreed);
     story.takes([cheese('18'), salt], { ...agreed, freight: etb(400), minimumOrder: etb(100) });
     expect([story.round.baskets.get(bekele)?.limit, story.round.terms.minimumOrder]).toEqual([900, etb(100)]);
   });
 
-  it('reprices many baskets in several appends', () => {
+  it('reprices many large baskets completely, in several batches of events', () => {
     const listAt = (amount: string) => range(200).map((place) => article(`A${place}`, amount));
     const story = new RepricingStory({ members: 12 }).agreed(listAt('2')).opened();
     for (const member of story.members)
@@ -204,7 +204,7 @@ describe('A round with newer approved prices', () => {
   });
 });
 
-it('A member can name the line that it accepts by an alias', () => {
+it('A member can accept an article’s higher price by naming an alias of its code', () => {
   const story = withCheese(article('CHEESE', '1.8'));
   story.takes([article('CHEESE', '18', { aliases: ['4711'] }), salt]);
   expect([story.answers(['4711']).refusal, story.basket()[0]]).toEqual([undefined, ['CHEESE', 'SALT']]);

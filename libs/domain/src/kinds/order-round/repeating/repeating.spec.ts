@@ -73,7 +73,7 @@ class WeeklyStory extends RoundStory {
   }
 }
 
-describe('Rounds that repeat', () => {
+describe('Repeating order rounds', () => {
   it('keep the local time of the deadline and the delivery when the clocks go back and forward', () => {
     const story = new WeeklyStory();
     story.repeats({ deliveryAt: at('2026-10-19 08:00') });
@@ -102,7 +102,7 @@ describe('Rounds that repeat', () => {
     expect(story.runsUntil('2026-11-03 18:00').deadlines).toEqual(['10-15 18:00', '11-05 18:00']);
   });
 
-  it('take the newest prices, and the collection that the last round has by then', () => {
+  it('open with the newest prices, and with the previous round’s latest pick-up place and delivery address', () => {
     const story = new WeeklyStory();
     story.repeats({ pickUp: 'Barn' });
     story.does(rounds.ChangeRoundCollection, { pickUp: 'Hall', deliveryAddress: 'Gate 2' });
@@ -113,7 +113,7 @@ describe('Rounds that repeat', () => {
     ]);
   });
 
-  it('take over the places to collect', () => {
+  it('copy the pick-up places of the previous round', () => {
     const story = new WeeklyStory();
     const places = [{ name: 'Hall' }, { name: 'School' }];
     story.repeats({ pickUp: 'Barn' });
@@ -135,7 +135,7 @@ describe('Rounds that repeat', () => {
           data: { personId: coordinator, role: 'COORDINATOR' },
         }),
     ],
-  ])('keep their rhythm if one %s', (_what, change) => {
+  ])('go on opening every week if one round %s', (_what, change) => {
     const story = new WeeklyStory();
     story.repeats();
     change(story);
@@ -172,14 +172,17 @@ describe('Rounds that repeat', () => {
     expect(story.runsUntil('2026-11-30 00:00').deadlines).toEqual([...deadlines, '12-03 18:00']);
   });
 
-  it.each(['run out', 'are ended'])('wait when the prices %s, and go on at once with new ones', (how) => {
-    const story = new WeeklyStory(how === 'run out' ? at('2026-10-20 00:00') : undefined);
-    story.repeats();
-    if (how === 'are ended') story.does(rounds.EndSupplyAgreement, { reason: 'Too dear.' });
-    expect(story.runsUntil('2026-11-03 00:00').deadlines).toEqual(['10-15 18:00']);
-    story.agreed([article('SALT', '2')]);
-    expect(story.deadlines).toEqual(['10-15 18:00', '11-05 18:00']);
-  });
+  it.each(['run out', 'are ended'])(
+    'stop opening when the agreed prices %s, and resume as soon as new prices are agreed',
+    (how) => {
+      const story = new WeeklyStory(how === 'run out' ? at('2026-10-20 00:00') : undefined);
+      story.repeats();
+      if (how === 'are ended') story.does(rounds.EndSupplyAgreement, { reason: 'Too dear.' });
+      expect(story.runsUntil('2026-11-03 00:00').deadlines).toEqual(['10-15 18:00']);
+      story.agreed([article('SALT', '2')]);
+      expect(story.deadlines).toEqual(['10-15 18:00', '11-05 18:00']);
+    },
+  );
 
   it('leave out a skipped week, also after a change of the weekday', () => {
     const story = new WeeklyStory();
@@ -189,7 +192,7 @@ describe('Rounds that repeat', () => {
     expect(story.runsUntil('2026-10-29 00:00').deadlines).toEqual(['10-15 18:00', '10-21 10:00', '11-04 10:00']);
   });
 
-  it('open at once when a skip is taken back after the day of opening, and open none once they are stopped', () => {
+  it('open a skipped round at once if its date is restored after its opening day, and open none after being stopped', () => {
     const story = new WeeklyStory();
     const date = { closesAt: at('2026-10-22 18:00') };
     story.repeats();
@@ -201,7 +204,7 @@ describe('Rounds that repeat', () => {
     expect(story.runsUntil('2026-11-20 00:00').deadlines).toEqual(['10-15 18:00', '10-22 18:00']);
   });
 
-  it('stop when one falls due for a consortium that is being dissolved', () => {
+  it('stop repeating when a round is due to open for a consortium that is being dissolved', () => {
     const story = new WeeklyStory();
     const { agreementId } = story.named;
     const closesAt = at('2026-10-15 18:00');

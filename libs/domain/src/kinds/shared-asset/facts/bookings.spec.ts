@@ -66,8 +66,8 @@ class BookedPress extends AssetStory {
 
 const missed = () => new BookedPress().at(monday('11:00'));
 
-describe('the facts of a booking', () => {
-  it('record who asked for it, and that the enterprise joined once', () => {
+describe('the analytics facts of a booking', () => {
+  it('record each request as an intention, and each enterprise as having joined only once', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const asked = [story.book(1, monday('10:00'), monday('12:00')), story.book(1, monday('14:00'), monday('16:00'))];
     const waiting = { enterpriseId: second, ...slot('10:00', '12:00') };
@@ -160,17 +160,20 @@ describe('the facts of a booking', () => {
   it.each([
     ['', missed],
     [', excused or not', () => missed().excuses()],
-  ])('record a late-recorded hand-over as kept, with the duty to return%s', (_what, input) => {
-    const story = input();
-    const before = story.facts('obligationDischarged').at(-1)!;
-    story.fetched();
-    const kept = { outcome: '1', supersedes: before.id, observedAt: monday('10:10') };
-    expect(story.facts('obligationDischarged').at(-1)).toMatchObject({ obligation: story.bookingId, ...kept });
-    expect(story.facts('obligationDue').map((due) => due.of)).toEqual(['BOOKING', 'RETURN']);
-    expect(story.facts('committed')).toMatchObject([{ binding: true }]);
-  });
+  ])(
+    'record the booking as kept when its hand-over is entered late, and add the duty to return the asset%s',
+    (_what, input) => {
+      const story = input();
+      const before = story.facts('obligationDischarged').at(-1)!;
+      story.fetched();
+      const kept = { outcome: '1', supersedes: before.id, observedAt: monday('10:10') };
+      expect(story.facts('obligationDischarged').at(-1)).toMatchObject({ obligation: story.bookingId, ...kept });
+      expect(story.facts('obligationDue').map((due) => due.of)).toEqual(['BOOKING', 'RETURN']);
+      expect(story.facts('committed')).toMatchObject([{ binding: true }]);
+    },
+  );
 
-  it('record a tie with the member that owns the asset, and nothing for the owner’s own use', () => {
+  it('name the member that owns the asset as the counterparty, and record no obligation for the owner’s own use', () => {
     const story = new BookedPress({ owner: { kind: 'ENTERPRISE', enterpriseId: second } });
     story.fetched().back('12:00').uses(2, monday('12:00'), monday('14:00'));
     expect(story.facts('obligationDue')).toMatchObject([
@@ -181,7 +184,7 @@ describe('the facts of a booking', () => {
   });
 });
 
-describe('the facts of a use', () => {
+describe('the analytics facts of a use of an asset', () => {
   const used = () => new BookedPress().fetched();
 
   it('record that the booking was kept, and that the asset has to come back', () => {
@@ -240,7 +243,7 @@ describe('the facts of a use', () => {
     return baselineId;
   };
 
-  it('record its saving against each baseline, and again when a bill is corrected', () => {
+  it('record the saving against each baseline, and record it again when the bill is corrected', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { basis: 'METER' } });
     declares(story, { basis: 'HIRE_RATE', rate: price('350') });
     const wear = { price: etb(4400), salvage: etb(0), lifeYears: 1, capitalRate: '0', fixedPerYear: etb(0) };

@@ -6,7 +6,7 @@ const first = memberId(1);
 const second = memberId(2);
 const third = memberId(3);
 
-describe('the facts of a joint run', () => {
+describe('the analytics facts of a joint run', () => {
   const scheduled = (joined: readonly (readonly [EnterpriseId, number])[], more = {}) => {
     const story = new AssetStory();
     const slot = { start: monday('14:00'), end: monday('18:00'), joiningEndsAt: monday('12:00') };

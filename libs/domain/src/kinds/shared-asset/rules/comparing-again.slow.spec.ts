@@ -2,7 +2,7 @@ import { later } from '@jointly/kernel';
 import { AssetStory, idIn, monday, paper, price, verifier } from '../../../testing';
 import { DeclareHireBaseline, VerifyHireBaseline } from '../commands';
 
-it('A corrected hire price changes the savings of more uses than fit into one append', () => {
+it('A corrected hire price updates the savings of all uses, even if they are too many for one write', () => {
   const story = new AssetStory({ rules: { openingHours: [] } });
   function verifies(rate: string, correction: { corrects?: string } = {}) {
     const quote = { rate: price(rate), source: 'A firm', quotedAt: monday('00:00'), evidence: paper, ...correction };

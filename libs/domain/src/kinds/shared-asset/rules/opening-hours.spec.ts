@@ -72,7 +72,7 @@ describe('opening hours', () => {
     ]);
   });
 
-  it('open in the first pass and close in the second pass of the hour that repeats when clocks go back', () => {
+  it('open at the first and close at the second occurrence of a time that repeats when the clocks go back', () => {
     const twice = open('Europe/Berlin', ...everyDay('02:15', '02:45'));
     expect([...openings(twice, slot('2026-10-24T22:00Z', '2026-10-25T12:00Z'))]).toEqual([
       slot('2026-10-25T00:15Z', '2026-10-25T01:45Z'),
@@ -119,7 +119,7 @@ describe('slotText', () => {
 
 // In Santiago and Havana the clocks change at midnight, and on Lord Howe Island by half an hour.
 it.each(['Europe/Berlin', 'America/Santiago', 'America/Havana', 'Australia/Lord_Howe'])(
-  'Each opening of a year in %s begins and ends at its local times',
+  'Opening hours in the time zone %s begin and end at their local times throughout a year',
   (timeZone) => {
     const first = Temporal.PlainDate.from('2026-01-01');
     const at = (day: number, time: string, disambiguation: 'compatible' | 'later' = 'compatible') =>

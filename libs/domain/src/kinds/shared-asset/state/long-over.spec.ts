@@ -13,7 +13,7 @@ describe('an old booking', () => {
   it.each([
     [399, undefined],
     [401, 'NOT_FOUND'],
-  ])('can have its reading corrected for a limited time (after %d days)', (count, refusal) => {
+  ])('can have its meter reading corrected only for a limited time (tried after %d days)', (count, refusal) => {
     const story = new AssetStory({ meterUnit: 'h', tariff });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     const readingId = story.booking(bookingId)!.usage!.inReadingId!;
@@ -25,7 +25,7 @@ describe('an old booking', () => {
   it.each([
     [30, undefined],
     [35, 'NOT_FOUND'],
-  ])('can have its no-show excused for a limited time (after %d days)', (count, refusal) => {
+  ])('can have its no-show excused only for a limited time (tried after %d days)', (count, refusal) => {
     const story = new AssetStory();
     const bookingId = story.book(1, tomorrow(8), tomorrow(10));
     const named = story.naming(bookingId);
@@ -86,24 +86,27 @@ const proposals: Record<string, (story: AssetStory) => [approve: () => unknown, 
   },
 };
 
-describe.each([40, 500])('What has waited %d days for a second person', (dayCount) => {
-  it.each(Object.entries(proposals))('takes effect, and is forgotten later: %s', (_name, propose) => {
-    const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, noShowFee: etb(100) } });
-    const goToDay = (day: number) => story.at(later(tomorrow(12), days(day)));
-    story.approvesChanges = false;
-    const [approve, owed] = propose(story);
-    // The first event after a quiet week removes old bookings. Here that is the approval.
-    goToDay(dayCount - 9).does(NameCustodians, { custodians: [custodian] });
-    goToDay(dayCount);
-    approve();
-    expect(story.owes(member)).toBe(owed);
+describe.each([40, 500])('A change to a shared asset that has waited %d days for a second person', (dayCount) => {
+  it.each(Object.entries(proposals))(
+    'still takes effect when approved, and is later dropped from the asset’s state: %s',
+    (_name, propose) => {
+      const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, noShowFee: etb(100) } });
+      const goToDay = (day: number) => story.at(later(tomorrow(12), days(day)));
+      story.approvesChanges = false;
+      const [approve, owed] = propose(story);
+      // The first event after a quiet week removes old bookings. Here that is the approval.
+      goToDay(dayCount - 9).does(NameCustodians, { custodians: [custodian] });
+      goToDay(dayCount);
+      approve();
+      expect(story.owes(member)).toBe(owed);
 
-    goToDay(1000).does(NameCustodians, { custodians: [custodian] });
-    expect([story.asset.bookings.size, story.asset.runs.size]).toEqual([0, 0]);
-  });
+      goToDay(1000).does(NameCustodians, { custodians: [custodian] });
+      expect([story.asset.bookings.size, story.asset.runs.size]).toEqual([0, 0]);
+    },
+  );
 });
 
-it('the cost of a run can be corrected by the first event after 500 days', () => {
+it('the cost of a joint run can still be corrected after 500 days without any event on the asset', () => {
   const story = new AssetStory();
   const runId = completeRun(story);
   story.does(RetireAsset, { reason: 'Worn out.' });

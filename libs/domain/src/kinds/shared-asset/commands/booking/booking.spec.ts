@@ -47,7 +47,7 @@ describe('a booking', () => {
     });
   });
 
-  it('is refused for a time that the enterprise has booked itself, and says so', () => {
+  it('is refused for a time that the same enterprise has already booked, with a message that says so', () => {
     const story = new AssetStory();
     story.book(2, monday('10:00'), monday('12:00'));
     expect(asks(story, monday('11:00'), monday('13:00')).refusal).toMatchObject({
@@ -141,7 +141,7 @@ describe('a booking', () => {
     expect(events).toMatchObject([{ type: 'WordRecorded', data: { command: 'RequestBooking', evidence: paper } }]);
   });
 
-  it('can replace only a displaced booking', () => {
+  it('can name an earlier booking that it replaces only if that is the enterprise’s own and was displaced', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('11:00'));
     const instead = { insteadOf: id };
@@ -170,7 +170,7 @@ describe('the booking quota of an asset', () => {
     expect(asks(story, monday('12:00'), monday('14:00')).refusal?.message).toContain('has 60 left');
   });
 
-  it('is given back by a release, and not by a no-show', () => {
+  it('is freed when a booking is released, but stays used up after a no-show', () => {
     const story = twoHours();
     const id = story.book(2, monday('10:00'), monday('12:00'));
     story.does(ReleaseBooking, { bookingId: id, enterpriseId: second }, delegateOf(second));

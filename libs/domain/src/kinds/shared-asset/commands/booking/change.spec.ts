@@ -75,7 +75,7 @@ describe('A booking that is shortened', () => {
     expect(fees(january(6, '08:00'))).toMatchObject([{ cause: 'LATE_RELEASE', amount: { minor: 12_50 } }]);
   });
 
-  it('costs at most one late release in all, and counts as missed only for the freed time', () => {
+  it('costs no more than one late-release fee over several changes, and counts as missed only for the freed time', () => {
     const { story, change } = booked();
     story.at(january(6, '08:00'));
     const { events } = change(wednesday('08:00'), wednesday('11:00'));
@@ -188,7 +188,7 @@ describe('A booking that is moved', () => {
     expect([story.owes(first), events[0]?.data]).toMatchObject([fee, { late: fee > 0 }]);
   });
 
-  it('does not become free to cancel by a move of one hour', () => {
+  it('still costs the late-release fee if it is moved by an hour after the cut-off and then released', () => {
     const { story, change } = booked();
     story.at(january(6, '09:00'));
     change(wednesday('07:00'), wednesday('11:00'));

@@ -27,7 +27,7 @@ function missed(setting: AssetSetting = {}, until = monday('18:00')) {
   return { story, bookingId, income, handsOver, excuses };
 }
 
-describe('a hand-over that is recorded after the deadline', () => {
+describe('a hand-over that is recorded only after the booking became a no-show', () => {
   it('turns the no-show into a use, and cancels the fee', () => {
     const { story, bookingId, income, handsOver } = missed();
     expect([story.booking(bookingId)!.status, income()]).toEqual(['NO_SHOW', 100_00]);
@@ -47,7 +47,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(handsOver('10:10').events.map(({ type }) => type)).toEqual(['AssetHandedOver']);
   });
 
-  it('must have happened before the deadline', () => {
+  it('is refused unless it took place before the no-show deadline', () => {
     const { story, handsOver } = missed();
     expect(handsOver('10:30').refusal).toMatchObject({ code: 'NOT_CONFIRMED', field: 'occurredAt' });
     expect(handsOver('10:30').refusal?.message).toMatch(/excuse the booking instead/);
@@ -68,7 +68,7 @@ describe('a hand-over that is recorded after the deadline', () => {
       'spent out of service',
       (story) => story.does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, custodian),
     ],
-  ])('is refused once the rest of its time is %s', (_what, takes) => {
+  ])('is refused once the rest of the booked time is %s', (_what, takes) => {
     const { story, handsOver } = missed({}, monday('10:45'));
     takes(story);
     expect(handsOver('10:10').refusal).toMatchObject({ code: 'NOT_CONFIRMED', field: 'bookingId' });
@@ -117,7 +117,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(back('14:00')).toBeUndefined();
   });
 
-  it('can’t be earlier than an ordinary hand-over could be', () => {
+  it('can’t be dated earlier than a hand-over that is recorded on time could be', () => {
     const { story, bookingId } = missed();
     const yesterday = later(monday('09:59'), -days(1));
     const { refusal } = story.tries(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian, yesterday);

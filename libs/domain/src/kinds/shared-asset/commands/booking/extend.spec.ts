@@ -23,7 +23,7 @@ describe('Extending a booking', () => {
     expect([story.booking(bookingId)?.bill?.amount, missedDuties(story)]).toEqual([etb(800), []]);
   });
 
-  it('lengthens a use that is billed as booked', () => {
+  it('raises the bill by the added time if the asset bills the booked time', () => {
     const { story, bookingId, extend } = inUse(new AssetStory({ rules: { isBilledAsBooked: true } }));
     story.at(monday('11:00'));
     extend('13:00');
@@ -35,7 +35,7 @@ describe('Extending a booking', () => {
     [{}, '16:00', 'NOT_FREE_FOR_LONGER'],
     [{ maximumMinutes: 150 }, '13:00', 'TOO_LONG'],
     [{ quota: { period: 'DAY', minutes: 150 } }, '13:00', 'QUOTA_EXCEEDED'],
-  ] as const)('is refused with the rules %j and the end %s, as %s', (rules, end, code) => {
+  ] as const)('is refused under the rules %j for the new end %s, with the code %s', (rules, end, code) => {
     const { story, extend } = inUse(new AssetStory({ rules }));
     story.book(2, monday('15:00'), monday('16:00'));
     expect(extend(end).refusal?.code).toBe(code);
@@ -53,12 +53,19 @@ it.each([
   ['12:00', 4],
   ['12:00', 0],
   ['12:15', 4],
-])('A use goes on into the member’s own booking from %s (%i hours of grace)', (start, returnGraceHours) => {
-  const { story, bookingId } = inUse(new AssetStory({ rules: { returnGraceHours } }));
-  story.handsOver(bookingId, monday('10:00'));
-  const next = story.book(1, monday(start), monday('14:00'));
-  story.at(monday('12:20'));
-  expect(story.booking(bookingId)?.end).toBe(monday('14:00'));
-  story.takesBack(bookingId, monday('14:00'));
-  expect([story.booking(next)?.status, story.owes(memberId(1)), missedDuties(story)]).toEqual(['RELEASED', 800_00, []]);
-});
+])(
+  'A use that overruns is merged with the same member’s next booking, which starts at %s (%i hours of grace)',
+  (start, returnGraceHours) => {
+    const { story, bookingId } = inUse(new AssetStory({ rules: { returnGraceHours } }));
+    story.handsOver(bookingId, monday('10:00'));
+    const next = story.book(1, monday(start), monday('14:00'));
+    story.at(monday('12:20'));
+    expect(story.booking(bookingId)?.end).toBe(monday('14:00'));
+    story.takesBack(bookingId, monday('14:00'));
+    expect([story.booking(next)?.status, story.owes(memberId(1)), missedDuties(story)]).toEqual([
+      'RELEASED',
+      800_00,
+      [],
+    ]);
+  },
+);

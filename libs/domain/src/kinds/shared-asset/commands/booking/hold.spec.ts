@@ -193,7 +193,7 @@ describe('the release of a booking', () => {
     expect(releases(story, id).events).toMatchObject([{ data: { late: false } }]);
   });
 
-  it('is only for the enterprise’s own bookings that are not handed over or over', () => {
+  it('is refused for another enterprise’s booking, and for one that is handed over or has ended', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('12:00'));
     expect(releases(story, id, second).refusal?.code).toBe('NOT_FOUND');

@@ -151,7 +151,7 @@ describe('a joint run', () => {
     expect(joins(story, runId, first, '300').refusal?.code).toBe('RUN_IS_OVER');
   });
 
-  it('needs at least one member even if it has no minimum', () => {
+  it('is cancelled if no member joins, even if it has no minimum', () => {
     const { minimum: _, ...terms } = run;
     const story = new AssetStory();
     story.does(ScheduleRun, terms);
@@ -254,7 +254,7 @@ describe('completing a joint run', () => {
     expect([answer.refusal, shares(answer.events).length]).toEqual([undefined, 3]);
   });
 
-  it('is optional after the asset is retired: a begun run can be cancelled, and a future one already is', () => {
+  it('is not required once the asset is retired: a begun run can be cancelled, and a future one is cancelled at once', () => {
     const { story, runId } = over();
     const ahead = { start: monday('20:00'), end: monday('21:00'), joiningEndsAt: monday('20:00') };
     story.does(ScheduleRun, { ...run, ...ahead });

@@ -87,7 +87,7 @@ describe('a series of bookings', () => {
     expect(asks(new AssetStory(), { every: 'WEEK' }).events[0]?.data).toMatchObject({ booked: 13, skipped: [] });
   });
 
-  it('is refused if its events would not fit into one append', () => {
+  it('is refused if it has too many bookings to be stored in one write', () => {
     const far = () => new AssetStory({ rules: { horizonDays: 1000 } });
     expect(asks(far(), daily(300)).refusal).toBeUndefined();
     expect(asks(far(), daily(300), { purpose: 'x'.repeat(200) }).refusal?.code).toBe('TOO_MANY_OCCURRENCES');

@@ -40,8 +40,8 @@ const queue = (rules: JsonObject = {}) => {
   return { story, booked, waiting: [waits(story, second), waits(story, third)] as const };
 };
 
-describe('the waitlist', () => {
-  it('is joined only if the slot is taken and meets the rules, and a free slot is booked at once', () => {
+describe('the waitlist of a shared asset', () => {
+  it('takes a request for a taken slot only if it meets the booking rules, and books a free slot at once instead', () => {
     const story = new AssetStory();
     const free = joins(story, first, monday('12:00'), monday('13:00'));
     expect(free.events.map(({ type }) => type)).toEqual(['BookingRequested', 'BookingConfirmed']);
@@ -99,7 +99,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])).toMatchObject({ status: 'HELD', expiresAt: monday('12:00') });
   });
 
-  it('gives the full time to confirm even if the free slot is noticed late', () => {
+  it('gives the next in line the full time to confirm, even if the previous hold’s expiry is processed late', () => {
     const { story, booked, waiting } = queue();
     releases(story, booked);
     story.at(monday('11:00'));
@@ -130,7 +130,7 @@ describe('the waitlist', () => {
     expect(waiting.map((id) => story.booking(id)?.status)).toEqual(['WAITLISTED', 'HELD']);
   });
 
-  it('drops a place when the time that it waits for begins', () => {
+  it('removes a waiting request when its slot begins', () => {
     const { story, waiting } = queue({ noShowMinutes: 60 });
     story.at(monday('12:00'));
     expect(waiting.map((id) => story.booking(id))).toEqual([undefined, undefined]);
@@ -138,7 +138,7 @@ describe('the waitlist', () => {
     expect(story.world.log.at(-1)).toMatchObject({ type: 'WaitlistLeft', data: { cause: 'TIME_CAME' } });
   });
 
-  it('can be left, by the enterprise itself', () => {
+  it('can be left only by the waiting enterprise itself', () => {
     const { story, booked, waiting } = queue();
     const leave = (enterpriseId: EnterpriseId) =>
       story.tries(ReleaseBooking, { bookingId: waiting[0], enterpriseId }, delegateOf(enterpriseId));
@@ -148,19 +148,19 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])?.status).toBe('HELD');
   });
 
-  it('gets the slot of a declined request', () => {
+  it('is offered the slot of a booking request that was declined', () => {
     const { story, booked, waiting } = queue({ approval: 'REQUIRED' });
     story.does(DeclineBooking, { ...story.naming(booked), reason: 'Not then.' }, custodian);
     expect(story.booking(waiting[0])?.status).toBe('HELD');
   });
 
-  it('gets the slot of a lapsed request', () => {
+  it('is offered the slot of a booking request that lapsed without a decision', () => {
     const { story, waiting } = queue({ approval: 'REQUIRED', approvalHours: 1 });
     story.at(monday('09:00'));
     expect(story.booking(waiting[0])?.status).toBe('HELD');
   });
 
-  it('passes on a slot that still needs approval if the rules require it', () => {
+  it('holds a freed slot for the next in line, who still needs approval if the rules require it', () => {
     const { story, booked, waiting } = queue({ approval: 'REQUIRED', approvalHours: 3 });
     const promoted = releases(story, booked).events.at(-1)!;
     expect(promoted.data).toMatchObject({ requestedBy: delegateOf(second), expiresAt: monday('11:00') });
@@ -170,7 +170,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[0])?.status).toBe('CONFIRMED');
   });
 
-  it('gets the remaining time of a no-show', () => {
+  it('is offered the remaining time of a booking that became a no-show', () => {
     const story = new AssetStory();
     story.book(1, monday('12:00'), monday('15:00'));
     const sooner = waits(story, second, '12:00', '13:00');

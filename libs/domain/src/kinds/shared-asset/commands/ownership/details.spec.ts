@@ -7,14 +7,14 @@ const corrects = (story: AssetStory, more: object = {}) => story.tries(CorrectAs
 const chamber = { owner: { kind: 'INSTITUTION', name: 'The chamber' } };
 
 describe('The details of an asset', () => {
-  it('are replaced by one person before it is acquired', () => {
+  it('can be changed by one person alone before the asset is acquired', () => {
     const story = new AssetStory({ until: 'REGISTERED', meterUnit: 'kg' });
     story.approvesChanges = false;
     corrects(story, chamber);
     expect([story.asset.meterUnit, story.asset.owner]).toEqual([undefined, chamber.owner]);
   });
 
-  it('are corrected by two people once it is in service, and its meter and who paid for it can’t change', () => {
+  it('need two people to change once the asset is in service, and can’t drop its meter or change an owner who has paid', () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     story.approvesChanges = false;
     const refused = [corrects(story), corrects(story, chamber)].map(({ refusal }) => refusal?.code);
@@ -32,7 +32,7 @@ describe('The details of an asset', () => {
   });
 });
 
-it('The estimate of a run can rise only until a member has joined', () => {
+it('The estimated cost of a joint run can be raised only while no member has joined', () => {
   const story = new AssetStory({ rules: { openingHours: [] } });
   const start = daysAfter(story.world.now, 2);
   const terms = { capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(30) } as const;

@@ -23,7 +23,7 @@ describe('the tariff of an asset', () => {
     ]);
   });
 
-  it('replaces another one with the same start', () => {
+  it('replaces an earlier tariff that has the same start', () => {
     const story = new AssetStory({ tariff: null }).at(monday('09:00'));
     sets(story, { startsAt: monday('12:00') });
     sets(story, { member: etb('8'), startsAt: monday('12:00') });

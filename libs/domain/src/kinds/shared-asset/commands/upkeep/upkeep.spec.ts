@@ -184,7 +184,7 @@ describe('a maintenance plan', () => {
   const reads = (story: AssetStory, reading: string) =>
     story.does(RecordMeterReading, { reading }, custodian).events.map(({ type }) => type);
 
-  it('falls due with the reading that reaches it, and blocks new bookings until maintenance is scheduled', () => {
+  it('falls due when the meter reaches its interval, and blocks new bookings until maintenance is scheduled', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50' });
     expect(reads(story, '149.9')).toEqual(['MeterRead']);
@@ -206,7 +206,7 @@ describe('a maintenance plan', () => {
     expect(reads(story, '202')).toEqual(['MeterRead', 'MaintenanceFellDue']);
   });
 
-  it('falls due by a reading that is corrected upwards too', () => {
+  it('falls due when a meter reading is corrected upwards to its interval', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50' });
     reads(story, '110');
@@ -229,7 +229,7 @@ describe('a maintenance plan', () => {
     expect(reads(story, '150')).toContain('MaintenanceFellDue');
   });
 
-  it('stays due by date when a reading is corrected', () => {
+  it('stays due after a meter reading is corrected, if it fell due by date', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50', everyDays: 30 });
     reads(story, '110');

@@ -5,7 +5,7 @@ import { ExcuseBooking } from '..';
 describe('An asset whose booked time is billed', () => {
   const asBooked = () => new AssetStory({ rules: { isBilledAsBooked: true } });
 
-  it('bills bookings that follow each other without any form, and they count as kept', () => {
+  it('bills consecutive bookings without a recorded hand-over or return, and counts them as kept', () => {
     const story = asBooked();
     const ids = [story.book(1, monday('10:00'), monday('12:00')), story.book(2, monday('12:00'), monday('13:00'))];
     story.at(monday('15:00'));
@@ -14,13 +14,13 @@ describe('An asset whose booked time is billed', () => {
     expect(outcomes.toSorted()).toEqual(['1', '1', neutral, neutral]);
   });
 
-  it('bills the time until a return that an officer records', () => {
+  it('bills only the time until the return, if an officer records an early one', () => {
     const story = asBooked();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     expect(story.takesBack(bookingId, monday('11:00')).booking(bookingId)!.bill!.amount).toEqual(etb(200));
   });
 
-  it('bills nothing for a time that is excused', () => {
+  it('bills nothing for a booking that a custodian has excused', () => {
     const story = asBooked();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     story.at(monday('15:00')).does(ExcuseBooking, { ...story.naming(bookingId), reason: 'Ill' }, custodian);
@@ -34,7 +34,7 @@ describe('An asset whose booked time is billed', () => {
   });
 });
 
-it('A monthly invoice lists a member’s uses of the month, and a credit note has a later correction', () => {
+it('A monthly invoice lists a member’s uses of an asset, and a later correction goes on a credit note', () => {
   const story = new AssetStory({ rules: { isBilledAsBooked: true, isInvoicedMonthly: true } });
   const books = (member: number, day: number) => story.book(member, january(day, '06:00'), january(day, '08:00'));
   books(1, 6);

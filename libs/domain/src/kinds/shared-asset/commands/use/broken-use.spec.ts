@@ -41,7 +41,7 @@ describe('A use during which the asset breaks down', () => {
     expect(hoursBilled('18:00')).toBe('1.5');
   });
 
-  it('is not billed less if two reports of the breakdown overlap', () => {
+  it('has the downtime deducted from its bill only once if two reports of the breakdown overlap', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     story.handsOver(bookingId, monday('10:00'));
@@ -80,11 +80,11 @@ describe.each([
     return { story, bookingId, hours };
   }
 
-  it('does not lower its bill by reporting a breakdown', () => {
+  it('does not lower that enterprise’s bill by reporting a breakdown', () => {
     expect(usedAndReportedBy(own).hours()).toBe('8');
   });
 
-  it('pays less once another person reports the breakdown too', () => {
+  it('gets that enterprise’s bill lowered once another person reports the breakdown too', () => {
     expect(usedAndReportedBy(own, coordinator).hours()).toBe('1');
   });
 
@@ -110,22 +110,22 @@ describe('A custodian who reports a breakdown just before a booking of its own e
     return { story, bookingId, statuses };
   }
 
-  it('still gets a no-show, while other members’ bookings are displaced', () => {
+  it('still has that booking marked as a no-show, while other members’ bookings are displaced', () => {
     expect(reportedBy(own).statuses()).toEqual(['NO_SHOW', 'DISPLACED']);
   });
 
-  it('does not make a late release free', () => {
+  it('still has a late release of that booking counted as late', () => {
     const { story, bookingId } = reportedBy(own);
     story.does(ReleaseBooking, { bookingId, enterpriseId }, own);
     expect(story.events.findLast(({ type }) => type === 'BookingReleased')!.data).toMatchObject({ late: true });
   });
 
-  it('can’t schedule maintenance for that time instead', () => {
+  it('can’t avoid the no-show by scheduling maintenance for the booked time', () => {
     const maintenance = { title: 'Oil change', start: monday('10:00'), end: monday('11:00') };
     expect(reportedBy().story.tries(ScheduleMaintenance, maintenance, own).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is not blamed once another person reports the breakdown too', () => {
+  it('has that booking displaced, and not marked as a no-show, once another person reports the breakdown too', () => {
     expect(reportedBy(own, coordinator).statuses()).toEqual(['DISPLACED', 'DISPLACED']);
   });
 });

@@ -4,7 +4,7 @@ import { EndDowntime, ReleaseBooking, ReportBreakdown, ReportDowntime } from '..
 const first = delegateOf(memberId(1));
 const second = delegateOf(memberId(2));
 
-describe('The member after a late return', () => {
+describe('A member whose booking is delayed by the previous user’s late return', () => {
   /** The asset comes back 20 minutes late, before the next booking would be a no-show. */
   function lateReturn() {
     const story = new AssetStory();
@@ -14,25 +14,28 @@ describe('The member after a late return', () => {
     return { story, next };
   }
 
-  it('is displaced without a fee if it has given up', () => {
+  it('has its booking displaced without a fee if it never picks the asset up', () => {
     const { story, next } = lateReturn();
     expect(story.at(monday('13:00')).booking(next)).toMatchObject({ status: 'DISPLACED' });
     expect(story.booking(next)!.fee).toBeUndefined();
   });
 
-  it('cancels without a fee', () => {
+  it('can release its booking without a late-release fee', () => {
     const { story, next } = lateReturn();
     expect(story.does(ReleaseBooking, story.naming(next), second).events).toMatchObject([{ data: { late: false } }]);
   });
 
-  it.each(['12:25', '13:00'])('does not pay for waiting, if the hand-over is recorded at %s', (recordedAt) => {
-    const { story, next } = lateReturn();
-    story.at(monday(recordedAt)).handsOver(next, monday('12:24')).takesBack(next, monday('13:54'));
-    expect(story.booking(next)!.bill!.amount).toEqual(etb(300));
-  });
+  it.each(['12:25', '13:00'])(
+    'is not billed for the time it waited, if the hand-over is recorded at %s',
+    (recordedAt) => {
+      const { story, next } = lateReturn();
+      story.at(monday(recordedAt)).handsOver(next, monday('12:24')).takesBack(next, monday('13:54'));
+      expect(story.booking(next)!.bill!.amount).toEqual(etb(300));
+    },
+  );
 });
 
-it('Nobody misses a booking during which a repair ended', () => {
+it('A booking that is not picked up is displaced, and is not a no-show, if a repair ended only after its start', () => {
   const story = new AssetStory();
   const bookingId = story.book(1, monday('12:00'), monday('14:00'));
   story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: monday('11:00') }, custodian);
@@ -40,7 +43,7 @@ it('Nobody misses a booking during which a repair ended', () => {
   expect(story.at(monday('13:00')).booking(bookingId)!.status).toBe('DISPLACED');
 });
 
-it('A breakdown that is recorded after the bill lowers it', () => {
+it('A breakdown that is recorded after a use was billed lowers the bill for that use', () => {
   const story = new AssetStory();
   const bookingId = story.book(1, monday('10:00'), monday('14:00'));
   story.handsOver(bookingId, monday('10:00')).takesBack(bookingId, monday('14:00'));
@@ -73,18 +76,21 @@ describe('A breakdown that a member reports', () => {
     expect(billed()).toEqual(etb(800));
   });
 
-  it.each(['misses', 'cancels'])('excuses the member that %s its booking, once it is confirmed', (what) => {
-    const story = new AssetStory({ tariff: { noShowFee: etb(50), lateReleaseFee: etb(50) } });
-    const bookingId = story.book(1, monday('12:00'), monday('14:00'));
-    story.at(monday('12:05')).does(ReportBreakdown, { ...story.naming(bookingId), summary: 'No power' }, first);
-    if (what === 'cancels') story.does(ReleaseBooking, story.naming(bookingId), first);
-    expect(story.at(monday('15:00')).booking(bookingId)!.fee).toBeDefined();
-    story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(8) }, custodian);
-    expect(story.booking(bookingId)).toMatchObject({ excused: true });
-    expect(story.booking(bookingId)!.fee).toBeUndefined();
-    const { events } = story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(9) }, custodian);
-    expect(events).toMatchObject([{ type: 'DowntimeReported' }]);
-  });
+  it.each(['misses', 'cancels'])(
+    'waives the fee of the member that %s its booking, once a custodian confirms the breakdown',
+    (what) => {
+      const story = new AssetStory({ tariff: { noShowFee: etb(50), lateReleaseFee: etb(50) } });
+      const bookingId = story.book(1, monday('12:00'), monday('14:00'));
+      story.at(monday('12:05')).does(ReportBreakdown, { ...story.naming(bookingId), summary: 'No power' }, first);
+      if (what === 'cancels') story.does(ReleaseBooking, story.naming(bookingId), first);
+      expect(story.at(monday('15:00')).booking(bookingId)!.fee).toBeDefined();
+      story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(8) }, custodian);
+      expect(story.booking(bookingId)).toMatchObject({ excused: true });
+      expect(story.booking(bookingId)!.fee).toBeUndefined();
+      const { events } = story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(9) }, custodian);
+      expect(events).toMatchObject([{ type: 'DowntimeReported' }]);
+    },
+  );
 
   it('is refused before the member’s booking has begun', () => {
     const story = new AssetStory();

@@ -19,14 +19,14 @@ const listInvoices = ({ world }: AssetStory) =>
   world.log.filter(({ type }) => type === 'UsesInvoiced').map(({ data }) => data);
 const invoice = (enterpriseId: string, total: number) => ({ enterpriseId, memberInvoice: { total: etb(total) } });
 
-describe('A use from the logbook', () => {
+describe('A past use of an asset that is entered from its logbook', () => {
   it('is billed at once, and has no effect on reliability', () => {
     const { story } = withEntry();
     const duties = story.world.facts().filter((fact) => fact.fact === 'obligationDue' && fact.of !== 'PAYMENT');
     expect([story.owes(first), duties]).toEqual([400_00, []]);
   });
 
-  it('can lie before bookings were opened, and has the price with which they were opened', () => {
+  it('can date from before the asset was commissioned, and is then billed at the asset’s first tariff', () => {
     const story = new AssetStory({ until: 'ACQUIRED' }).at(january(8, '08:00'));
     story.commission();
     story.does(RecordPastUse, entry, custodian);
@@ -39,11 +39,11 @@ describe('A use from the logbook', () => {
     [{ startsAt: january(2, '08:00'), endsAt: january(2, '09:00') }, 'USE_TOO_LONG_AGO'],
     [{ startsAt: january(9, '08:00'), endsAt: january(9, '09:00') }, 'OCCURRED_IN_THE_FUTURE'],
     [{ corrects: 'booking_none' }, 'NOT_FOUND'],
-  ])('is refused with %j, as %s', (change, code) => {
+  ])('is refused for the input %j, with the code %s', (change, code) => {
     expect(withEntry().story.tries(RecordPastUse, { ...entry, ...change }, custodian).refusal?.code).toBe(code);
   });
 
-  it('is billed by readings that fit between the others', () => {
+  it('is billed by its meter readings, which must fit between the earlier and later readings', () => {
     const byMeter = { meterUnit: 'h', tariff: { basis: 'METER', member: price('10') } } as const;
     const { story } = withEntry(byMeter, { firstReading: '105', lastReading: '108' });
     const earlier = { enterpriseId: second, startsAt: tomorrow(2), endsAt: tomorrow(4) };
@@ -56,7 +56,7 @@ describe('A use from the logbook', () => {
     expect([story.owes(first), story.owes(second), story.asset.readings.last()?.value]).toEqual([30_00, 50_00, '108']);
   });
 
-  it('is disputed once, and upheld by somebody else', () => {
+  it('can be disputed by the member only once, and can be upheld by a custodian but not by the member', () => {
     const { story, use } = withEntry();
     story.does(DisputeUse, { ...use, reason: 'We were closed.' }, delegateOf(first));
     expect(story.tries(UpholdUse, { ...use, reason }, delegateOf(first)).refusal?.code).toBe('NOT_PERMITTED');
@@ -78,14 +78,14 @@ describe('A use from the logbook', () => {
   });
 });
 
-describe('A booked use that is entered again for the same member', () => {
+describe('A booked use that is corrected by a logbook entry for the same member', () => {
   const listResults = (story: AssetStory) => {
     const results = story.facts('obligationDischarged');
     const standing = results.filter(({ id }) => !id || !results.some(({ supersedes }) => supersedes === id));
     return standing.map(({ outcome }) => outcome);
   };
 
-  it('keeps its booking, and has the record of a use that was right from the start', () => {
+  it('keeps its booking, and ends with the same bill and outcomes as a use that was recorded correctly', () => {
     const story = new AssetStory();
     const right = new AssetStory();
     right.uses(1, tomorrow(8), tomorrow(10));
@@ -106,16 +106,16 @@ describe('A booked use that is entered again for the same member', () => {
   });
 });
 
-describe('A wrong use', () => {
+describe('A wrongly recorded use of an asset', () => {
   const monthly = { rules: { isInvoicedMonthly: true } };
 
-  it('is on no invoice of the wrong member if it is corrected within its month', () => {
+  it('is invoiced only to the right member if it is corrected before the monthly invoice', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     story.does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
     expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([invoice(second, 400)]);
   });
 
-  it('moves to the right member months after its invoice', () => {
+  it('is credited to the wrong member and invoiced to the right one, even months after its invoice', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     story
       .at(instant('2026-06-02T08:00:00Z'))
@@ -124,7 +124,7 @@ describe('A wrong use', () => {
     expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
   });
 
-  it('is credited at once after its invoice, and the right member gets its invoice at once', () => {
+  it('is credited and invoiced to the right member without waiting for the month’s end, if it was already invoiced', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
@@ -134,7 +134,7 @@ describe('A wrong use', () => {
     expect(story.at(instant('2026-03-02T08:00:00Z')).owes(second)).toBe(400_00);
   });
 
-  it('is invoiced anew with its credit note, while a new use waits for the end of the month', () => {
+  it('gets a credit note and a new invoice as soon as it is corrected, while a new use waits for the monthly invoice', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, startsAt: tomorrow(11), endsAt: tomorrow(14) }, custodian);
@@ -150,14 +150,14 @@ describe('A wrong use', () => {
     expect(story.at(instant('2026-03-02T08:00:00Z')).owes(first)).toBe(600_00);
   });
 
-  it('is replaced on the invoice of its month if it is on no invoice yet', () => {
+  it('appears only with its corrected amount on the monthly invoice if it was not invoiced yet', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian);
     expect(listInvoices(story.at(january(9, '08:00')))).toEqual([]);
     expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([invoice(first, 200)]);
   });
 
-  it('is credited at once while other uses wait for their invoice, and its owner earns nothing', () => {
+  it('is credited at once when it is withdrawn after its invoice, and the asset’s owner earns nothing from it', () => {
     const { story, use } = withEntry({ ...monthly, owner: { kind: 'ENTERPRISE', enterpriseId: second } });
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, startsAt: tomorrow(11), endsAt: tomorrow(12) }, custodian);
@@ -177,14 +177,14 @@ describe('A wrong use', () => {
     expect(invoices).toMatchObject([{ memberInvoice: { lines } }, { memberInvoice: { lines } }]);
   });
 
-  it('is withdrawn with its bill and its readings', () => {
+  it('loses its bill and its meter readings when it is withdrawn', () => {
     const { story, use } = withEntry({ meterUnit: 'h' }, { firstReading: '100', lastReading: '9999' });
     story.does(WithdrawUse, { ...use, reason }, custodian);
     expect([story.owes(first), story.asset.readings.last()?.value]).toEqual([0, '100']);
     expect(story.tries(WithdrawUse, { ...use, reason }, custodian).refusal?.code).toBe('NOT_RETURNED');
   });
 
-  it('is withdrawn by two people if it was handed over', () => {
+  it('is withdrawn only after a second person approves, if its hand-over was recorded', () => {
     const story = new AssetStory();
     story.approvesChanges = false;
     const use = story.naming(story.uses(1, tomorrow(8), tomorrow(10)));

@@ -150,7 +150,7 @@ describe('the hand-over of an asset', () => {
 });
 
 describe('the return of an asset', () => {
-  it('is refused before the hand-over, and the second time', () => {
+  it('is refused before the hand-over, and when it is already recorded', () => {
     const { story, bookingId } = tenToTwelve();
     const code = () => story.tries(RecordReturn, { ...story.naming(bookingId), ...good }, custodian).refusal?.code;
     expect(code()).toBe('NOT_IN_USE');
@@ -253,7 +253,7 @@ describe('the bill for a use', () => {
     expect(bills(story)[0]).toMatchObject({ tariffId, amount: { minor: 400_00 } });
   });
 
-  it('uses the price for non-members if the enterprise was none when it booked', () => {
+  it('uses the price for non-members if the enterprise was not a member when it booked', () => {
     const story = new AssetStory({ rules: { nonMembers: true } });
     story.admit(memberId(9));
     const bookingId = story.book(9, monday('10:00'), monday('12:00'));

@@ -93,7 +93,7 @@ describe('A correction of the times of a use', () => {
     expect(story.owes(memberId(1))).toBe(600_00);
   });
 
-  it('records again whether the asset came back in time', () => {
+  it('replaces the recorded outcome of whether the asset came back in time', () => {
     const { story, bookingId } = backAtTwo();
     corrected(story, bookingId, '10:00', '12:00');
     corrected(story, bookingId, '10:00', '13:00');
@@ -107,7 +107,7 @@ describe('A correction of the times of a use', () => {
     ]);
   });
 
-  it('keeps the seconds of a time whose minute does not change', () => {
+  it('leaves a recorded time unchanged, seconds included, if the same minute is entered again', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     const handedOverAt = later(monday('10:00'), 20_000);
@@ -164,7 +164,7 @@ describe('A correction of the times of a use', () => {
     expect(story.owes(memberId(1))).toBe(150_00);
   });
 
-  it('is for a coordinator who does not act for the member', () => {
+  it('can be made only by a coordinator who does not act for the member', () => {
     const { story, bookingId } = backAtTwo();
     const delegate = delegateOf(memberId(1));
     expect(corrects(story, bookingId, '10:00', '12:00', delegate).refusal?.code).toBe('NOT_PERMITTED');
