@@ -13,8 +13,8 @@ const refund = (member: string, counts: boolean, at = spring.from): Observed => 
   members: [member],
 });
 
-describe('the association’s record', () => {
-  it('withholds a ratio until three different members are involved in the quarter', () => {
+describe('the record of the association’s own performance', () => {
+  it('gives no share of members paid on time until three different members were owed money in the quarter', () => {
     const two = [refund('a', true), refund('a', false), refund('b', true), refund('c', true, spring.until)];
     expect(quarterRecord(two, spring).membersPaid).toBeNull();
     expect(quarterRecord([...two, refund('c', false)], spring).membersPaid).toEqual({ k: 2, n: 4, value: '0.500000' });

@@ -60,7 +60,7 @@ describe('The savings of a period', () => {
     expect([savingsIn(0, 30), savingsIn(60, 90)].map(({ saving }) => formatMoney(saving))).toEqual(['400.00', '30.00']);
   });
 
-  test('keep soft savings apart, and say what share of the spending has a hard baseline', () => {
+  test('list soft and hard savings separately, and give the share of spending that has a hard baseline', () => {
     const soft = (fact: Fact) => ({ ...fact, basis: 'BENCHMARK', class: 'SOFT' }) as Fact;
     const hard = saves('REALISED', 'abebe', 10, 1_000, 900);
     const { savings, hardShare } = resultsOf(
@@ -86,7 +86,7 @@ describe('The participation of a period', () => {
     [65, shows('chala', 'more seed', { on: 65, outcome: '0' })],
   ];
 
-  test('counts those who met an obligation in it, and lists the other members', () => {
+  test('counts the members that met an obligation in the period, and lists the other members', () => {
     const { tookPart, inactive, months, funnel, declined } = resultsOf(story, 0, 90);
     expect([tookPart.k, tookPart.n, funnel.invited, months.map((month) => month.tookPart)]).toEqual([
       1,
@@ -101,7 +101,7 @@ describe('The participation of a period', () => {
     expect(declined).toEqual([{ reason: 'COST', count: 1 }]);
   });
 
-  test('leaves out what happened before it, except commitments that came due in it', () => {
+  test('leaves out what happened before the period, except commitments that came due during it', () => {
     expect(resultsOf(story, 30, 90)).toMatchObject({ tookPart: { k: 0 }, declined: [], kept: { k: 1, n: 2 } });
   });
 

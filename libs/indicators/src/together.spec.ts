@@ -22,7 +22,7 @@ describe('The figures of several joint actions together', () => {
     expect(asText(figures)).toEqual({ TAKING_PART: '1', JOINT_ACTIONS: '2', KEPT: '66.7' });
   });
 
-  test('leave out soft savings, and deduct what the association bears', () => {
+  test('leave soft savings out of the amount saved, and deduct costs that the association bears', () => {
     const lines = [
       line('abebe', { deeds: 1, costAlone: 100_000, costTogether: 90_000, due: 1, kept: 1 }),
       line('chala', { deeds: 1, softSaved: 50_000, due: 1 }),
@@ -31,7 +31,7 @@ describe('The figures of several joint actions together', () => {
     expect(asText(targetsByResults([lines], 'ETB'))).toEqual({ TAKING_PART: '2', SAVED: '70', KEPT: '50' });
   });
 
-  test('do not depend on how the lines are split into lists, and count only earlier lines at each moment', () => {
+  test('are the same however the results are grouped, and at a past date count only earlier results', () => {
     const lines = ['abebe', 'chala', 'abebe', 'bekele'].map((member, index) => ({
       ...line(member, { deeds: 1, costAlone: 100 * index, due: 1, kept: index % 2 }),
       at: day(7 - 2 * index),
@@ -43,7 +43,7 @@ describe('The figures of several joint actions together', () => {
     );
   });
 
-  test('have no share of kept commitments before one is due', () => {
+  test('give no percentage of kept commitments until a commitment is due', () => {
     expect(asText(targetsByResults([], 'ETB'))).toEqual({ TAKING_PART: '0', SAVED: '0', KEPT: null });
   });
 });

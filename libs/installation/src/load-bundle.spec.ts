@@ -24,7 +24,7 @@ describe('loadBundle', () => {
     return entry.exports;
   }
 
-  it('runs a bundle as if it were in the place of its entry', () => {
+  it('runs a bundle with the directory of its entry file as its own directory', () => {
     expect(load()).toEqual(['teff', join(folder, 'app')]);
   });
 
@@ -36,14 +36,14 @@ describe('loadBundle', () => {
     expect(jest.getTimerCount()).toBe(0);
   });
 
-  it('replaces a cache that V8 rejects', () => {
+  it('replaces a cache of compiled code that V8 rejects', () => {
     writeFileSync(join(folder, cacheName), 'no code');
     expect(load()).toContain('teff');
     jest.runAllTimers();
     expect(readFileSync(join(folder, cacheName), 'utf8')).not.toBe('no code');
   });
 
-  it('goes on if the cache can’t be written', () => {
+  it('still runs the bundle if the cache of compiled code can’t be written', () => {
     load();
     rmSync(folder, { recursive: true });
     expect(() => jest.runAllTimers()).not.toThrow();

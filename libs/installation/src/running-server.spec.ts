@@ -25,7 +25,7 @@ describe('The server that runs on a data directory', () => {
     for (const directory of [dataDir, `${dataDir}-copy`]) rmSync(directory, { recursive: true, force: true });
   });
 
-  it('is found with both addresses until it stops', async () => {
+  it('is found by findRunningServer, with its addresses, until it stops', async () => {
     expect(await findRunningServer(dataDir)).toEqual(addresses);
     removeNote();
     expect(await findRunningServer(dataDir)).toBeUndefined();

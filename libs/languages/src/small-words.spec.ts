@@ -14,7 +14,7 @@ it.each([
   ['es', 'Ana y {name}', 'Hierro', 'Ana y Hierro'],
   ['es', 'Ana o {name}', 'Óscar', 'Ana u Óscar'],
   ['en', 'Tour de {name}', 'Anna', 'Tour de Anna'],
-])('In %s, "%s" with %s reads "%s"', (language, message, name, sentence) => {
+])('In the language %s, the message "%s" with the name %s is written as "%s"', (language, message, name, sentence) => {
   expect(say(language, message, name)).toBe(sentence);
 });
 

@@ -29,12 +29,12 @@ describe('A refusal', () => {
     expect(fr.refusal({ ...refusal, values: [{ name: 'minutes', text: '30' }] })).toBe('Réservez au moins 30 minutes.');
   });
 
-  it('keeps the sentence of the API if a value is missing', () => {
+  it('keeps the API’s untranslated message if a value for the translation is missing', () => {
     expect(fr.refusal(refusal)).toBe(refusal.message);
   });
 });
 
-it('directionOf gives rtl or ltr by the script of a language tag', () => {
+it('findWritingDirection gives rtl or ltr by the script of a language tag', () => {
   expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(findWritingDirection)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
   expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(findWritingDirection)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
 });

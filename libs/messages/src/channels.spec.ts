@@ -17,7 +17,7 @@ const hook = `
   server.listen(0, '127.0.0.1', () => require('node:worker_threads').parentPort.postMessage(server.address().port));
 `;
 
-test('A message is delivered although the hook closed the last connection while the server was busy', async () => {
+test('A message reaches the message hook even if the hook closed the previous connection unnoticed', async () => {
   const worker = new Worker(hook, { eval: true });
   const [port] = (await once(worker, 'message')) as [number];
   const messageHookUrl = `http://127.0.0.1:${port}/`;
@@ -30,7 +30,7 @@ test('A message is delivered although the hook closed the last connection while 
   await worker.terminate();
 });
 
-test('No mail is sent to a recorded address with a comma', async () => {
+test('An e-mail address with a comma fails with AddressRefused, without a connection to the mail server', async () => {
   let connections = 0;
   const smtp = createServer((socket) => socket.end(`421 ${++connections}\r\n`)).listen(0, '127.0.0.1');
   await once(smtp, 'listening');

@@ -33,19 +33,22 @@ async function mailServer(options: SMTPServerOptions = {}) {
   return { host: `127.0.0.1:${(smtp.server.address() as AddressInfo).port}`, logins };
 }
 
-test.each(['Xy/z+9', '/+@#?%: x', 'abcd efgh'])('The password %s arrives as it is written', async (password) => {
-  const { host, logins } = await mailServer();
-  await createMailChannel(`smtp://hawi@example.org:${password}@${host}${trusting}`, {}).check();
-  expect(logins).toEqual([['hawi@example.org', password]]);
-});
+test.each(['Xy/z+9', '/+@#?%: x', 'abcd efgh'])(
+  'The password %s in the SMTP URL reaches the mail server unchanged',
+  async (password) => {
+    const { host, logins } = await mailServer();
+    await createMailChannel(`smtp://hawi@example.org:${password}@${host}${trusting}`, {}).check();
+    expect(logins).toEqual([['hawi@example.org', password]]);
+  },
+);
 
-test('The plain settings are never decoded, and replace the login in the address', async () => {
+test('smtpUser and smtpPassword are sent without decoding, and override the login in the SMTP URL', async () => {
   const { host, logins } = await mailServer();
   await createMailChannel(`smtp://old:old@${host}${trusting}`, { smtpUser: 'a:b', smtpPassword: '%41@h?x=1' }).check();
   expect(logins).toEqual([['a:b', '%41@h?x=1']]);
 });
 
-test('A wrong password is explained, and not shown even if the mail server repeats it', async () => {
+test('The error for a wrong SMTP password explains it, and hides the password even if the mail server repeats it', async () => {
   const { host } = await mailServer();
   const checking = createMailChannel(`smtp://hawi:wrong-sesame@${host}${trusting}`, {}).check();
   await expect(checking).rejects.toThrow(/^(?!.*sesame).*refuses the user or the password.*Correct JOINTLY_SMTP_USER/);
@@ -63,7 +66,7 @@ test.each([
   expect(logins).toEqual([]);
 });
 
-test('Many mails at once use three connections', async () => {
+test('Twelve mails that are sent at once share three connections to the mail server', async () => {
   const { host, logins } = await mailServer();
   const send = createMailChannel(`smtp://hawi:sesame@${host}${trusting}`, { mailFrom });
   await Promise.all(Array.from({ length: 12 }, (_, index) => send('hawi@example.org', `message_${index}`, letter)));

@@ -9,7 +9,7 @@ it.each([
   [`${'a'.repeat(152)}€${'a'.repeat(152)}`, 3],
   ['ሀ'.repeat(70), 1],
   [`ê${'a'.repeat(134)}`, 3],
-])('segmentsOf counts the SMS segments of text %#', (text, segments) => {
+])('countSmsSegments gives the number of SMS segments that sample text %# needs', (text, segments) => {
   expect(countSmsSegments(text)).toBe(segments);
 });
 

@@ -39,7 +39,7 @@ describe('the answer to a command', () => {
     expect(position).toBe((await fair.log()).at(-1)!.position);
   });
 
-  it('comes after the consequences of the first command if it is repeated', async () => {
+  it('waits, if the command is a repeat, for the consequences of the original command', async () => {
     const data = { stall: 'a', sellers: ['chaltu'] };
     const request = { type: 'Sell', association: village, actor: 'amina' as PersonId, idempotencyKey: 'again', data };
     const { position } = await executor.execute({ ...request, correlationId: 'first' });

@@ -119,7 +119,7 @@ describe('a process manager', () => {
     expect(await fair.store.head()).toBe(10n);
   });
 
-  it('reads nothing before its server listens', async () => {
+  it('reads no events until its server listens for requests', async () => {
     const fair = market();
     await fair.sell('almaz');
     let begin!: () => void;

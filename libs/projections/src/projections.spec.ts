@@ -34,7 +34,7 @@ describe('A projection', () => {
     ]);
   });
 
-  it('sees the states of the stream before and with each event, within a batch and after a restart', async () => {
+  it('is given the stream’s state before and after each event, within a batch and after a restart', async () => {
     const directory = temporaryDirectory();
     const log = logOf([1, 2, 3, 4], 1);
     log.count(counter('c0', 'samara'), 10);
@@ -58,7 +58,7 @@ describe('A projection', () => {
     expect(log.streamReads).toBe(0);
   });
 
-  it('derives a document once for a batch, and also when it is read in between', async () => {
+  it('computes a derived document once per batch of events, with the same result for any batch size', async () => {
     const once = temporaryDirectory();
     const often = temporaryDirectory();
     const log = logOf([1, 2, 3, 4], 1);
@@ -115,7 +115,7 @@ describe('A projection', () => {
   });
 });
 
-describe('Folding each event exactly once', () => {
+describe('The guarantee that a projection folds each event exactly once', () => {
   const log = logOf(numbers(24));
 
   it.each(numbers(11))('holds when the projector stops after batch %i and starts again', async (batches) => {

@@ -1,7 +1,7 @@
 import { idIn, oilCluster as clusterId, paper, Story } from '../testing';
 import { RecordClusterMinutes, RecordTwinningResult, ReportClusterFigure, TwinCluster } from '.';
 
-describe('A corrected record of a cluster', () => {
+describe('A correction of a cluster’s record', () => {
   const story = new Story();
   const { now } = story.world;
   const twinId = idIn(story.does(TwinCluster, { clusterId, name: 'Jaén', territory: 'Spain' }), 'twinId');
@@ -21,17 +21,20 @@ describe('A corrected record of a cluster', () => {
       { twinId, kind: 'VISIT', title: 'Mills', happenedAt: now },
       'TwinningRecordRemoved',
     ],
-  ])('replaces the wrong %s in one step, and only once', (field, command, record, voided) => {
-    const records = (more: object = {}) =>
-      story.tries(command as never, { clusterId, ...record, evidence: paper, ...more });
-    const corrects = idIn(records(), field);
-    expect(records({ corrects }).events.map(({ type }) => type)).toEqual([
-      voided,
-      expect.stringMatching(/Re[cp]or[dt]ed$/),
-    ]);
-    expect([records({ corrects }), records({ corrects: twinId })].map(({ refusal }) => refusal?.field)).toEqual([
-      'corrects',
-      'corrects',
-    ]);
-  });
+  ])(
+    'voids and replaces the record named by its %s, which can’t be corrected twice',
+    (field, command, record, voided) => {
+      const records = (more: object = {}) =>
+        story.tries(command as never, { clusterId, ...record, evidence: paper, ...more });
+      const corrects = idIn(records(), field);
+      expect(records({ corrects }).events.map(({ type }) => type)).toEqual([
+        voided,
+        expect.stringMatching(/Re[cp]or[dt]ed$/),
+      ]);
+      expect([records({ corrects }), records({ corrects: twinId })].map(({ refusal }) => refusal?.field)).toEqual([
+        'corrects',
+        'corrects',
+      ]);
+    },
+  );
 });

@@ -108,7 +108,7 @@ describe('the surplus of a joint action', () => {
     expect(proposes(story).events[0]!.data).toMatchObject({ carried: etb(-4000 + 4000), surplus: etb(5000) });
   });
 
-  it('is shared by use, equally or by shares, as was agreed when the income came in', () => {
+  it('is shared by the rule (use, equal parts or shares) that was in force when the income came in', () => {
     const story = pays(new AssetStory({ ...hourly, shareCapital: { shares: 4, capPercent: 100 } }), [1, 1], [2, 3]);
     story.does(IssueShare, { enterpriseId: third, shares: 1 });
     expect(shared(story)).toEqual({ [first]: 1000, [second]: 3000 });
@@ -147,7 +147,7 @@ describe('the surplus of a joint action', () => {
     expect(story.owes(first)).toBe(-4000_00);
   });
 
-  it('leaves income after its proposal to the next distribution, and a withdrawn proposal changes nothing', () => {
+  it('leaves income that arrives after a distribution was proposed to the next distribution', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     proposes(story);
     pays(story, [2, 1]);
@@ -187,7 +187,7 @@ describe('the order in which a surplus is shared', () => {
     expect(agrees(story, { reserves }).refusal?.code).toBe('TOO_MUCH_PUT_ASIDE');
   });
 
-  it('may keep everything in the joint action', () => {
+  it('pays nothing to members if they agreed to keep the rest in the joint action', () => {
     const story = new AssetStory(hourly);
     agrees(story, { reserves: [{ share: '0.25' }], rest: 'KEPT' });
     pays(story, [1, 4]);
@@ -196,7 +196,7 @@ describe('the order in which a surplus is shared', () => {
   });
 });
 
-describe('a distribution that was wrong', () => {
+describe('a wrong distribution of a surplus', () => {
   it('is reversed by two people, and the surplus can then be shared again', () => {
     const story = pays(new AssetStory(hourly), [1, 1], [2, 3]);
     agrees(story, { rest: 'EQUAL' });
@@ -210,7 +210,7 @@ describe('a distribution that was wrong', () => {
   });
 });
 
-it('for any income and costs, members and reserves get exactly the surplus', () => {
+it('the parts of a surplus for members and reserves add up to exactly the surplus, for any income and costs', () => {
   const used = fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 3 })), {
     minLength: 1,
     maxLength: 5,

@@ -32,14 +32,14 @@ async function open(stream: Stream, patience: number): Promise<AgreedTypes> {
   return types;
 }
 
-it('the first server on a log writes its event types without waiting for others', async () => {
+it('the first server on a log may write its event types without waiting for other servers to agree', async () => {
   const stream = new Stream();
   const types = await open(stream, 60_000);
   await types.require([eventOf('Old')]);
   expect(stream.records).toHaveLength(1);
 });
 
-it('two servers that propose new event types at once both get them agreed', async () => {
+it('if two servers propose different new event types at once, both types are recorded as agreed', async () => {
   const stream = new Stream();
   const servers = [await open(stream, 20), await open(stream, 20)];
   await Promise.all([servers[0]!.require([eventOf('New')]), servers[1]!.require([eventOf('Newer')])]);
@@ -65,7 +65,7 @@ it('an append that would be compressed is refused while a server runs that can�
   await (await open(new Stream(), 20)).require(long);
 });
 
-it('types that are proposed after the start are agreed once the last server that can’t read them has ended', async () => {
+it('a new event type can be written once the last server that can’t read it has stopped', async () => {
   const older = ['New.v1'];
   const stream = new Stream(older);
   const types = await open(stream, 100);

@@ -56,7 +56,7 @@ const sackOf = ({ data }: StoredEvent): unknown => (data as { sack: string }).sa
 const once = (events: readonly StoredEvent[]) => expect(events.map(sackOf).sort()).toEqual([...sacks].sort());
 
 describe('a deadline that passed while no server ran', () => {
-  it('is recorded in several appends where it is too much for one, before a command is decided', async () => {
+  it('is recorded before the next command is decided, in several appends if its events don’t fit into one', async () => {
     const { node, events } = await afterAnOutage();
     const appends: number[] = [];
     const executor = node(({ events: appended }) => void appends.push(appended.length));

@@ -41,7 +41,7 @@ describe('A rehearsal (dry run) of commands', () => {
     expect((await execute(coin('a'))).refusal?.code).toBe('NOT_THE_KEEPER');
   });
 
-  it('gives the real command ids, and recognises commands that were already executed', async () => {
+  it('reports an already executed command as repeated, with its real command id', async () => {
     const { executor } = await openVillage(1);
     const done = await executor.execute(coin('a'));
     const again = await executor.rehearsal().execute(coin('a'));

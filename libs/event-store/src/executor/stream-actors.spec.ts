@@ -4,7 +4,7 @@ import { StreamActors } from './stream-actors';
 
 const stream = (n: number): StreamId => `jar-reop/${n}` as StreamId;
 
-describe('The actors of streams', () => {
+describe('The actors that hold the states of streams', () => {
   let createdCount: number;
   let idleCallbacks: Map<StreamId, () => void>;
   const actors = (bytes: number): StreamActors =>
@@ -20,7 +20,7 @@ describe('The actors of streams', () => {
     idleCallbacks = new Map();
   });
 
-  it('stay in memory while they are small', () => {
+  it('stay in memory while their states are small', () => {
     const streamActors = actors(1_000_000);
     for (let turn = 0; turn < 3; turn++) for (let n = 0; n < 5_000; n++) streamActors.getOrCreate(stream(n));
     expect(createdCount).toBe(5_000);

@@ -13,10 +13,10 @@ function counterOf(positions: readonly number[]): EventCounter {
   return new EventCounter(db);
 }
 
-describe('The events between two positions', () => {
+describe('The events between two positions of the log', () => {
   const positions = [3, 4, 9, 15, 16, 22, 23, 24, 31, 40];
 
-  it('are counted exactly, whatever the gaps', () => {
+  it('are counted exactly, even if the positions have gaps', () => {
     const counter = counterOf(positions);
     for (let after = 0; after <= 40; after++)
       for (let upTo = 0; upTo <= 40; upTo++)

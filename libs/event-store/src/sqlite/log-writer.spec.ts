@@ -49,7 +49,7 @@ function trees(): { kept: unknown; anew: unknown } {
   };
 }
 
-test('a conflict in a group fails only its own append, and leaves no gap in sequence or tree', () => {
+test('a conflict fails only one append of a group commit, and leaves no gap in the sequence or Merkle tree', () => {
   const outcomes = writer.write([
     append('a', -1, ['1', '2']),
     append('a', 0, ['late']),
@@ -63,7 +63,7 @@ test('a conflict in a group fails only its own append, and leaves no gap in sequ
   expect(kept).toEqual(anew);
 });
 
-test('On a full disk no append of a group is written, and the group succeeds once there is room', () => {
+test('A group of appends writes nothing on a full disk, and succeeds once there is room', () => {
   writer.write([append('a', -1, ['1'])]);
   const pages = db.pragma('page_count', { simple: true }) as number;
   db.pragma(`max_page_count = ${pages}`);

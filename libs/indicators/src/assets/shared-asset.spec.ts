@@ -48,7 +48,7 @@ describe('The participation funnel of a shared asset', () => {
     expect(funnel(...facts)).toEqual([1, 0]);
   });
 
-  test('ignores a displaced booking', () => {
+  test('counts a booking that was displaced as neither committed nor fulfilled', () => {
     const displaced = [...books('abebe', 'b'), ends('abebe', 'b', neutral), letsGo('abebe', 'b')];
     expect(funnel(...displaced)).toEqual([0, 0]);
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
@@ -56,7 +56,7 @@ describe('The participation funnel of a shared asset', () => {
     expect(view([...kept, ...displaced]).members[0]!.obligations).toMatchObject({ k: 1, n: 1 });
   });
 
-  test('does not count a timely release as participation', () => {
+  test('does not count a member that released its booking in time as a participant', () => {
     const released = [...books('abebe', 'a'), ends('abebe', 'a', '1'), letsGo('abebe', 'a')];
     expect(funnel(...released)).toEqual([0, 0]);
     const period = { from: day(-1), until: day(1) };
@@ -67,7 +67,7 @@ describe('The participation funnel of a shared asset', () => {
   test.each([
     ['0', 0],
     ['1', 1],
-  ])('counts a payment for a booking with the outcome %s as %i participants', (outcome, count) => {
+  ])('counts, for a paid booking with the reliability score %s, %i participants', (outcome, count) => {
     const [commitment, due] = books('abebe', 'a');
     const paid = [owes('abebe', 'fee', {}, booking('a')), shows('abebe', 'fee', { outcome: '1' }, booking('a'))];
     const facts = [commitment!, { ...due, of: 'BOOKING' } as Fact, ends('abebe', 'a', outcome), ...paid];
@@ -109,7 +109,7 @@ describe('The savings of a shared asset', () => {
     expect(figure!.realised).toMatchObject({ n: 2, saving: { minor: 550_00 } });
   });
 
-  test('keep the comparison with hiring apart from the comparison with owning', () => {
+  test('are listed separately for the baselines of hiring a machine and of owning one', () => {
     const owning = { basis: 'OWN_OWNERSHIP', class: 'SOFT' as const, ...booking('a') };
     const hiring = { basis: 'HIRE_RATE', ...booking('a') };
     const figures = view([
@@ -123,12 +123,12 @@ describe('The savings of a shared asset', () => {
   });
 });
 
-describe('Reliability for a shared asset', () => {
+describe('The reliability figure of a member that uses a shared asset', () => {
   const rules = { halfLifeDays: 365, version: 1, minimumObservations: 1 };
   const of = (facts: readonly Fact[], enterprise = firm('abebe')) =>
     calculateReliability(fold(reliability, facts), enterprise, day(0), rules);
 
-  test('counts each booking, its return and its bill', () => {
+  test('counts the booking, the return of the asset and the bill as three obligations', () => {
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
     const back = [
       owes('abebe', 'a_return', {}, booking('a')),
@@ -138,7 +138,7 @@ describe('Reliability for a shared asset', () => {
     expect(of([...kept, ...back, ...paid])).toMatchObject({ n: 3, months: 1, kept: '0.750000', broken: '0.250000' });
   });
 
-  test('ignores free use, while participation still counts a no-show', () => {
+  test('ignores a booking that costs nothing, even if the member does not show up', () => {
     const committed = fact({ fact: 'committed', enterprise: firm('abebe'), value: null, binding: true }, booking('a'));
     const free = (outcome: string) => [
       committed,

@@ -73,11 +73,11 @@ test('a use across the end of a period is split between both periods', () => {
   expect(utilisation(time, hours(24, 48))).toMatchObject({ openHours: '10.000000', usedHours: '9.000000' });
 });
 
-test('a use kept beyond opening hours may bring utilisation above 1', () => {
+test('utilisation can exceed 1 if the asset is used beyond its opening hours', () => {
   expect(utilisation({ ...unused, uses: [{ ...hours(8, 20), member: true }] }, day).utilisation).toBe('1.200000');
 });
 
-test('downtime during planned maintenance lowers availability no further', () => {
+test('downtime during planned maintenance does not lower an asset’s availability a second time', () => {
   const figure = utilisation({ ...unused, maintenance: [hours(8, 12)], downtime: [hours(8, 12)] }, day);
   expect(figure).toMatchObject({ scheduledHours: '6.000000', downtimeHours: '0.000000', availability: '1.000000' });
 });

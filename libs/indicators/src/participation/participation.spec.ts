@@ -183,7 +183,7 @@ test('paymentsOnTime does not count payments that came late within the grace per
   expect(view(facts, 40).members[0]).toMatchObject({ obligations: { k: 3, n: 3 }, paymentsOnTime: { k: 1, n: 3 } });
 });
 
-test('an obligation that is fulfilled early counts before its due date', () => {
+test('an obligation that is fulfilled early counts towards participation even before its due date', () => {
   const facts = [owes('abebe', 'o', { due: 20 }), shows('abebe', 'o', { on: 2 }), owes('abebe', 'p', { due: 20 })];
   expect(view(facts, 5).members[0]!.obligations).toMatchObject({ k: 1, n: 1 });
 });

@@ -27,7 +27,7 @@ function promise(of: 'BOOKING' | 'RETURN' | 'QUANTITY', outcome: string): Fact[]
 }
 
 describe('A member’s reliability record', () => {
-  test('counts what was kept, and says what was late or broken', () => {
+  test('counts the obligations that were kept, and lists those that were late or broken', () => {
     const record = recordFrom([
       ...bills({ month: 0, minor: 3_00, late: 'never', id: 'old' }, { month: 1, minor: 5_00, late: 12 }),
       ...[promise('BOOKING', '0'), promise('BOOKING', '1'), promise('RETURN', '0'), promise('QUANTITY', '0.4')].flat(),
@@ -50,7 +50,7 @@ describe('A member’s reliability record', () => {
     ]);
   });
 
-  test('lists what was excused without counting it', () => {
+  test('lists excused obligations without counting them', () => {
     const record = recordFrom([...bill({ month: 1, minor: 5_00, late: 12, id: 'late' }), excuses('late')]);
     expect(record).toMatchObject({ kept: { n: 0 }, entries: [{ result: 'EXCUSED' }], notKept: [] });
   });
@@ -68,7 +68,7 @@ describe('A member’s reliability record', () => {
     expect([after(monthsToGoodRecord! - 1).goodRecord, after(monthsToGoodRecord!).goodRecord]).toEqual([false, true]);
   });
 
-  test('tells a new member that three months make a good record', () => {
+  test('shows a member without any history that it needs three months to reach a good record', () => {
     const outlook = { overdueAmount: null, ifPaidNow: null, afterNextMonth: null, monthsToGoodRecord: 3 };
     expect(recordFrom([]).outlook).toEqual(outlook);
   });

@@ -49,12 +49,12 @@ describe('A member’s reliability figure', () => {
     expect(figureOf([...slipping(), ...inApril(20, 1_00)]).expected).toBe('0.628921');
   });
 
-  test('rises by the same whether a month’s amount is one bill or twenty', () => {
+  test('rises equally whether a month’s amount is paid as one bill or as twenty', () => {
     expect(figureOf([...slipping(), ...inApril(1, 40_000_00)]).expected).toBe('0.691648');
     expect(figureOf([...slipping(), ...inApril(20, 2_000_00)]).expected).toBe('0.691648');
   });
 
-  test('falls further for a large default than for a usual one, which weighs as twelve months at most', () => {
+  test('falls further for a large unpaid bill than for a usual one, but by the weight of twelve months at most', () => {
     const after = (minor: number) => figureOf([...goodYear, ...bill({ month: 3, minor, late: 'never' })]);
     expect(figureOf(goodYear)).toMatchObject({ kept: '7.505472', expected: '0.968439' });
     expect(after(20_000_00).expected).toBe('0.876255');
@@ -92,13 +92,13 @@ describe('A member’s reliability figure', () => {
     expect(figureOf([])).toMatchObject({ ...unpublished, n: 0, evidence: '0.000000' });
   });
 
-  test('counts obligations, not months, for the minimum of observations', () => {
+  test('is published once the minimum number of obligations is reached, even within one month', () => {
     const statusOf = (count: number) =>
       figureOf(inApril(count, 1_00), firstOfMay, { minimumObservations: 12, minimumMonths: 1 }).status;
     expect([11, 12].map(statusOf)).toEqual(['INSUFFICIENT_EVIDENCE', 'PUBLISHED']);
   });
 
-  test('counts a bill that was paid early only once its month has begun', () => {
+  test('takes a bill that was paid early into account only once the month of its due date has begun', () => {
     const early = bill({ month: 6, minor: 1_00, late: -60 });
     expect(figureOf(early)).toMatchObject({ n: 1, months: 0, evidence: '0.000000' });
     expect(figureOf(early, instant('2026-06-01'))).toMatchObject({ months: 1, evidence: '1.000000' });
@@ -132,7 +132,7 @@ describe('A member’s reliability figure', () => {
     expect(figureOf([...cancelled, ...free, shows('abebe', 'ghost')])).toMatchObject({ n: 0, months: 0 });
   });
 
-  test('follows a correction: the outcome that it supersedes no longer counts', () => {
+  test('ignores an outcome that a correction has superseded', () => {
     const wrong = shows('abebe', 'o1', { outcome: '0' });
     const right = shows('abebe', 'o1', { outcome: '1' }, { supersedes: wrong.id });
     expect(figureOf([owes('abebe', 'o1'), wrong], day(0)).broken).toBe('1.000000');
@@ -147,7 +147,7 @@ describe('A member’s reliability figure', () => {
     expect([figureOf(facts, day(19)).n, figureOf(facts, day(20)).n]).toEqual([0, 1]);
   });
 
-  test('keeps enterprises apart and lists them in order', () => {
+  test('is computed separately for each enterprise, and the enterprises are listed in order', () => {
     const facts = [...bill({ month: 1, minor: 1_00, of: 'chala' }), ...punctual(1_00)];
     const all = reliability.view(fold(reliability, facts), firstOfMay, rules);
     expect(all.map(({ enterpriseId, n }) => `${enterpriseId} ${n}`)).toEqual(['abebe 3', 'chala 1']);

@@ -12,7 +12,7 @@ const well: HealthReport = {
 };
 
 describe('the overall health of a server', () => {
-  it('is ready if the server says so, also while a process catches up', () => {
+  it('is "ready" once the server reports that it is ready, even while a process manager catches up', () => {
     expect(statusOf(well)).toBe('ready');
     expect(statusOf({ ...well, ready: false })).toBe('not ready');
     expect(statusOf({ ...well, processes: [{ name: 'timers', state: 'catching-up', lag: 7 }] })).toBe('ready');

@@ -18,13 +18,13 @@ describe('the health of the log', () => {
     expect(await probe.check()).toEqual({ ready: true, state: 'running', lag: 0 });
   });
 
-  it('stays good after one failure of the copy, but not after repeated failures without progress', async () => {
+  it('stays good if copying the log fails once, and turns bad after repeated failures without progress', async () => {
     const check = (fruitless: number) => new LogProbe({ head: answering, status: () => held(fruitless) }).check();
     expect(await check(4)).toEqual({ ready: true, state: 'retrying', lag: 60, error: 'The disk is full.' });
     expect(await check(5)).toMatchObject({ ready: false, lag: 60, error: 'The disk is full.' });
   });
 
-  it('is bad once the copy has stopped, and says why', async () => {
+  it('is bad once copying the log has stopped, and gives the reason', async () => {
     const stopped: LogStatus = { ...held(1), state: 'stopped', error: 'The copy is damaged.' };
     for (const head of [answering, () => Promise.reject(new Error('The log takes no more events.'))]) {
       const probe = new LogProbe({ head, status: () => stopped });

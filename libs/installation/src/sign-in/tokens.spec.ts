@@ -35,7 +35,7 @@ describe('the access token of an app', () => {
 });
 
 describe('a token of this installation', () => {
-  it('is verified to its issuer and subject, and then cached', async () => {
+  it('yields its issuer and subject when it is verified, and is cached afterwards', async () => {
     const issuer = await local();
     const verifier = tokenVerifier({ authAudience: 'jointly' }, issuer);
     const holder = { issuer: 'urn:jointly:local', subject: 'almaz', issuedAt: expect.any(Number) as number };
@@ -110,7 +110,7 @@ describe('a token of the association’s own identity provider', () => {
       .sign(key);
   const inSeconds = (seconds: number): number => Math.floor(Date.now() / 1_000) + seconds;
 
-  it('is verified with the keys that it publishes', async () => {
+  it('is verified with the keys that the provider publishes', async () => {
     const own = await local();
     const verifier = tokenVerifier(settings, own);
     expect(await verifier.verify(await sign())).toEqual({ issuer, subject: 'almaz' });
@@ -166,7 +166,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({}, ''))).rejects.toBeInstanceOf(BadToken);
   });
 
-  it('may list hundreds of groups', async () => {
+  it('is accepted even if its list of groups makes it longer than 8 KB', async () => {
     const groups = Array.from({ length: 160 }, (_, n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`);
     const token = await sign({ groups });
     expect(token.length).toBeGreaterThan(8_192);

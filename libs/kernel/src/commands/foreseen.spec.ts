@@ -43,7 +43,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     expect(await asks({ jar: 'honey' })).toBeUndefined();
   });
 
-  it('uses the input that is already given', async () => {
+  it('is given if a field that is already filled in breaks a rule', async () => {
     expect(await asks({ jar: 'honey', coins: 4 })).toBe('TOO_MANY');
   });
 
@@ -52,7 +52,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     expect(await asks({}, 'berhanu', true)).toBe('SHUT');
   });
 
-  it('comes from a rule that does not depend on a missing list', async () => {
+  it('is still given if a list that other lookups need is missing from the input', async () => {
     const input = Type.Object({ jar: Type.String(), others: Type.Array(Type.String()) });
     const lookups = ({ data }: Command<{ readonly others: readonly string[] }>) => ({
       keeper: 'keeper-village.honey' as StreamId,
@@ -66,7 +66,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     expect(refusal?.code).toBe('NOT_THE_KEEPER');
   });
 
-  it('does not hide an error in a rule', async () => {
+  it('is not given if a rule throws, and the error reaches the caller', async () => {
     const broken = { ...TakeCoins, policies: [() => { throw new TypeError('broken'); }] }; // prettier-ignore
     const asked = { actor: 'almaz', data: {} } as Command<Partial<Wish>>;
     await expect(foreseenRefusal(broken, asked, { shut: false }, jest.fn())).rejects.toThrow('broken');

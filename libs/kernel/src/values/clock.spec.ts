@@ -48,7 +48,7 @@ describe('An Instant', () => {
     '0000-01-01T00:00:00.000Z',
     '1899-12-31T23:59:59.999Z',
     '2201-01-01T00:00:00.000Z',
-  ])('%s is refused in an input and in an event', (text) => {
+  ])('written as %s is refused in a command’s input and in an event', (text) => {
     const Due = defineEvent('Due', '.', dueAt.properties);
     expect(inputRefusals(dueAt, { dueAt: text })).toMatchObject([{ code: 'INVALID_INPUT', field: 'dueAt' }]);
     expect(() => new EventRegistry([Due]).validate({ type: 'Due', data: { dueAt: text } })).toThrow(InvalidEvent);

@@ -19,7 +19,7 @@ const command = commandId(hash, reop, person('per_1'), 'registerDemand', 'key-1'
 
 describe('Ids', () => {
   // Computed with Python's hmac and uuid.uuid5. A change here is a change of every log ever written.
-  test('are the same in every build', () => {
+  test('are derived from a command to fixed values, which no release may change', () => {
     expect(command).toBe('268d48dd-64cc-82d1-a522-5e0d828108c6');
     expect(eventId(command, 0)).toBe('cefd085c-20c6-56e0-a0e3-22946a73f115');
     expect(eventId(command, 1)).toBe('b4b3c355-486c-54f8-b195-3b9a7199cf81');

@@ -8,14 +8,17 @@ describe.each([
   ['smtps', 'mail.example.org?name=here', false],
   ['https', 's3.example.org/papers?region=here', true],
   ['esdb', 'node1:2113?tlsCAFile=/etc/ca.pem', false],
-])('In an address of %s://%s', (scheme, end, hasPath) => {
-  it.each(['hawi', 'hawi+jointly@example.org'])('the user %s is read with each password, encoded or not', (user) => {
-    for (const password of all) {
-      const encoded = `${scheme}://${encodeURIComponent(user)}:${encodeURIComponent(password)}@${end}`;
-      expect(withEncodedLogin(`${scheme}://${user}:${password}@${end}`, { hasPath })).toBe(encoded);
-      expect(withEncodedLogin(encoded, { hasPath })).toBe(encoded);
-    }
-  });
+])('In a URL of the form %s://user:password@%s', (scheme, end, hasPath) => {
+  it.each(['hawi', 'hawi+jointly@example.org'])(
+    'the user %s and any password are percent-encoded exactly once',
+    (user) => {
+      for (const password of all) {
+        const encoded = `${scheme}://${encodeURIComponent(user)}:${encodeURIComponent(password)}@${end}`;
+        expect(withEncodedLogin(`${scheme}://${user}:${password}@${end}`, { hasPath })).toBe(encoded);
+        expect(withEncodedLogin(encoded, { hasPath })).toBe(encoded);
+      }
+    },
+  );
 });
 
 test.each([
@@ -25,6 +28,6 @@ test.each([
   'smtps://u:p@[::1]:465?proxy=http://a:b@proxy.example.org:3128',
   'https://id:secret@s3.example.org/papers/hawi@example.org/2026',
   'esdb://u:p@a:1,b:2?tlsCAFile=/etc/a@b.pem',
-])('An @ behind the host of %s does not make another host of it', (address) => {
+])('withEncodedLogin leaves the URL %s unchanged, although an @ follows its host', (address) => {
   expect(withEncodedLogin(address, { hasPath: address.startsWith('https') })).toBe(address);
 });

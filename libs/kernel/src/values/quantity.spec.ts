@@ -10,22 +10,22 @@ describe('A quantity', () => {
     ['0.000001', '0.000001'],
     ['0.0', '0'],
     ['999999999999.999999', '999999999999.999999'],
-  ])('%s is kept as %s', (written, kept) => {
+  ])('written as %s is normalised to %s', (written, kept) => {
     expect(quantity(written, 'kg')).toEqual({ value: kept, unit: 'kg' });
   });
 
   test.each(['', '-1', '+1', '1e3', '1,5', '.5', '5.', '0.0000001', '1'.repeat(13), 'Infinity', 'NaN', ' 1', '1\n'])(
-    '"%s" is refused',
+    'written as "%s" is refused',
     (written) => {
       expect(() => quantity(written, 'kg')).toThrow(InvalidQuantity);
     },
   );
 
-  test.each(['-1', '0.0000001', '1e12', 'NaN'])('a result of %s is refused', (result) => {
+  test.each(['-1', '0.0000001', '1e12', 'NaN'])('that is calculated as %s throws InvalidQuantity', (result) => {
     expect(() => quantityFromDecimal(new Decimal(result), 'kg')).toThrow(InvalidQuantity);
   });
 
-  test('is canonical, exact and valid by its schema', () => {
+  test('keeps any value of six decimals exactly, in a form that passes its schema', () => {
     fc.assert(
       fc.property(fc.nat(999_999_999), fc.nat(999_999), (whole, millionths) => {
         const written = `${whole}.${String(millionths).padStart(6, '0')}`;

@@ -46,7 +46,7 @@ const recipient = (statusCode: number): Reply => [
   { SMSMessageData: { Recipients: [{ statusCode, status: 'So' }] } },
 ];
 
-test('The provider’s own API address is used by default', () => {
+test('Each SMS provider is called at its official API address by default', () => {
   expect([
     chooseSmsApiUrl('twilio', {}),
     chooseSmsApiUrl('africastalking', {}),
@@ -57,7 +57,7 @@ test('The provider’s own API address is used by default', () => {
 test.each([
   [{}, { From: 'Mill' }, 'AC1:sesame'],
   [{ smsFrom: `MG${'0'.repeat(32)}`, smsSecret: 'SK1:key' }, { MessagingServiceSid: `MG${'0'.repeat(32)}` }, 'SK1:key'],
-])('Twilio with %j gets a form with %j', async (settings, sender, login) => {
+])('An SMS through Twilio with the settings %j is posted with the sender %j', async (settings, sender, login) => {
   expect(await outcomeOf(channel('twilio', [queued], settings))).toBe('sent');
   expect(
     requests.map(({ line, form, headers }) => [line, form, headers.authorization, headers['content-type']]),
@@ -71,7 +71,7 @@ test.each([
   ]);
 });
 
-test('Africa’s Talking gets a form, and its key in a header', async () => {
+test('An SMS through Africa’s Talking is posted as a form, with the API key in a header', async () => {
   expect(await outcomeOf(channel('africastalking', [recipient(101)], { smsAccount: 'mill' }))).toBe('sent');
   expect(requests).toMatchObject([
     {
@@ -99,14 +99,14 @@ test.each<[SmsProvider, Reply, RegExp]>([
     [201, { SMSMessageData: { Message: 'InvalidSenderId', Recipients: [] } }],
     /^tried again.*SenderId/,
   ],
-])('If %s answers %j, the message is %s', async (provider, reply, outcome) => {
+])('If the SMS provider %s answers %j, the outcome of sending matches %s', async (provider, reply, outcome) => {
   expect(await outcomeOf(channel(provider, [reply]))).toMatch(outcome);
 });
 
 describe.each<[SmsProvider, Reply]>([
   ['twilio', queued],
   ['africastalking', recipient(101)],
-])('With %s', (provider, success) => {
+])('With the SMS provider %s', (provider, success) => {
   test.each<[Reply[], RegExp]>([
     [['hang up'], /^not sent again/],
     [[[201, null]], /^not sent again/],
@@ -118,7 +118,7 @@ describe.each<[SmsProvider, Reply]>([
     [[[307]], /^tried again/],
     [[[429], success], /^sent/],
     [[[429], [429], [429]], /^tried again.*too many requests/],
-  ])('a message that meets %j is %s', async (given, outcome) => {
+  ])('the HTTP replies %j give a message an outcome that matches %s', async (given, outcome) => {
     expect(await outcomeOf(channel(provider, [...given]))).toMatch(outcome);
     expect(requests).toHaveLength(given.length);
   });
@@ -147,7 +147,10 @@ test.each<[SmsProvider, unknown, string, string | undefined]>([
   ['twilio', { status: 'active', type: 'Trial' }, '/2010-04-01/Accounts/AC1.json', 'This'],
   ['africastalking', { UserData: { balance: 'KES 5.00' } }, '/version1/user?username=AC1', undefined],
   ['africastalking', { UserData: { balance: 'KES -0.20' } }, '/version1/user?username=AC1', 'Top'],
-])('The check of %s only reads the account %j', async (provider, account, path, firstWord) => {
-  const { warning } = await channel(provider, [[200, account]]).check();
-  expect([requests.map(({ line }) => line), warning?.split(' ')[0]]).toEqual([[`GET ${path}`], firstWord]);
-});
+])(
+  'Checking the SMS provider %s sends only one GET request, which reads the account %j',
+  async (provider, account, path, firstWord) => {
+    const { warning } = await channel(provider, [[200, account]]).check();
+    expect([requests.map(({ line }) => line), warning?.split(' ')[0]]).toEqual([[`GET ${path}`], firstWord]);
+  },
+);

@@ -32,7 +32,7 @@ describe('A sealed file', () => {
     expect(readdirSync(directory)).toEqual(['one']);
   });
 
-  it('is not overwritten by a second make, and throws on a change once it is lost', async () => {
+  it('keeps its content if it is created again, and throws if it is changed after its removal', async () => {
     await files.make('one');
     expect(await files.open('one')).toEqual({ price: '590' });
     await files.make('lost');
@@ -41,7 +41,7 @@ describe('A sealed file', () => {
     await expect(files.change('lost')).rejects.toThrow('The sealed file lost is lost.');
   });
 
-  it('does not block the event loop while ten are written', async () => {
+  it('does not block the event loop when ten such files are written at once', async () => {
     const names = Array.from({ length: 10 }, (_, n) => `many${n}`);
     const { result, turns } = await besides(async () => {
       await Promise.all(names.map((name) => files.make(name)));

@@ -46,7 +46,7 @@ describe('the key directory', () => {
     second.store.close();
   });
 
-  it('takes the master key from the settings and then writes none', () => {
+  it('gets no master.key file if the master key is given in the settings', () => {
     openKeys(directory, Buffer.alloc(32, 7)).store.close();
     expect(existsSync(join(directory, 'master.key'))).toBe(false);
     expect(() => openKeys(directory, Buffer.alloc(32, 8))).toThrow(WrongMasterKey);
@@ -110,7 +110,7 @@ describe('changing the master key', () => {
     expect(() => marksOf(from)).toThrow(WrongMasterKey);
   });
 
-  it('leaves the old key in force after an interruption, or is finished at the next start', () => {
+  it('loses no secret if it is interrupted: the old key stays valid, or the next start finishes the change', () => {
     const marks = marksOf();
     put('master.key.next', Buffer.alloc(32, 3).toString('base64url'));
     expect(marksOf()).toEqual(marks);

@@ -53,7 +53,7 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     expect((await open('third')).store.find(key.id)).toMatchObject({ id: key.id });
   });
 
-  it('agree on one key for a person if two servers create one at once', async () => {
+  it('include only one key for a person, even if two servers create one at once', async () => {
     const one = await open('one', true);
     const other = await open('other');
     const first = one.store.keyFor(reop, 'person');
@@ -80,7 +80,7 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     }
   });
 
-  it('need the master key, and nothing is made without it', async () => {
+  it('can’t be opened with a missing or wrong master key, and no keys.db is created', async () => {
     await open('one', true);
     const without = openSharedKeys(stream, { directory: join(data, 'other'), isNew: false });
     await expect(without).rejects.toThrow(/^This server has no master key\. Set JOINTLY_MASTER_KEY/);
@@ -101,7 +101,7 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     expect(other.secrets.token.equals(secrets.token)).toBe(true);
   });
 
-  it('refuse a directory with the keys of another log', async () => {
+  it('can’t be opened by a server whose key directory belongs to another log', async () => {
     await open('one', true);
     openKeys(join(data, 'other', 'keys'), masterKey).store.close();
     await expect(open('other')).rejects.toThrow(/keys\.db does not fit the keys of this log\. .* move this file aside/);

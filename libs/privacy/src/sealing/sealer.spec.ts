@@ -112,7 +112,7 @@ describe('sealing an event', () => {
     expect(setup().sealer.seal(demand, data, place)).toBe(data);
   });
 
-  it('seals a union by the variant of its value, and in doubt by the variant with personal data', () => {
+  it('encrypts a field of a union type if the value matches any variant that marks it as personal', () => {
     const consented = defineEvent('Consented', '.', {
       id: Type.String(),
       how: Type.Union([
@@ -180,7 +180,7 @@ describe('Decrypting throws BrokenSeal', () => {
 });
 
 describe('erasing a person', () => {
-  it('leaves every field of that person erased, and of nobody else', () => {
+  it('makes every encrypted field of that person unreadable, and no field of anybody else', () => {
     const { store, sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);
     store.destroy(reop, 'person_1');
@@ -188,7 +188,7 @@ describe('erasing a person', () => {
     expect(opened).toEqual([erased, erased, erased, 'Dawit', 'Hanna', erased, erased]);
   });
 
-  it('also makes the encrypted copies in read models unreadable', () => {
+  it('makes the encrypted copies of their data in read models unreadable', () => {
     const { store, sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);
     const kept = JSON.parse(JSON.stringify(sealedAt(sealed['name'], place))) as ReturnType<typeof sealedAt>;

@@ -6,8 +6,8 @@ import { localIssuerName, openLocalIssuer } from './local-issuer';
 
 const fresh = () => mkdtempSync(join(tmpdir(), 'jointly-issuer-'));
 
-describe('the local issuer', () => {
-  it('issues tokens that say who, for how long, and for what', async () => {
+describe('the installation’s own issuer of tokens', () => {
+  it('issues tokens with a subject, a lifetime and the audience "jointly"', async () => {
     const issuer = await openLocalIssuer(fresh());
     const { payload } = await jwtVerify(await issuer.mint('almaz', 60), issuer.publicKey, {
       issuer: localIssuerName,
@@ -17,7 +17,7 @@ describe('the local issuer', () => {
     expect(payload.exp! - payload.iat!).toBe(60);
   });
 
-  it('keeps its key pair over a restart, and for whoever opens it at the same time', async () => {
+  it('keeps its key pair over a restart, and gives concurrent callers the same pair', async () => {
     const directory = fresh();
     const [first, second] = await Promise.all([openLocalIssuer(directory), openLocalIssuer(directory)]);
     const later = await openLocalIssuer(directory);

@@ -46,7 +46,7 @@ describe('Waiting for a projection', () => {
     expect(arrived).toBe(true);
   });
 
-  it('wakes the projections, and again after each report that is still behind', async () => {
+  it('wakes the projector at once, and again each time it reports a position that is still behind', async () => {
     const goOn = jest.fn();
     const known = status(goOn);
     const waiting = known.waitFor(['directory'], 7n, 10_000);
@@ -105,7 +105,7 @@ describe('The status of the projections', () => {
   });
 });
 
-describe('A projection that has not reached the end that the log had at the start', () => {
+describe('A projection that is still catching up with the log after the server’s start', () => {
   it('refuses reads, even without a consistency token, and reports its progress in percent', async () => {
     const known = status(undefined, 8n);
     report(known, 8n, 2n);
@@ -117,14 +117,14 @@ describe('A projection that has not reached the end that the log had at the star
     expect([known.hasStarted, known.all()[1]!.percent]).toEqual([true, undefined]);
   });
 
-  it('is not waited for if it can’t get there in time', async () => {
+  it('makes a read fail at once with ProjectionBehind if it is too far behind to catch up in time', async () => {
     const waits = jest.fn();
     const known = status(waits, 1_000_000n);
     await expect(known.waitFor(names, 0n, 2_000)).rejects.toBeInstanceOf(ProjectionBehind);
     expect(waits).not.toHaveBeenCalled();
   });
 
-  it('refuses reads if it stops before that end, and the server becomes ready without it', async () => {
+  it('refuses reads if it stops before it has caught up, and the server becomes ready without it', async () => {
     const known = status(undefined, 8n);
     report(known, 8n, 5n, 'stopped');
     await known.waitFor(['directory'], 0n, 0);
@@ -133,8 +133,8 @@ describe('A projection that has not reached the end that the log had at the star
   });
 });
 
-describe('A cached answer', () => {
-  it('is given again until its projection moves on', async () => {
+describe('A cached answer to a query', () => {
+  it('is reused until its projection folds further events', async () => {
     const known = status();
     const cache = new AnswerCache(known);
     let reads = 0;
@@ -149,7 +149,7 @@ describe('A cached answer', () => {
     expect(await ask('others')).toEqual({ n: 3 });
   });
 
-  it('is given again until its version changes, if it has one', async () => {
+  it('is reused until its version changes, if it has a version', async () => {
     const known = status();
     const cache = new AnswerCache(known);
     let reads = 0;

@@ -26,7 +26,7 @@ async function append(store: EventStore, revision: number): Promise<bigint> {
 afterAll(removeTemporaryDirectories);
 
 describe('The projections in their worker thread', () => {
-  it('fold what is appended and let a reader wait for it', async () => {
+  it('fold each appended event, and a reader that waits for the event sees its row', async () => {
     const log = temporaryDirectory();
     const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });

@@ -134,7 +134,7 @@ describe('A debt in the read model of accounts', () => {
     expect(await itemsOf(story, { party: supplierId })).toMatchObject([{ kind: 'INVOICE', amount: etb(28_500) }]);
   });
 
-  it('stays owed when it has lapsed', async () => {
+  it('is marked as lapsed after 60 unpaid days, and its whole amount stays open', async () => {
     const story = charged();
     const lapsedAt = story.wait(60).world.now;
     story.world.tick(accountStream(testAssociation, second));
@@ -142,7 +142,7 @@ describe('A debt in the read model of accounts', () => {
   });
 });
 
-it('Items can be filtered by book, so that a debt to a consortium is listed apart', async () => {
+it('Account items can be filtered by book, so that a debt to a consortium is listed separately', async () => {
   const story = charged();
   const action = { kind: 'consortium', id: 'consortium_press' };
   const owed = { party: { kind: 'MEMBER' as const, id: first }, itemId: 'charge_there', action, amount: etb(5) };
@@ -172,7 +172,7 @@ describe('An entered payment', () => {
   });
 });
 
-it('A deposit is reserved for its joint action until that is over', async () => {
+it('A deposit for a bulk purchase is marked as reserved until the purchase is cancelled', async () => {
   const story = new PurchaseStory().order();
   story.pay(first, 3_000_00, { advanceFor: { kind: 'bulkPurchase', id: story.id } });
   story.pay(second, 1_000_00);

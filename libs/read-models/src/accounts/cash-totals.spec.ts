@@ -37,7 +37,7 @@ describe('The totals of money in and out', () => {
     expect(await readTotals(story, { account: 'BANK' })).toEqual([0, 0, 0, 0]);
   });
 
-  it('leave a payment out of its own month if it is reversed in another, until it is restored', async () => {
+  it('leave out a payment that is reversed in a later month, and count it again if the reversal is undone', async () => {
     const { story, wrongId } = paidWrongly();
     const reversal = story.wait(40).reverse(member, wrongId);
     expect(await readTotals(story, { datedUntil: february })).toEqual([0, 0, 0, 900]);

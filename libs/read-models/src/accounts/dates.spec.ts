@@ -82,7 +82,7 @@ describe('Accounting dates', () => {
     });
   });
 
-  it('keep the day of an entry that is confirmed later, or the day that the treasurer gives', async () => {
+  it('of a transfer are the day it was entered or the day the treasurer gives, not the day it is confirmed', async () => {
     const { story, read, day } = billed();
     const transfer = { amount: etb(1), from: 'BANK', to: 'CASH', reason: 'For the market.' } as const;
     const entries = [transfer, { ...transfer, datedAt: day(2) }].map((entry) =>

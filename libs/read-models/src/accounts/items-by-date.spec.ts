@@ -2,7 +2,7 @@ import { memberId, PurchaseStory } from '@jointly/domain/testing';
 import { sortBy } from 'es-toolkit';
 import { lookAt } from '../testing/look-at';
 
-test('Items by date are read one page at a time, in both directions', async () => {
+test('Account items sorted by date can be read page by page, oldest or newest first', async () => {
   const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
   for (const member of [1, 2, 1]) story.wait(1).pay(memberId(member), 100_00);
   await lookAt(story, async ({ accounts }) => {

@@ -22,7 +22,7 @@ const registered = {
 };
 
 describe('registering a person', () => {
-  it('is for a coordinator', () => {
+  it('is allowed for a coordinator, and refused for a person without a role', () => {
     given().known(known).when(RegisterPerson, contact).then(registered);
     given().known(known).when(RegisterPerson, contact, { actor: stranger }).refuses('NOT_PERMITTED');
   });
@@ -63,12 +63,12 @@ describe('erasing a person', () => {
   const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'CONSENT_WITHDRAWN' } };
   const start = given(personRegistered(hawi)).known(known);
 
-  it('is for the person and for a coordinator', () => {
+  it('is allowed for the person themselves and for a coordinator', () => {
     start.when(EraseEntry, erasure, { actor: hawi }).then(erased);
     start.when(EraseEntry, erasure).then(erased);
   });
 
-  it('is not for others', () => {
+  it('is refused for another person who has no role', () => {
     start.when(EraseEntry, erasure, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 

@@ -7,28 +7,28 @@ const known = { person: [personRegistered(stranger)] };
 const appointed = { type: 'OperatorAppointed', data: { personId: stranger } };
 
 describe('an operator', () => {
-  it('is first appointed by the installation itself', () => {
+  it('is appointed by the installation itself if there is no operator yet', () => {
     given()
       .known(known)
       .when(AppointOperator, { personId: stranger }, { ...at, actor: systemActor })
       .then(appointed);
   });
 
-  it('is then appointed by another operator', () => {
+  it('can be appointed by an existing operator', () => {
     given(operatorAppointed)
       .known(known)
       .when(AppointOperator, { personId: stranger }, { ...at, actor: operator })
       .then(appointed);
   });
 
-  it('is not appointed by anybody else', () => {
+  it('can’t be appointed by a person who is no operator', () => {
     given(operatorAppointed)
       .known(known)
       .when(AppointOperator, { personId: stranger }, { ...at, actor: stranger })
       .refuses('NOT_PERMITTED');
   });
 
-  it('has to be registered first', () => {
+  it('can’t be appointed without being registered as a person', () => {
     given(operatorAppointed)
       .when(AppointOperator, { personId: stranger }, { ...at, actor: operator })
       .refuses('NOT_FOUND');

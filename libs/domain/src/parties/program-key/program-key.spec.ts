@@ -103,7 +103,7 @@ it('An association can have at most twenty program keys that are not revoked', (
   story.does(CreateProgramKey, key);
 });
 
-it('Reading the feed is recorded once for each reader and day, in the association’s time zone', () => {
+it('A program key’s reading of the feed is recorded once a day, by the association’s time zone', () => {
   const story = new KeyStory().approve();
   const looksAt = (at: string): number => {
     story.world.now = instant(at);

@@ -18,8 +18,8 @@ function withPhone() {
   return { story, sendCode, failedCodes };
 }
 
-describe('A code that could not be sent', () => {
-  it('counts as failed until the person is sent another', () => {
+describe('A sign-in code that could not be sent', () => {
+  it('is listed as failed until the person is sent a new code', () => {
     const { story, sendCode, failedCodes } = withPhone();
     const code = sendCode();
     story.does(RecordSignInCodeFailed, code, systemActor);
@@ -34,7 +34,7 @@ describe('A code that could not be sent', () => {
     expect(sendCode().sheetId).toMatch(/^sheet_/);
   });
 
-  it('does not matter if the person was sent a newer one', () => {
+  it('is not listed as failed if the person was already sent a newer code', () => {
     const { story, sendCode, failedCodes } = withPhone();
     const older = sendCode();
     sendCode();
@@ -42,7 +42,7 @@ describe('A code that could not be sent', () => {
     expect(failedCodes()).toEqual([]);
   });
 
-  it('is recorded by the server alone', () => {
+  it('can’t be recorded as failed by a coordinator, only by the server', () => {
     const { story, sendCode } = withPhone();
     expect(story.tries(RecordSignInCodeFailed, sendCode(), coordinator).refusal?.code).toBe('NOT_PERMITTED');
   });

@@ -12,25 +12,25 @@ function withLink() {
   return { story, personId, signIn };
 }
 
-describe('A link from the server’s command line', () => {
+describe('A sign-in link printed on the server’s command line', () => {
   it('signs in a person who has no login, once', () => {
     const { signIn } = withLink();
     expect([signIn(), signIn()]).toEqual([undefined, 'CODE_USED']);
   });
 
-  it('is made by no officer, and not by its owner', () => {
+  it('can’t be created by an officer, or by the person whom it signs in', () => {
     const { story, personId } = withLink();
     for (const actor of [coordinator, treasurer, personId])
       expect(story.tries(PrintSignInLink, { personId }, actor).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('ends after three days', () => {
+  it('expires after three days', () => {
     const { story, signIn } = withLink();
     story.wait(72);
     expect(signIn()).toBe('CODE_NOT_GOOD');
   });
 
-  it('ends when its owner is signed out everywhere', () => {
+  it('stops working when its owner is signed out everywhere', () => {
     const { story, personId, signIn } = withLink();
     story.wait(1).does(SignOutEverywhere, { personId });
     expect(signIn()).toBe('CODE_NOT_GOOD');

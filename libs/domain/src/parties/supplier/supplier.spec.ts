@@ -8,7 +8,7 @@ const known = { association: associationWith() };
 const adama = { name: 'Adama Oilseed Traders' };
 
 describe('a supplier', () => {
-  it('is registered by a coordinator, once per command', () => {
+  it('is registered by a coordinator, and a repeated command records nothing', () => {
     const outcome = given().known(known).when(RegisterSupplier, adama);
     outcome.then({
       type: 'SupplierRegistered',
@@ -18,7 +18,7 @@ describe('a supplier', () => {
     given().known(known).when(RegisterSupplier, adama, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('is deactivated, and a second time changes nothing', () => {
+  it('can be deactivated, and a second deactivation changes nothing', () => {
     const data = { supplierId: 'supplier_adama', reason: 'Late three times.' };
     const outcome = given(supplierRegistered('supplier_adama')).known(known).when(DeactivateSupplier, data);
     outcome.then({ type: 'SupplierDeactivated', data });

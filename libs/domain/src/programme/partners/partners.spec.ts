@@ -49,7 +49,7 @@ describe('a duty that a cluster’s partner agreed to', () => {
       .refuses('NOT_FOUND');
   });
 
-  it('is only for partners in the register', () => {
+  it('is refused with NOT_FOUND if the partner is not registered', () => {
     agree().refuses('NOT_FOUND');
   });
 });
@@ -65,7 +65,7 @@ describe('a member’s readiness for a planned activity', () => {
   const ready = { clusterId: oilCluster, enterpriseId: press, activity: 'Joint cutting facility' };
   const consent = { how: 'DELEGATE', mandateId: `mandate_${hawi}` };
 
-  it('is stated by its delegate for an activity of the plan, and taken back', () => {
+  it('can be stated and withdrawn by the member’s delegate, only for an activity in the plan', () => {
     const stated = planned().when(StateReadiness, ready, { actor: hawi });
     stated.then({ type: 'ClusterReadinessStated', data: { ...ready, consent } });
     stated.next.when(StateReadiness, ready, { actor: hawi, key: 'again' }).then();

@@ -30,7 +30,7 @@ describe('A cluster’s plan', () => {
     expect(story.tries(AdoptClusterPlan, elsewhere).refusal).toMatchObject({ code: 'NOT_FOUND', field: 'clusterId' });
   });
 
-  it('names joint actions by their ids only', () => {
+  it('is refused if an activity gives a joint action’s name instead of its id', () => {
     const activities = [{ ...plan.activities[0], actionIds: ['Seed for spring'] }];
     const { refusal } = new Story().tries(AdoptClusterPlan, { ...plan, activities } as never);
     expect(refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'activities.0.actionIds.0' });

@@ -79,14 +79,14 @@ test('fromWire restores an event’s fields, and adds no optional field that was
   expect(fromWire(recorded(given))).toEqual(given);
 });
 
-test('only an append that the server would refuse is compressed, and it comes back as it was', () => {
+test('an append is compressed only if it is too large for EventStoreDB, and is read back unchanged', () => {
   const long = event({ note: 'ቡና'.repeat(150_000) });
   const tooLong = event({ note: 'ቡና'.repeat(160_000) });
   expect([recorded(long).isJson, recorded(tooLong).isJson]).toEqual([true, false]);
   expect(fromWire(recorded(tooLong))).toEqual(tooLong);
 });
 
-test('metadata is compressed too, since newer servers count it and an append is limited by its compressed size', () => {
+test('toWire compresses metadata, so that 1,000 events with large metadata fit into one append', () => {
   const authority = Array.from({ length: 20 }, (_, revision) => ({ stream: event({}).stream, revision }));
   const body = leafBody(event({}, { metadata: { ...event({}).metadata, authority } }));
   const sent = toWire(Array.from({ length: 1_000 }, () => body));
@@ -101,7 +101,7 @@ test('toWire stores the correlation and causation ids under EventStoreDB’s own
   });
 });
 
-test('the id that is sent to the server depends only on the event’s bytes', () => {
+test('the event id that is sent to EventStoreDB depends only on the event’s bytes', () => {
   const body = leafBody(event({ note: 'a' }));
   expect(toWire([body])[0]!.id).toBe(wireId(body));
   const salted = event({ note: 'a' });

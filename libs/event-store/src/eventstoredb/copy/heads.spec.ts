@@ -43,8 +43,8 @@ async function insist<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   }
 }
 
-describe('The search for our last event in a shared EventStoreDB', () => {
-  it('finds it among any foreign events, despite failed reads, from any checkpoint', async () => {
+describe('The search for Jointly’s last event in an EventStoreDB shared with other programs', () => {
+  it('finds the event among other programs’ events, from any checkpoint and despite failed reads', async () => {
     const streams = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 400 })), { maxLength: 12 });
     await fc.assert(
       fc.asyncProperty(

@@ -47,7 +47,7 @@ describe('Commands in PackedCommands', () => {
     expect(once.append(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
   });
 
-  it('are forgotten when they are both old and not among the last', () => {
+  it('are removed by dropOld only if they are too old and not among the most recent to keep', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(20), { minLength: 1, maxLength: 40 }),
@@ -70,7 +70,7 @@ describe('Commands in PackedCommands', () => {
     );
   });
 
-  it('refuse a fingerprint that can’t be unpacked unchanged', () => {
+  it('can’t be added with a malformed fingerprint, which throws a RangeError', () => {
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
     expect(() => PackedCommands.none.append(new Map([[id, { ...command, fingerprint: 'amina' }]]))).toThrow(RangeError);
   });

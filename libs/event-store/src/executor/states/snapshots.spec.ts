@@ -124,7 +124,7 @@ describe('a stream with a snapshot', () => {
     expect(revision()).toBe(7);
   });
 
-  it('recognises an earlier command, repeats a recorded refusal, and notices a reused key', async () => {
+  it('still recognises repeated commands and reused idempotency keys from before the snapshot', async () => {
     const { open, foldedBy } = hill();
     const { snapshots } = snapshotsInMemory();
     const first = await open(snapshots).execute(store('k0'));
@@ -233,7 +233,7 @@ describe('a snapshot is ignored', () => {
   });
 });
 
-it('a state that can’t be saved is reported, and commands go on', async () => {
+it('if a snapshot can’t be saved, the failure is reported and commands still succeed', async () => {
   const { open } = hill();
   const { snapshots, reports, revision } = snapshotsInMemory();
   const toJson = (): never => {

@@ -25,7 +25,7 @@ describe('A state cache of a million bytes', () => {
     expect(keptOf(streams(5_000))).toEqual(streams(5_000).slice(-100));
   });
 
-  it('keeps streams that are used again and again, after reading them twice at most', () => {
+  it('serves streams that are used repeatedly from memory, after loading each at most twice', () => {
     const [first, ...later] = [1, 2, 3, 4].map(() => use(streams(600), 1_000));
     expect([first, later]).toEqual([600, [500, 0, 0]]);
   });
