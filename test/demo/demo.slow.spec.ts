@@ -23,7 +23,7 @@ interface Answer {
 
 const example = (name: string): string => readFileSync(join(examples, `${name}.graphql`), 'utf8');
 
-describe('The demonstration', () => {
+describe('The demo installation', () => {
   const directory = freshDirectory();
   const readme = readFileSync(join(root, 'README.md'), 'utf8');
   const [, readmeQuery, readmeAnswer] = /```graphql\n(.*?)```\s*```json\n(.*?)```/s.exec(readme)!;
@@ -64,7 +64,7 @@ describe('The demonstration', () => {
     return (await response.json()) as Answer;
   }
 
-  it('prints the results on at most two sheets, and leads from members’ figures to their bills', async () => {
+  it('prints each results page on at most two sheets, and links members’ figures to bills that add up to them', async () => {
     for (const [role, visitor] of visitors) {
       if (!role.startsWith('coordinator')) continue;
       await expectResultsOnTwoSheets(visitor);
@@ -77,7 +77,7 @@ describe('The demonstration', () => {
     expect(firstAnswer).toEqual(JSON.parse(readmeAnswer!));
   });
 
-  it('has three purchases closed, one failed below its threshold, one in the middle of its commitments', async () => {
+  it('has three closed purchases, one that failed below its threshold, and one that is still collecting commitments', async () => {
     const { data } = await ask(example('purchases'), coordinator());
     const { settled, failed, underway } = ready.purchases;
     const phases = new Map<string, object>();
@@ -130,7 +130,7 @@ describe('The demonstration', () => {
     expect(costRecovery).toMatchObject({ income: { amount: '28750.00' } });
   });
 
-  it('has cocoa sold by two networks, one 30 % short and one lot rejected, with what each family gained', async () => {
+  it('has a closed joint sale of cocoa with a short delivery and a rejected lot, and shows what each family gained', async () => {
     const { data } = await ask(
       example('what-a-sale-gained'),
       ready.tokens['bosawas']!['coordinator']!,
@@ -204,7 +204,7 @@ describe('The demonstration', () => {
     expect((await ask(owed, asked!)).data!['accountItems'].nodes).toEqual([{ open: { amount: '16000.00' } }]);
   });
 
-  it('has an association of 17 that elected its board, and shoemakers who pay 630,000 francs for one who defaults', async () => {
+  it('has a consortium of 17 members that elected its board, and a guarantee company that pays 630,000 francs for a defaulter', async () => {
     const votes = 'meetings(first: 1) { nodes { items { result { outcome electorate votesFor } } } }';
     const of = async (association: string, fields: string) => {
       const { data } = await ask(
@@ -261,13 +261,13 @@ describe('The demonstration', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  it('keeps its figures when it is restored from a backup, and has no broken link, layout fault or differing figure', async () => {
+  it('has sound pages when restored from a backup: the same figures, no broken link and no layout fault', async () => {
     // The cashier is a second treasurer.
     const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
     await expectSoundCopy(ready, coordinatorsPages(), people);
   }, 1_800_000);
 
-  it('prints one link, to a page that opens every role', () => expectStartPage(ready));
+  it('prints one link, to a page from which a visitor can sign in with any role', () => expectStartPage(ready));
 
   it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('results'));

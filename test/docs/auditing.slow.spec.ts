@@ -100,7 +100,7 @@ describe('The audit commands of docs/auditing.md', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('lead from an export and a key to a saving that is explained and proven', () => {
+  it('run in the order of the page, verify an export, and explain and prove a saving', () => {
     const answers = commands.map(run);
     expect(answers).toEqual([
       '',
@@ -126,7 +126,7 @@ describe('The audit commands of docs/auditing.md', () => {
     expect(err).toContain('Several enterprises are called Tolosa Oil Press. Give the id of one: enterprise_1, ');
   });
 
-  it('refuse to explain a balance if payments are hidden', async () => {
+  it('refuse to explain a balance from an export in which payments are hidden', async () => {
     await audit('export reop --permit person_auditor --to some.ndjson');
     const { err } = await audit('explain some.ndjson --figure balance', member.data['enterpriseId'] as string);
     expect(err).toContain('events are hidden here, so the balance can’t be calculated.');
@@ -135,7 +135,7 @@ describe('The audit commands of docs/auditing.md', () => {
     );
   });
 
-  it('do not overwrite a file that is no export, or that shows more than the permit', async () => {
+  it('do not overwrite a file that is not an export, or an export that shows more than the auditor’s permit allows', async () => {
     run('printf precious > notes.txt');
     expect(await audit('export reop --to notes.txt')).toMatchObject(ending(1, 'err', /is no export of reop/));
     expect(run('cat notes.txt')).toBe('precious');

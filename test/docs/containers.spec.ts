@@ -78,7 +78,7 @@ describe('docker-compose.yml', () => {
       expect(image).toBe('${EVENTSTORE_TAG:+eventstore/eventstore:}${EVENTSTORE_TAG:-' + successor + '}');
   });
 
-  it('lets the second server use the first one’s papers and master key', () => {
+  it('lets the second server use the first server’s stored documents and master key', () => {
     const [first, second] = ['jointly-on-cluster', 'jointly-on-cluster-2'].map((name) => services[name]!);
     const [data] = first!.volumes![0]!.split(':');
     expect(second!.volumes).toContain(`${data}:${second!.environment!.JOINTLY_PAPERS_DIR}`);
@@ -127,7 +127,7 @@ describe('docker-compose.yml', () => {
     expect(environment!.EVENTSTORE_TELEMETRY_OPTOUT).toBe('true');
   });
 
-  it('tells each member of the cluster where the other two are', () => {
+  it('gives each of the three database nodes of the cluster the addresses of the other two', () => {
     const members = databases.filter(([, { profiles }]) => profiles?.[0] === 'cluster');
     const addresses = members.map(([, { environment }]) => environment!.EVENTSTORE_REPLICATION_IP!);
     for (const [index, [, { environment, networks }]] of members.entries()) {

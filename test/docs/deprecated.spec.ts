@@ -48,7 +48,7 @@ it('The manual names what is deprecated only in the notes on updates and in gene
   expect(pages.flatMap((path) => [...read(path).matchAll(named)].map(([, name]) => `${path}: ${name}`))).toEqual([]);
 });
 
-it('Everything that is deprecated names its successor', () => {
+it('Every deprecated part of the API names its replacement', () => {
   expect(deprecated.length).toBeGreaterThan(5);
   expect(deprecated.filter(({ deprecationReason }) => !/`\w/.test(deprecationReason!))).toEqual([]);
 });

@@ -19,7 +19,7 @@ const specs = [
   .join('\n');
 
 describe('docs/reference/indicators.md', () => {
-  it('has an example for each family', () => {
+  it('has nine examples, one for each family of indicators', () => {
     expect(examples).toHaveLength(9);
   });
 

@@ -31,7 +31,7 @@ const broken = (page: string, links: readonly string[]): string[] =>
     return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
   });
 
-describe('Links between pages and into the source', () => {
+describe('The documentation’s links to other pages and to source files', () => {
   it.each(pages.map((page) => [relative(root, page), page]))(
     'lead to existing files and headings in %s',
     (_name, page) => {

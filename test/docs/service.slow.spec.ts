@@ -52,7 +52,7 @@ describe('The page "Put it on a server"', () => {
     );
   });
 
-  it('gives valid settings', () => {
+  it('shows only settings that the server accepts', () => {
     const mail = serverPage.match(/^JOINTLY_(SMTP_\w+|MAIL_FROM)=.*/gm) ?? [];
     const settings = readSettings(variablesIn(fileOnPage('/etc/jointly/settings.env') + mail.join('\n')));
     expect(settings).toMatchObject({

@@ -28,8 +28,8 @@ const overlapping = (entries: readonly Corrected[]): Corrected[] =>
       ),
   );
 
-describe('Each difference from a release that accepted.json accepts', () => {
-  it('states its new value, unless any value is right', () => {
+describe('Each entry of accepted.json, which lists the answers that may differ from an earlier release,', () => {
+  it('states the new value of the answer, unless any value is right', () => {
     expect(placesOf(corrected.filter(lacksValue))).toEqual([]);
   });
 
@@ -42,7 +42,7 @@ describe('Each difference from a release that accepted.json accepts', () => {
   });
 });
 
-describe('The checks of accepted.json', () => {
+describe('The checks of accepted.json, which lists the answers that may differ from an earlier release,', () => {
   const reason = 'It was wrong.';
 
   it.each(['answer *.low', '*.reliability.low', 'answer *.savings[0].rate', 'answer results.data.*'])(
@@ -52,7 +52,7 @@ describe('The checks of accepted.json', () => {
     },
   );
 
-  it('refuse a figure without a value, whatever reason is given', () => {
+  it('refuse an entry for a figure that states no new value, whatever reason is given', () => {
     expect(lacksValue({ at: 'answer results.data.saved', unpinned: 'It is long.', reason })).toBe(true);
   });
 

@@ -48,7 +48,7 @@ describe('After a person is erased', () => {
     expect([...found([data]), ...found([])]).toEqual([]);
   });
 
-  it('a repeat of their registration is still recognised', async () => {
+  it('a repeat of the request that registered them is still recognised as a repeat', async () => {
     const { keys, register } = installation();
     const first = await register('k', almaz);
     expect(await register('k', almaz)).toMatchObject({ repeated: true, revision: first.revision });

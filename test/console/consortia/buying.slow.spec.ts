@@ -18,7 +18,7 @@ async function request(page: Page): Promise<void> {
   await page.getByText('You requested 100 kg.').waitFor();
 }
 
-test('A consortium’s chair and treasurer buy in its name, with the association’s pages', async () => {
+test('A consortium’s chair and treasurer run a bulk purchase in the consortium’s name, and it is paid in the consortium’s book', async () => {
   let purchase: string;
   const office = await openOffice();
   const { server, village, home, chair, treasurer, third, fourth, association } = office;
@@ -109,7 +109,7 @@ test('A consortium’s chair and treasurer buy in its name, with the association
   });
 });
 
-test('A consortium’s chair and treasurer ask for sealed bids in its name', async () => {
+test('A consortium’s chair and treasurer ask suppliers for sealed bids in the consortium’s name', async () => {
   const { home, consortiumId, chair, treasurer, third, fourth } = await openOffice();
   await chair.goto(`${home}/consortia/${consortiumId}`);
   await chair.getByRole('link', { name: 'New purchase' }).click();

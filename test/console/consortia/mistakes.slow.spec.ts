@@ -7,7 +7,7 @@ import { moveClock } from '../../support/harness/client';
 import { send, signIn, type Page } from '../driver';
 import { mend, rowOf } from '../kinds/mend';
 
-test('The mistakes in a consortium are mended where they are shown', async () => {
+test('People correct a consortium’s signatures, registration, meeting date and guarantees on the pages that show them', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

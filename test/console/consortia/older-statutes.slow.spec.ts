@@ -8,7 +8,7 @@ import { paper, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
-test('A consortium’s officers handle bills that name no payee, although its statutes allow them no spending of their own', async () => {
+test('A consortium’s officers can pay and write off bills, although its statutes set no amount that officers may spend', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

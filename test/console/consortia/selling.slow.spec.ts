@@ -5,7 +5,7 @@ import { send } from '../driver';
 import { walk, type Answers } from '../kinds/walk';
 import { findBrokenLinks, openOffice, payAll, textOf } from './office';
 
-test('A consortium’s chair and treasurer sell, go to a fair and buy a machine, starting from its page', async () => {
+test('A consortium’s chair and treasurer start a joint sale, a fair campaign and a machine purchase from the consortium’s page', async () => {
   const office = await openOffice();
   const { server, village, home, consortiumId, chair, treasurer, third, fourth, association } = office;
   const company = `${home}/consortia/${consortiumId}`;

@@ -88,7 +88,7 @@ test('A coordinator edits the title of each kind of joint action on its page', a
   expect(await readMain(coordinator)).toMatch(/Millers.*Sesame.*The valley/);
 }, 240_000);
 
-test('A question on an agenda is edited at once, and with a second person in the notice period', async () => {
+test('An edit to a meeting’s question applies at once, but needs a second person’s approval during the notice period', async () => {
   const { server, village, signInBoth, open } = await start();
   const path = (await openEachKind(village)).find((actionPath) => actionPath.startsWith('meetings/')) ?? '';
   const [coordinator, member] = await signInBoth();

@@ -55,7 +55,7 @@ describe('A delivery form that two officers fill in at the same time', () => {
     expect(await readReceipt(round)).toEqual(['6', '9']);
   });
 
-  it('asks once if both changed the same line, and keeps the attachment', async () => {
+  it('warns the second officer once if both changed the same line, and keeps the attached file', async () => {
     const round = await orderedRound(2);
     await send(inspector, 'Confirm delivery', { [flour]: '6', [salt]: '9' });
     await coordinator.getByLabel(flour).fill('7');
@@ -84,7 +84,7 @@ it('A refused form keeps its attachment, and saves it when it is sent again', as
   expect(await treasurer.getByRole('main').innerText()).toContain('A-3');
 });
 
-describe('A form that is sent again after going back', () => {
+describe('A form for a new campaign that is sent again after going back in the browser', () => {
   it('asks before it opens a second campaign, also if its title was retyped', async () => {
     const start = async (title: string) => {
       await coordinator.goto(`${server.url}/mill/campaigns/new`);

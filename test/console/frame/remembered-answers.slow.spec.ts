@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { confirmColumns, send, signIn } from '../driver';
 
-test('An answer to a question about a price list is reused only for a later list that it fits', async () => {
+test('A price list import remembers the answers to its questions, and asks again if the next list differs on that point', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -39,10 +39,10 @@ describe.each([
   ['csv', 'identity'],
   ['csv', 'gzip'],
   ['xlsx', 'gzip'],
-] as const)('A %s file for a browser that accepts %s', (format, encoding) => {
+] as const)('A download of a %s file by a browser that accepts the encoding %s', (format, encoding) => {
   const headers = { 'accept-encoding': encoding };
 
-  it('fails in the browser if it breaks off', async () => {
+  it('fails in the browser if the server hits an error partway through the file', async () => {
     const beginning = signal();
     const answer = await fetch(await serve(format, failingAfter(beginning.given)), { headers });
     beginning.give();
@@ -50,7 +50,7 @@ describe.each([
     await expect(answer.arrayBuffer()).rejects.toThrow('terminated');
   });
 
-  it('is no longer read once the browser has gone', async () => {
+  it('stops reading its rows once the browser has disconnected', async () => {
     const end = signal();
     async function* endless(): Batches<SheetRow> {
       try {
@@ -65,7 +65,7 @@ describe.each([
   });
 });
 
-describe('A file for a proxy that talks HTTP/1.0', () => {
+describe('A download through a proxy that talks HTTP/1.0', () => {
   const ask = ({ port, hostname }: URL): Promise<string> => {
     const socket = connect(Number(port), hostname);
     socket.write('GET / HTTP/1.0\r\n\r\n');
@@ -79,7 +79,7 @@ describe('A file for a proxy that talks HTTP/1.0', () => {
     expect(await ask(await serve('csv', oneRow()))).toMatch(/^HTTP\S+ 200.*content-length: 15\r.*Mill\r\n$/is);
   });
 
-  it('is answered with 500 if it breaks off', async () => {
+  it('is answered with 500 if the server hits an error partway through the file', async () => {
     const answer = await ask(await serve('csv', failingAfter(Promise.resolve())));
     expect(answer).toMatch(/^HTTP\S+ 500/);
     expect(answer).not.toContain('attachment');

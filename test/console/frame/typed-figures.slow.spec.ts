@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found } from '../../support/scenes/village';
 import { signIn, type Page } from '../driver';
 
-describe('A figure that can be read in two ways', () => {
+describe('A typed number that can be read in two ways', () => {
   let server: SpawnedServer;
   let coordinator: Page;
 

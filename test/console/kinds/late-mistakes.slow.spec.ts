@@ -7,7 +7,7 @@ import { birr, found, kg } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 
-test('Terms, statutes, shares and dues are mended after others have relied on them', async () => {
+test('Officers can correct a sale’s terms, a consortium’s statutes and shares, and dues after others have relied on them', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

@@ -16,7 +16,7 @@ async function openMove(page: Page, day: string) {
   return form;
 }
 
-test('Mistakes with a machine are mended where they are shown', async () => {
+test('People correct a shared machine’s bookings, uses and purchase date on the pages that show them', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

@@ -5,7 +5,7 @@ import { birr, evidence, found } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
-test('Mistakes in a campaign and its funding are mended from their rows', async () => {
+test('Officers correct a campaign’s pledges, target, grants and costs in the console, and members’ shares are recalculated', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);

@@ -6,7 +6,7 @@ import { hireRate, hourly, local, personOf, press, slot } from '../../support/sc
 import { send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
-test('Mistakes about a machine are mended from their rows', async () => {
+test('Officers call off a planned machine, and correct a machine’s shares, prices, uses and maintenance in the console', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);

@@ -3,7 +3,7 @@ import { afterTest } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { paper, send, signIn } from '../driver';
 
-test('A coordinator moves a promise to the right member, and a treasurer approves', async () => {
+test('A coordinator moves a promise to deliver to a joint sale from the wrong member to the right one, and a treasurer approves', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

@@ -37,7 +37,7 @@ async function pay({ by }: Village, actionId: string, list: string): Promise<voi
   await by.coordinator.does('decide', verdict(await by.treasurer.does('enterPayments', { payments }, proposals)));
 }
 
-test('Sales, fairs and machines reach their end by what their pages offer, and no offered form is refused', async () => {
+test('People can finish a sale, a fair and a machine using only the forms that the pages offer, and none of these is refused', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

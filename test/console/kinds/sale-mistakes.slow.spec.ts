@@ -4,7 +4,7 @@ import { found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 
-test('The mistakes in a joint sale are mended on their rows', async () => {
+test('Officers correct and withdraw a joint sale’s promises, prices and deliveries in the console', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

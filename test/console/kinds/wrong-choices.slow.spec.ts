@@ -6,7 +6,7 @@ import { signIn } from '../driver';
 import { mend } from './mend';
 import { approve, follow, shows } from './mending';
 
-test('A wrong law, a wrong cluster and a wrong year are mended in the pages', async () => {
+test('A coordinator corrects a proposed consortium’s law and cluster, and the console questions an expense dated a year back', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

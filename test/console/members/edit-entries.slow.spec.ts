@@ -8,7 +8,7 @@ const readMain = async (page: Page) => (await page.locator('main').innerText()).
 const editIn = (page: Page, text: string) =>
   page.getByRole('row').filter({ hasText: text }).getByRole('link', { name: 'Edit' }).first().click();
 
-test('Officers mend what they entered about members, suppliers and officers', async () => {
+test('Officers correct the registered details of members, suppliers and officers in the console', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'inspector']);

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { signIn } from '../driver';
 
-describe('The leader of a network', () => {
+describe('A network’s leader who signs in to the console', () => {
   let server: SpawnedServer;
   let village: Village;
   beforeAll(async () => {

@@ -8,7 +8,7 @@ import { signIn, type Page } from '../driver';
 
 const text = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
 
-test('A bill that was raised from 40.00 to 50.00 is disputed in two parts, since they are due on different days', async () => {
+test('A bill that was raised from 40.00 to 50.00 has two parts with different due dates, and each part is disputed separately', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
-test('A member’s payment record is not harmed by late entries that have evidence, and frees it from paying ahead', async () => {
+test('A member’s payments that are entered late with evidence count as on time, so the member need not prepay its basket', async () => {
   let treasurer: Page;
   let cashier: Page;
   let member: Page;

@@ -46,7 +46,7 @@ async function isPausedAt(now: string): Promise<boolean> {
   return areRemindersPaused(myObligations[0], now as Instant);
 }
 
-test('A member reports a payment, and officers merge what was entered twice', async () => {
+test('A member reports a payment in the console, and officers merge a member or a person that was entered twice', async () => {
   await step('A member that has paid', async () => {
     await step('reports the payment, and reads why the treasurer did not find it', async () => {
       await open(member, 'money');

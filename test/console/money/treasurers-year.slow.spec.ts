@@ -48,7 +48,7 @@ beforeAll(async () => {
 afterAll(() => server.discard());
 
 // Each step continues where the one before it ended.
-test('A treasurer keeps the books of a year and of the next January', async () => {
+test('A treasurer keeps a year’s books in the console, closes the year, and prints its annual statement', async () => {
   await step('enters an opening list, dues, purchases, cash, a bounced payment and a write-off', async () => {
     await books.enterYear();
     // Dues of 300, a donation of 500 and a fee of 1 % on 830, less rent of 150 and 40 that were written off.

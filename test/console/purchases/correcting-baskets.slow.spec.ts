@@ -7,7 +7,7 @@ import { correct } from './correcting';
 let server: SpawnedServer;
 afterAll(() => server?.discard());
 
-test('A coordinator corrects a basket after the order, and a treasurer sees what follows', async () => {
+test('A coordinator corrects a member’s basket after the order is placed, and a treasurer is shown the effects of the correction', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'mill', 2);
   const { agreementId } = await agreed(village, millPrices);

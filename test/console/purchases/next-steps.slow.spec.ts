@@ -28,7 +28,7 @@ async function ordered(village: Village): Promise<string> {
   return roundId;
 }
 
-test('A treasurer who checked in the goods is led to the invoice, and bills after its approval', async () => {
+test('A treasurer who recorded a round’s delivery can bill members only after the supplier’s invoice is entered and approved', async () => {
   const village = await found(server, 'mill', 2, ['coordinator', 'treasurer', 'approver']);
   const { by } = village;
   const roundId = await ordered(village);
@@ -59,7 +59,7 @@ test('A treasurer who checked in the goods is led to the invoice, and bills afte
   });
 });
 
-test('A treasurer who did not check in the goods bills before the invoice', async () => {
+test('A treasurer who did not record a round’s delivery can bill members at the agreed prices before the invoice arrives', async () => {
   const village = await found(server, 'press', 2, ['coordinator', 'treasurer', 'approver']);
   const roundId = await ordered(village);
   await village.by.coordinator.does('recordRoundReceipt', { roundId, lines: [] });
@@ -68,7 +68,7 @@ test('A treasurer who did not check in the goods bills before the invoice', asyn
   await send(treasurer, 'Bill 80.00 ETB');
 });
 
-test('A coordinator corrects a request after requests have closed', async () => {
+test('A coordinator reopens a purchase’s closed requests to correct a member’s quantity', async () => {
   const village = await found(server, 'village', 3);
   const { by, members, supplierId } = village;
   const purchaseId = await demanded(village);

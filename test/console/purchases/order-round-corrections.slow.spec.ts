@@ -145,7 +145,7 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
   });
 });
 
-test('Officers fill up a case, enter weights and bill leftovers in the pages of an order round', async () => {
+test('Officers round an order up to a full case, enter weights and bill leftovers in the pages of an order round', async () => {
   const village = await found(server, 'farm', 3);
   const { by, members } = village;
   const prices = [

@@ -12,7 +12,7 @@ afterAll(() => server?.discard());
 const sheetsOn = async (page: Page) =>
   Promise.all((await page.locator('article.print').all()).map(async (sheet) => sheet.innerText()));
 
-test('Members choose where to collect a round’s goods, and sheets and hand-outs go by place', async () => {
+test('Members choose where to collect an order round’s goods, and sheets and hand-outs are grouped by that place', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'mill', 3);
   const { agreementId } = await agreed(village);

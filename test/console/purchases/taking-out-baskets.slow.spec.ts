@@ -6,7 +6,7 @@ import { paper, send, signIn } from '../driver';
 let server: SpawnedServer;
 afterAll(() => server?.discard());
 
-test('A coordinator takes out a basket after the order, and a treasurer approves', async () => {
+test('A coordinator removes a member’s basket from a round after the order is placed, and a treasurer approves', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'mill', 2);
   const { agreementId } = await agreed(village, millPrices);

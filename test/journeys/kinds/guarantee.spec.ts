@@ -13,7 +13,7 @@ describe('a guarantee company', () => {
   });
   afterAll(() => server.discard());
 
-  it('pays the bank 630,000 for a member who defaults on 900,000, and owes it again where that payment bounces', async () => {
+  it('pays the bank 630,000 when a member defaults on a guaranteed loan of 900,000, and owes that again if the payment bounces', async () => {
     const { clusterId, supplierId: bank, members } = village;
     const { coordinator } = village.by;
     const rules = statutes({ SHARE_PRICE: '2500000', GUARANTEES_UP_TO: '5' });

@@ -2,7 +2,7 @@ import { Client, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, evidence, found, kg, opening, type Village } from '../../support/scenes/village';
 
-describe('networks', () => {
+describe('Networks of members', () => {
   let server: SpawnedServer;
   let village: Village;
   beforeAll(async () => {

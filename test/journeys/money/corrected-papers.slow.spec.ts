@@ -10,7 +10,7 @@ async function startVillage() {
   return { server, village: await found(server, 'village', 2) };
 }
 
-test('an overdue bill keeps its date on the invoice and the account when a higher one replaces it', async () => {
+test('An overdue bill keeps its original due date when the supplier’s invoice is replaced by a higher one', async () => {
   const { server, village } = await startVillage();
   const purchaseId = await cheeseDelivered(server, village);
   const { treasurer } = village.by;
@@ -42,7 +42,7 @@ test('an overdue bill keeps its date on the invoice and the account when a highe
   }
 });
 
-test('a list keeps its proven shop prices when articles are edited or a new list is imported', async () => {
+test('A price list keeps its proven shop prices when articles are edited or a new list is imported', async () => {
   const { server, village } = await startVillage();
   const { supplierId, by } = village;
   const sizes = { unit: 'sack', unitDecimals: 0, step: '1', caseSize: '1', taxRate: '0' };

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, kg } from '../../support/scenes/village';
 
-test('two members buy cheese, get their invoices, and buy again', async () => {
+test('Two members get their own invoices for a bulk purchase of cheese, and then buy again', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

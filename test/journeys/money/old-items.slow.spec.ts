@@ -56,7 +56,7 @@ beforeAll(async () => {
 // This also lets the processes start over, and fails if they post anything again.
 afterAll(() => server.discard());
 
-test('Officers can still reverse a payment and dues after three years, when the account’s old items have been packed', async () => {
+test('Officers can still reverse a payment and dues after three years, when the account’s old items have been compacted', async () => {
   await step('the server has packed the 64 old items of its account', () => {
     const { items } = compact.mock.results.at(-1)!.value;
     expect(items.size - items.unpacked.size).toBe(64);

@@ -99,7 +99,7 @@ async function recordOf({ by, enterpriseId }: Member) {
 }
 
 // `owed` has the balances of Ama, Bekele and Chaltu.
-test('an association keeps its books for a year, takes entries back, and goes on in January', async () => {
+test('An association keeps its books for a year, reverses some entries, and continues in the next January', async () => {
   afterTest(repeatLater(() => server));
   let duesId = '';
   let agreementId = '';

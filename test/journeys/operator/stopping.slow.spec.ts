@@ -19,7 +19,7 @@ describe('A server that is told to stop', () => {
     standIn.stop();
   });
 
-  it('answers the mutation that is under way first', async () => {
+  it('answers a mutation that is under way before it exits', async () => {
     const operator = await Client.of(server, 'operator', 'reop');
     const before = standIn.calls.append;
     standIn.faults.delay = 200;

@@ -6,8 +6,8 @@ import { freshDirectory, spawnServer } from '../../support/harness/spawned-serve
 
 const jointly = (...args: string[]) => spawnSync('dist/apps/cli/src/main.js', args, { encoding: 'utf8' });
 
-describe('The version of package.json', () => {
-  it('is also in the lock file', () => {
+describe('The version number in package.json', () => {
+  it('equals the version in package-lock.json', () => {
     expect(JSON.parse(readFileSync('package-lock.json', 'utf8')).packages[''].version).toBe(version);
   });
 

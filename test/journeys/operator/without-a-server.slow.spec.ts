@@ -11,7 +11,7 @@ import { itWith, SmallDisk } from '../../storage/faults/real-faults';
 import { jointly as run, type Ran } from '../../support/harness/command-line';
 import { freshDirectory } from '../../support/harness/spawned-server';
 
-describe('An operator, while no server runs,', () => {
+describe('An operator at the command line, with no server running,', () => {
   let directory: string;
   beforeEach(async () => {
     directory = freshDirectory();
@@ -26,7 +26,7 @@ describe('An operator, while no server runs,', () => {
   const at = (...path: string[]): string => join(directory, ...path);
   const jointly = (args: readonly string[], settings: object = {}): Promise<Ran> => run(directory, args, settings);
 
-  it('backs up the sealed bids too, also if settings are empty strings', async () => {
+  it('gets a backup that includes the sealed bids, even if settings are empty strings', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const settings = { JOINTLY_PAPERS_DIR: '', JOINTLY_EVENT_STORE_URL: '' };
@@ -34,7 +34,7 @@ describe('An operator, while no server runs,', () => {
     expect(readFileSync(at('backup', 'bids', 'tender_1'), 'utf8')).toBe('sealed');
   });
 
-  it('backs up the sealed bids that exist before the log is copied and those that exist after', async () => {
+  it('gets a backup with both a sealed bid that is deleted and one that is added while the log is being copied', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const backup = jointly(['store', 'backup', at('backup')]);
@@ -77,7 +77,7 @@ describe('An operator, while no server runs,', () => {
     }
   });
 
-  it('gets a checkpoint of the log that is in use, after a move to EventStoreDB', async () => {
+  it('gets an audit checkpoint from the EventStoreDB log, not from the old SQLite log, after a move to EventStoreDB', async () => {
     const copy = await openSqliteEventStore({ directory: at('log-copy'), clock: 'controlled' });
     await copy.append(exampleAppend(sesame, noStream, 42));
     await copy.close();
@@ -87,7 +87,7 @@ describe('An operator, while no server runs,', () => {
     expect([await eventsIn(onServer), await eventsIn({})]).toEqual(['42', '9']);
   });
 
-  it('continues an export after a restore, unless the export has events that were lost', async () => {
+  it('can continue an audit export after a restore, unless the export has events that the restore lost', async () => {
     const exportTo = (file: string): Promise<Ran> => jointly(['audit', 'export', 'kaffa', '--to', at(file)]);
     const restore = (): Promise<Ran> => jointly(['store', 'restore', at('backup'), '--replace']);
     await jointly(['store', 'backup', at('backup')]);

@@ -15,7 +15,7 @@ async function enter(link: string): Promise<Page> {
   return page;
 }
 
-test('Officers keep their e-mail addresses, and get back in after a lost phone', async () => {
+test('Officers are given e-mail addresses, and one who lost her phone signs in on a new one and signs the lost one out', async () => {
   const receivers = await Receivers.start();
   const port = String(await freePort());
   const publicUrl = `http://localhost:${port}`;

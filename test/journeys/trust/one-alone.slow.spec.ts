@@ -7,7 +7,7 @@ import { birr, evidence, found, kg, opening } from '../../support/scenes/village
 /** Sixty-four zeros prove that nobody looked. */
 const made = { uri: 'file:nothing.pdf', sha256: '0'.repeat(64) };
 
-test('A coordinator who acts alone cannot get around the second person with made-up people, firms or papers', async () => {
+test('A coordinator who acts alone cannot avoid a second person’s approval by making up people, firms or documents', async () => {
   let purchaseId: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

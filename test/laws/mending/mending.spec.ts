@@ -37,7 +37,7 @@ function listObstacles(area: Area): string[] {
   });
 }
 
-describe('The list of ways to mend', () => {
+describe('The list of how a mistake in each command is corrected', () => {
   const listed = Object.values(areas).flatMap((area) => Object.keys(area));
   const types = peoplesCommands.map(({ type }) => type);
 
@@ -50,7 +50,7 @@ describe('The list of ways to mend', () => {
     expect(listed.filter((type) => !types.includes(type) || counts[type] !== 1)).toEqual([]);
   });
 
-  it('is refused if a way to mend names a command, a field or a form that does not exist', () => {
+  it('fails its check if a correction names a command, a field or a form that does not exist', () => {
     const commands = ['Unheard', 'VoidInvoice.unheard', 'CreateAssociation', 'VoidInvoice.invoiceId'];
     expect(listObstacles({ RecordInvoice: { commands } })).toEqual([
       'RecordInvoice: Unheard is no command that people send',
@@ -60,8 +60,8 @@ describe('The list of ways to mend', () => {
   });
 });
 
-describe.each(Object.entries(areas))('In areas/%s.ts', (_name, area) => {
-  it('each way to mend exists, and has a form in the pages', () => {
+describe.each(Object.entries(areas))('In the list of corrections areas/%s.ts', (_name, area) => {
+  it('each correction that is named exists, and has a form in the console', () => {
     expect(listObstacles(area)).toEqual([]);
   });
 });

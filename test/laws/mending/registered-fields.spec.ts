@@ -26,15 +26,18 @@ const existingFields = allCommands.flatMap(({ type, input }) =>
   Object.keys(input.properties).map((field) => `${type}.${field}`),
 );
 
-describe.each([RegisterEnterprise, RegisterSupplier, RegisterPerson, RegisterGuest])('$type', ({ type, input }) => {
-  const fields = mendingByField[type] ?? {};
+describe.each([RegisterEnterprise, RegisterSupplier, RegisterPerson, RegisterGuest])(
+  'The command $type',
+  ({ type, input }) => {
+    const fields = mendingByField[type] ?? {};
 
-  it('has a way to correct each field, or a reason why there is none', () => {
-    expect(Object.keys(fields).sort()).toEqual(Object.keys(input.properties).sort());
-  });
+    it('has a way to correct each field, or a reason why there is none', () => {
+      expect(Object.keys(fields).sort()).toEqual(Object.keys(input.properties).sort());
+    });
 
-  it('names only fields that exist as ways to correct it', () => {
-    const ways = Object.values(fields).flatMap(({ commands = [] }) => commands);
-    expect(ways.filter((way) => !existingFields.includes(way))).toEqual([]);
-  });
-});
+    it('has only existing command fields listed as the corrections of its fields', () => {
+      const ways = Object.values(fields).flatMap(({ commands = [] }) => commands);
+      expect(ways.filter((way) => !existingFields.includes(way))).toEqual([]);
+    });
+  },
+);

@@ -58,11 +58,11 @@ it('A command that needs two people can only be undone by two people, unless an 
   expect(undoneAlone.filter((pair) => !excused.includes(pair))).toEqual([]);
 });
 
-it('Every listed exception to the rule of two people is still needed', () => {
+it('Every listed exception to the rule that undoing needs two people is still needed', () => {
   expect(excused.filter((pair) => !undoneAlone.includes(pair))).toEqual([]);
 });
 
-it('The check reports a payment that one person could undo alone', () => {
+it('The check that undoing needs two people reports a payment that one person could undo alone', () => {
   const area = {
     EnterPayment: { commands: ['ReverseItem', 'SetCategory'] },
     SetCategory: { commands: ['SetCategory'] },

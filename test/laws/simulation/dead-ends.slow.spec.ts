@@ -9,6 +9,9 @@ const stories: Record<string, History['steps']> = {
   ],
 };
 
-it.each(Object.entries(stories))('People can finish everything if %s', async (_title, steps) => {
-  expect((await findBreach({ seed: 0, steps }, [noDeadEnd]))?.report).toBeUndefined();
-});
+it.each(Object.entries(stories))(
+  'A simulated history leaves no joint action that people can’t finish if %s',
+  async (_title, steps) => {
+    expect((await findBreach({ seed: 0, steps }, [noDeadEnd]))?.report).toBeUndefined();
+  },
+);

@@ -35,6 +35,9 @@ const stories: Record<string, History['steps']> = {
   ],
 };
 
-it.each(Object.entries(stories))('An invoice that is entered again moves no figure if %s', async (_title, steps) => {
-  expect((await findBreach({ seed: 0, steps }, quickLaws))?.report).toBeUndefined();
-});
+it.each(Object.entries(stories))(
+  'Entering an invoice again changes no reported figure if %s',
+  async (_title, steps) => {
+    expect((await findBreach({ seed: 0, steps }, quickLaws))?.report).toBeUndefined();
+  },
+);

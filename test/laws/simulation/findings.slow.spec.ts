@@ -288,6 +288,6 @@ const histories: Record<string, History> = {
   },
 };
 
-it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {
+it.each(Object.entries(histories))('The simulation’s laws (invariants) hold when %s', async (_title, history) => {
   expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
 });

@@ -12,7 +12,7 @@ describe('The simulation', () => {
     expect(listNeedlessReasons(plays)).toEqual([]);
   });
 
-  it('lets a consortium post for every kind of joint action in its own book', () => {
+  it('posts a consortium’s purchases, rounds, machines, sales and campaigns in the consortium’s own book', () => {
     const postings = Object.values(pick(tours, ['business'])).flatMap((tour) => listPostings(playHistory(tour).world));
     const ofBusiness = postings.filter(({ action }) => action && action.kind !== 'consortium');
     const kinds = ['bulkPurchase', 'orderRound', 'sharedAsset', 'jointSale', 'campaign'];
@@ -20,12 +20,12 @@ describe('The simulation', () => {
     expect(ofBusiness.filter(({ book }) => book === undefined)).toEqual([]);
   });
 
-  it.each(Object.entries(tours))('finds no breach of a law in the tour of %s', async (name, tour) => {
+  it.each(Object.entries(tours))('finds no broken invariant in the scripted tour of %s', async (name, tour) => {
     const finding = await findBreach(tour, name === 'all kinds' ? laws : quickLaws);
     expect(finding?.report).toBeUndefined();
   });
 
-  it.each(range(1, 13))('finds no breach of a law in the history of seed %i', async (seed) => {
+  it.each(range(1, 13))('finds no broken invariant in the random history of seed %i', async (seed) => {
     expect(await trySeed(seed, seed === 1 ? laws : quickLaws)).toBeUndefined();
   });
 });

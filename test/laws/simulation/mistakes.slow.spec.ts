@@ -11,20 +11,20 @@ const cases = Object.entries(mistakes).flatMap(([name, mistake]) =>
     .map((variant) => [name, variant] as const),
 );
 
-describe('A mended mistake', () => {
+describe('A simulated mistake that is corrected later', () => {
   it.each(cases)('leaves no trace in the figures if %s (%s)', async (name, variant) => {
     expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
   });
 
   it.each([1, 2, 3, 4, 5, 6])(
-    'leaves no trace if a funding target is corrected after its money was spent, with seed %i',
+    'leaves no trace in the figures if a funding target is corrected after its money was spent, with seed %i',
     async (seed) => {
       const name = 'a target was too low when the pledges were called';
       expect(await requireNoTrace(new Play(), name, 'mended late', seed)).toBe(true);
     },
   );
 
-  it('leaves no trace if wrong proceeds of a sale have paid a member’s other bill', async () => {
+  it('leaves no trace in the figures if a sale’s proceeds went to the wrong member and paid another bill of that member', async () => {
     const seed = 648242;
     const play = playHistory({ seed, steps: [['purchase', 'runs its course', 0, 'plainly']] });
     const name = 'a delivery to a sale moves to the right member';

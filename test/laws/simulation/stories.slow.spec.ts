@@ -47,7 +47,7 @@ describe('Savings', () => {
     });
   });
 
-  it('are reduced by what the association bears of an invoice above the list price', async () => {
+  it('are reduced by the extra cost that the association bears when a supplier invoices more than the list price', async () => {
     const story = receiveFlour(new RoundStory().agreed([flour]), 50);
     const recorded = story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('12') }], total: etb(600) });
     story.does(domain.ApproveRoundInvoice, { invoiceId: idIn(recorded, 'invoiceId') }, secondTreasurer);
@@ -90,7 +90,7 @@ describe('Savings', () => {
   });
 });
 
-describe('Commitments', () => {
+describe('Members’ commitments in the reliability figures', () => {
   it('count in the second quarter if they were met on 20 June and entered on 2 July', async () => {
     const story = new RoundStory();
     story.world.now = instant('2026-05-22T08:00:00Z');
@@ -145,7 +145,7 @@ describe('Commitments', () => {
     },
   );
 
-  it('count as kept if a payment names no bill, and only goods that the member never signed for stay unpaid', async () => {
+  it('count as kept if the member paid without naming a bill, and only goods that it never signed for stay unpaid', async () => {
     const story = receiveFlour(new RoundStory().agreed([flour], { slipFrom: etb(100) }), 50, 50).handedOut(second, {
       FLOUR: 40,
     });

@@ -71,7 +71,7 @@ describe('An association’s data', () => {
     expect((await pageAt('/village')).status).toBe(401);
   });
 
-  it('is read by a custodian until another one is named', async () => {
+  it('can be read by a machine’s custodian until another custodian is named', async () => {
     const custodian = cast.by['custodian']!;
     expect(await reads(custodian)).toContain('sharedAssets');
     const { coordinator } = cast.village.by;
@@ -80,7 +80,7 @@ describe('An association’s data', () => {
     expect(await reads(custodian)).toEqual(nothing);
   });
 
-  it('is read by a delegate until the last mandate is ended', async () => {
+  it('can be read by a member’s delegate until their last mandate is ended', async () => {
     const { by: delegate, enterpriseId: id } = cast.village.members[0]!;
     const query = 'query ($id: ID!) { enterprise(id: $id) { mandates { id } } }';
     const [last, ...others] = (await delegate.ask(query, { id })).enterprise.mandates as { id: string }[];
@@ -91,7 +91,7 @@ describe('An association’s data', () => {
     expect(await reads(delegate)).toEqual(nothing);
   });
 
-  it('is read by a person with a new role once a second person has confirmed it', async () => {
+  it('can be read by a person with a new role once a second person has confirmed the role', async () => {
     const { coordinator, treasurer } = cast.village.by;
     const person = { name: 'Hawi', login: { subject: 'hawi' } };
     const { personId } = await coordinator.does('registerPerson', { person }, 'personId');
@@ -102,7 +102,7 @@ describe('An association’s data', () => {
     expect(await reads(hawi)).toContain('bulkPurchases');
   });
 
-  it('is read by the chair of a consortium that is no legal person yet', async () => {
+  it('can be read by the chair of a consortium that is not yet a legal person', async () => {
     const village = await found(server, 'other', 4);
     const { coordinator } = village.by;
     const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };

@@ -57,7 +57,7 @@ describe('A full backup', () => {
     rmSync(root, { recursive: true });
   });
 
-  it('is made under load, and starts elsewhere with every event, name and paper up to its moment', async () => {
+  it('can be made under load, and restores on another machine every event, name and document that existed when it was made', async () => {
     const load = { isOn: true };
     const before = eventsIn(server.directory).length;
     const writers = [1, 2].map(async () => {
@@ -86,7 +86,7 @@ describe('A full backup', () => {
     expect(await namesOn(server)).toEqual(expect.arrayContaining(names));
   });
 
-  it('takes the master key and the place of papers that the new machine has in its settings', async () => {
+  it('is restored with the master key and the documents folder that the new machine’s settings name', async () => {
     const settings = { JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'), JOINTLY_PAPERS_DIR: at('papers') };
     expect(await restore(at('other-key'), [backup], settings)).toMatchObject({ code: 0, err: '' });
     expect([at('other-key', 'keys', 'master.key'), at('other-key', paper)].filter(existsSync)).toEqual([]);
@@ -95,7 +95,7 @@ describe('A full backup', () => {
     expect(await namesOn(other).finally(() => other.stop())).toContain('Presser 0');
   });
 
-  it('leaves nothing behind after a cut file or a wrong secret', async () => {
+  it('is not restored, and no folder is created, if its file is truncated or the secret is wrong', async () => {
     writeFileSync(at('cut.age'), readFileSync(backup).subarray(0, -1));
     expect(await restore(at('new'), [at('cut.age')])).toEqual(refusal(/cut off/));
     expect(await verify(at('cut.age'))).toEqual(refusal(/cut off/));
@@ -103,7 +103,7 @@ describe('A full backup', () => {
     expect(existsSync(at('new'))).toBe(false);
   });
 
-  it('replaces data only with --replace and a stopped server, and keeps that data', async () => {
+  it('is restored over existing data only with --replace and a stopped server, and the old data is set aside', async () => {
     expect(await restore(server.directory)).toEqual(refusal(/restore with --replace/));
     expect(await restore(server.directory, [backup, '--replace'])).toEqual(refusal(/Another process has the log/));
     await restore(at('twice'));
@@ -178,7 +178,7 @@ describe('A full backup', () => {
     );
   });
 
-  it('names missing and damaged papers in every command, and keeps the last backup that has them', async () => {
+  it('lists missing and damaged documents when it is created, verified or restored, and the last complete backup is kept', async () => {
     const damaged = await enterWithPaper(server, village);
     const settings = { JOINTLY_BACKUP_TO: at('lacking'), JOINTLY_BACKUP_KEEP: '1' };
     const complete = pathIn(await create([], settings));

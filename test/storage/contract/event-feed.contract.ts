@@ -34,7 +34,7 @@ export function describeFeed(log: () => OpenLog): void {
     expect(events.map(({ revision }) => revision)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  test('a batch that ends exactly at the head has caught up', async () => {
+  test('a batch that ends exactly at the last event of the log is marked caughtUp', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 4));
     const { batches } = await deliveredAfter(log().feed, 0n, 2);
     expect(batches.map(({ caughtUp }) => caughtUp)).toEqual([false, true]);
@@ -52,7 +52,7 @@ export function describeFeed(log: () => OpenLog): void {
     expect(seen).toEqual([exampleEvent(sesame, 0).eventId, exampleEvent(linseed, 0).eventId]);
   });
 
-  test('subscribers see everything in one order while writers compete', async () => {
+  test('subscribers get all events in the same order while several writers append concurrently', async () => {
     const stop = new AbortController();
     const total = 8 * 20;
     const follow = async (batchSize: number): Promise<bigint[]> => {

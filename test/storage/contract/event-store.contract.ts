@@ -62,7 +62,7 @@ function appending(log: () => OpenLog): void {
     expect(await allOf(log().feed.readStream(sesame))).toEqual(append.events);
   });
 
-  test('the result names the last revision and the position of the last event', async () => {
+  test('the result of an append names the stream’s last revision and the position of the last event', async () => {
     await log().store.append(exampleAppend(linseed));
     const result = await log().store.append(exampleAppend(sesame, noStream, 3));
     expect(result).toEqual({ revision: 2, position: await log().store.head(), duplicate: false });

@@ -97,7 +97,7 @@ describe('A backup of the SQLite log', () => {
     expect(readdirSync(at(backup))).toEqual(['log.db']);
   });
 
-  test('is never written over another one', async () => {
+  test('never overwrites an existing backup', async () => {
     await makeLog();
     await backUp();
     await expect(backUp()).rejects.toThrow(BackupExists);
@@ -152,8 +152,8 @@ describe('A backup of the SQLite log', () => {
   });
 });
 
-describe('A restored log', () => {
-  test('has the same events in an epoch of its own, and goes on from there', async () => {
+describe('A SQLite log that is restored from a backup', () => {
+  test('has the backup’s events and a higher restoreEpoch, and accepts new events after them', async () => {
     await makeLog();
     await backUp();
     expect(await restore('elsewhere')).toMatchObject({ events: 3, setAside: undefined });
@@ -166,7 +166,7 @@ describe('A restored log', () => {
     expect((await read('elsewhere')).events.map(({ sequence }) => sequence)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  test('records the restore for every association, also for one that lost no events', async () => {
+  test('gets a LogRestored event for every association, even for one that lost no events', async () => {
     await makeLog();
     const store = await openLog();
     const abroad = 'bulkPurchase-samara.1' as StreamId;
@@ -192,7 +192,7 @@ describe('A restored log', () => {
     verifyLog(at(log));
   });
 
-  test('gets a new epoch at each restore, also in a new directory', async () => {
+  test('gets a new restoreEpoch at each restore, even in a new directory', async () => {
     await makeLog();
     await backUp();
     const epochs = new Set<number>();
@@ -204,7 +204,7 @@ describe('A restored log', () => {
     expect(epochs.size).toBe(3);
   });
 
-  test('is in a later epoch than the log that it replaces, though the machine’s clock was set back', async () => {
+  test('has a higher restoreEpoch than the log that it replaces, even if the machine’s clock was set back', async () => {
     await makeLog();
     await backUp();
     const future = Date.now() + 1e9;
@@ -224,7 +224,7 @@ describe('A restored log', () => {
     expect(await read(log)).toEqual(before);
   });
 
-  test('keeps the log that it replaces, to its last event, though its server was killed', async () => {
+  test('sets the replaced log aside with all its events, even if that log’s server was killed', async () => {
     await makeLog();
     await backUp();
     const store = await openLog();
@@ -279,12 +279,12 @@ describe('A restored log', () => {
     expect((await read(log)).events.slice(0, -1)).toEqual(before.events);
   });
 
-  test('needs a backup, and creates nothing without one', async () => {
+  test('is not created if the backup is missing', async () => {
     await expect(restore()).rejects.toThrow(LogMissing);
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test('can be made in place, to start a new epoch after files were copied back by hand', async () => {
+  test('can have itself as the backup, which raises its restoreEpoch after files were copied back by hand', async () => {
     await makeLog();
     const before = await read(log);
     await restoreLog({ backup: at(log), directory: at(log), replace: true });

@@ -81,7 +81,7 @@ describe('A small SQLite log that lost one disk sector', () => {
   });
 });
 
-describe('The lock that allows one writer', () => {
+describe('The writer’s lock on a SQLite log', () => {
   test('a log that is open is not opened a second time', async () => {
     await openStore();
     await expect(openStore()).rejects.toThrow(LogLocked);
@@ -99,7 +99,7 @@ describe('The lock that allows one writer', () => {
     expect(await elsewhere()).toBe('');
   });
 
-  test('a failed opening leaves no lock', async () => {
+  test('a failed attempt to open the log leaves no lock behind', async () => {
     await (await openStore({ clock: 'wall' })).close();
     await expect(openStore({ clock: 'controlled' })).rejects.toThrow(ClockMismatch);
     await (await openStore({ clock: 'wall' })).close();
@@ -157,7 +157,7 @@ describe('The SQLite log under load', () => {
     expect(await store.append(exampleAppend(purchase('p9')))).toMatchObject({ revision: 0, duplicate: false });
   });
 
-  test('the queue is bounded in bytes too', async () => {
+  test('appends are refused when the write queue exceeds its limit in bytes', async () => {
     const store = await openStore();
     const note = 'x'.repeat(200 * 1024);
     const large = (id: number): Promise<unknown> => {
@@ -171,7 +171,7 @@ describe('The SQLite log under load', () => {
     expect(await store.head()).toBe(BigInt(written * 4));
   });
 
-  test('closing waits for what is being written', async () => {
+  test('closing the log waits for appends that are still being written', async () => {
     const store = await openStore();
     const appends = Array.from({ length: 50 }, (_, index) => store.append(exampleAppend(purchase(`p${index}`))));
     await store.close();
@@ -214,7 +214,7 @@ test('Closing a log leaves all events in log.db alone, even while a reader has i
   await rm(cold, { recursive: true });
 });
 
-test('reading a long stream yields to other work', async () => {
+test('Reading a long stream from the SQLite log lets other work run in between', async () => {
   const store = await openStore();
   await store.append(exampleAppend(sesame, noStream, 1_001));
   const order: string[] = [];
@@ -223,7 +223,7 @@ test('reading a long stream yields to other work', async () => {
   expect(order).toEqual(['500 events', 'another', '500 events', '1 events']);
 });
 
-test('A feed in another thread receives a new commit by itself', async () => {
+test('A feed in another thread receives newly committed events without being prompted', async () => {
   const store = await openStore();
   const script = `
     const { workerData, parentPort } = require('node:worker_threads');
@@ -241,7 +241,7 @@ test('A feed in another thread receives a new commit by itself', async () => {
   await follower.terminate();
 });
 
-test('a commit is announced to all threads at once', async () => {
+test('A commit to the SQLite log is announced to all threads at once', async () => {
   const store = await openStore();
   const commits = new BroadcastChannel(`jointly-log-${store.identity.logId}`);
   const heard = new Promise((resolve) => (commits.onmessage = resolve));

@@ -76,7 +76,7 @@ test(`after ${rounds} kills (kill -9), every acknowledged mutation is stored exa
   await server.discard();
 });
 
-test('two servers on one log are killed in turn under 32 writers, and nothing is lost or there twice', async () => {
+test('No mutation is lost or stored twice when two servers on one log are killed in turn while 32 clients write', async () => {
   const standIn = await startStandIn();
   const settings = {
     JOINTLY_EVENT_STORE_URL: standIn.url,

@@ -55,7 +55,7 @@ describe('An installation that lost a file', () => {
     );
   });
 
-  it('says so where a page of the log is damaged, instead of a stack trace', async () => {
+  it('refuses to start if a page of log.db is damaged, and says to restore a backup instead of printing a stack trace', async () => {
     const directory = without();
     damagePage(join(directory, 'log', 'log.db'), 'events');
     const message = /^The log .*log\.db is damaged \(.*\)\. Move its directory away and restore a backup\.\n$/;

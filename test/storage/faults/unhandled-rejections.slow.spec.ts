@@ -20,7 +20,7 @@ async function runInServer(code: string) {
 }
 
 describe('A server', () => {
-  it('goes on when a row fails after a later row has made its list fail', async () => {
+  it('keeps running if an item of a GraphQL list is rejected after another item has already failed the list', async () => {
     const query = `graphql({
       schema: buildSchema('type Query { sacks: [Sack!] } type Sack { label: String! }'),
       source: '{ sacks { label } }',
@@ -29,7 +29,7 @@ describe('A server', () => {
     expect(await runInServer(query)).toEqual({ exitCode: 0, printed: 'sacks.1.label\n' });
   });
 
-  it.each(['Error', 'GraphQLError'])('ends on any other unhandled %s, and prints it', async (type) => {
+  it.each(['Error', 'GraphQLError'])('exits on an unhandled %s from outside GraphQL, and prints it', async (type) => {
     const ended = await runInServer(`Promise.reject(new ${type}('Nobody waits for this.'))`);
     expect(ended).toEqual({ exitCode: 1, printed: expect.stringContaining('Nobody waits for this.') });
   });

@@ -43,7 +43,7 @@ async function whyUnusable(setting: string): Promise<string> {
   return (fault as Error).message;
 }
 
-describe('papers in an S3-compatible store', () => {
+describe('Uploaded documents in an S3-compatible store', () => {
   let store: Awaited<ReturnType<typeof startBucket>>;
   beforeAll(async () => void (store = await startBucket()));
   afterAll(() => store.stop());
@@ -115,7 +115,7 @@ describe('papers in an S3-compatible store', () => {
     expect(store.versions.slice(before)).toEqual([expect.stringContaining('/sign-in/sessions/')]);
   }
 
-  it('are uploaded to it by a server with this setting, which writes a session once a day', async () => {
+  it('go to the bucket and not to disk if JOINTLY_PAPERS_DIR names it, and repeated page visits add only one version', async () => {
     const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
     try {
       const village = await found(server, 'village', 0);

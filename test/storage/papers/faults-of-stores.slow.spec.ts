@@ -77,8 +77,8 @@ describe('An S3 store that answers 429', () => {
   });
 });
 
-describe('If the store drops connections', () => {
-  it('papers are stored, found and removed all the same', async () => {
+describe('If the S3 store drops connections', () => {
+  it('documents are still stored, found and removed', async () => {
     const dropped = <Result>(request: () => Promise<Result>): Promise<Result> => {
       store.faults.drops = 2;
       return request();
@@ -106,8 +106,8 @@ describe('If the store drops connections', () => {
   });
 });
 
-describe.each(['drop', 'fail'] as const)('If a write is carried out and its answer is a %s', (fault) => {
-  it('the change is made once, to a new file and to an old one', async () => {
+describe.each(['drop', 'fail'] as const)('If the S3 store carries out a write but answers with a %s', (fault) => {
+  it('the change is applied exactly once, both to a new file and to an existing one', async () => {
     store.faults.afterWrites = [fault, fault];
     await files.change('count', addDot);
     await files.change('count', addDot);
@@ -153,7 +153,7 @@ describe('A change to a file in the S3 store', () => {
     await expect(files.change('count', addDot)).rejects.toThrow(/It is not known whether the change was stored/);
   });
 
-  it('that changes nothing adds no version', async () => {
+  it('adds no version if it leaves the content as it was', async () => {
     for (let time = 0; time < 3; time++) await files.change('made', (before) => before ?? Buffer.from('once'));
     expect(store.versions).toEqual(['/papers/made']);
   });

@@ -1,6 +1,6 @@
 import { findBrokenText } from './broken-text';
 
-describe('The check of pages and downloads', () => {
+describe('The test helper that looks for broken text in pages and downloads', () => {
   it.each([
     '12,Almaz invited NaN members.',
     '<td>Paid by undefined</td>',

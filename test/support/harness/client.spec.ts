@@ -1,7 +1,7 @@
 import { eventually } from './client';
 
 describe('The test helper eventually()', () => {
-  it('asks until the condition holds', async () => {
+  it('repeats its request until the condition holds', async () => {
     const answers = ['waiting', 'waiting', 'done', 'too late'];
     const ask = () => Promise.resolve(answers.shift());
     expect(await eventually(ask, (answer) => answer !== 'waiting')).toBe('done');

@@ -77,7 +77,7 @@ describe('The local copy of an EventStoreDB log', () => {
     expect((await deliveredAfter(again)).events).toHaveLength(3);
   });
 
-  test('is kept if the server lost its last events, and is moved aside once the restore is recorded', async () => {
+  test('refuses to open if EventStoreDB lost its last events, and is set aside and rebuilt once the restore is recorded', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 3));
@@ -109,7 +109,7 @@ describe('The local copy of an EventStoreDB log', () => {
     await expect(open({ directory })).rejects.toThrow(LogLocked);
   });
 
-  test('advances its checkpoint also while only foreign events are written', async () => {
+  test('advances its checkpoint even while only other programs’ events are written', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame));
@@ -142,7 +142,7 @@ describe('The local copy of an EventStoreDB log', () => {
     expect(mended).toEqual([]);
   });
 
-  test('accepts an event id that the server holds twice, and so does a new copy', async () => {
+  test('copies both events if EventStoreDB holds one event id in two streams', async () => {
     const log = await open();
     const append = exampleAppend(sesame, noStream);
     const elsewhere = {
@@ -154,7 +154,7 @@ describe('The local copy of an EventStoreDB log', () => {
     for (const copy of [log, await open()]) expect((await deliveredAfter(copy)).events).toHaveLength(2);
   });
 
-  test('feeds readers in other threads and connections too', async () => {
+  test('can be read through a separate SQLite feed, which delivers the same events', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 2));

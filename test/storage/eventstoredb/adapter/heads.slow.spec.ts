@@ -39,7 +39,7 @@ describe('Jointly’s last event in an EventStoreDB that other programs write to
     expect(await log.head()).toBe(standIn.log.streams.get(sesame)![0]!.position);
   });
 
-  test('is found with one read if an earlier search covered the rest', async () => {
+  test('is found with a single read if an earlier search has already passed the other programs’ events', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     const { position } = await log.append(exampleAppend(sesame));
     await isComplete(log);

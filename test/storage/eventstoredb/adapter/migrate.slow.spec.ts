@@ -80,7 +80,7 @@ test('copyLog reports its progress as positions of the source log', async () => 
   await from.close();
 });
 
-test('a copy to a log with other events is refused', async () => {
+test('Copying a log into a target that already holds different events is refused', async () => {
   const from = await embeddedLog(nodes.newDirectory());
   const there = await nodes.open(standIn);
   await there.append(exampleAppend(purchase('other'), noStream, 3));

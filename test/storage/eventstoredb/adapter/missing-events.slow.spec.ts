@@ -28,7 +28,7 @@ const written = (): string[] =>
     .filter(({ stream }) => stream.startsWith('bulkPurchase-'))
     .map(({ stream, revision }) => `${stream}/${revision}`);
 
-describe('an acknowledged event that the feed leaves out', () => {
+describe('An acknowledged event that the EventStoreDB subscription skips', () => {
   test('is fetched again before later events are copied, also if its stream gets no more events', async () => {
     const log = await open();
     await until(() => log.status().state === 'running');
@@ -84,7 +84,7 @@ describe('an acknowledged event that the feed leaves out', () => {
 });
 
 // A node that looks for what it lacks whenever the feed is silent may have it before anything follows: these don't look.
-describe('an event of another node that the feed has left out', () => {
+describe('An event written by another server that the EventStoreDB subscription has skipped', () => {
   test('is fetched when the copy is opened, if it comes after the copy’s last event', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
@@ -114,7 +114,7 @@ describe('an event of another node that the feed has left out', () => {
     expect(reports).toEqual([expect.stringMatching(/is made again.*delete read/)]);
   });
 
-  test('does not stop a copy whose connection failed many times before', async () => {
+  test('is fetched again even if the local copy’s connection failed many times before', async () => {
     const log = await open({ quiet: 60_000 });
     const other = await open();
     await Promise.all([log, other].map((node) => until(() => node.status().state === 'running')));

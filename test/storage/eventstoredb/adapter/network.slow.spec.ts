@@ -14,7 +14,7 @@ beforeEach(async () => {
 });
 afterEach(() => standIn.stop());
 
-describe('a network that accepts connections but passes no data', () => {
+describe('A network path to EventStoreDB that accepts connections but passes no data', () => {
   let network: FrozenNetwork;
   let directory: string;
   const times = { clock: 'controlled' as const, callTimeout: 3_000, patience: 10_000, quiet: 200 };
@@ -28,7 +28,7 @@ describe('a network that accepts connections but passes no data', () => {
     await rm(directory, { recursive: true });
   });
 
-  test('makes calls fail in time, and an append is stored once when the network is back', async () => {
+  test('makes calls time out, and an append is stored once when the network is back', async () => {
     const node = await RemoteNode.open({ url: network.url, directory, ...times });
     await node.append(exampleAppend(sesame));
     network.freeze();
@@ -45,13 +45,13 @@ describe('a network that accepts connections but passes no data', () => {
     await node.close();
   });
 
-  test('ends an attempt to open the log in time', async () => {
+  test('makes an attempt to open the log time out instead of hanging', async () => {
     network.freeze();
     await expect(RemoteNode.open({ url: network.url, directory, ...times })).rejects.toThrow('LogUnreachable');
   });
 });
 
-describe('a node that is not the leader any more', () => {
+describe('An EventStoreDB node that is no longer the leader', () => {
   let nodes: Nodes;
   beforeEach(() => (nodes = new Nodes()));
   afterEach(() => nodes.discard());

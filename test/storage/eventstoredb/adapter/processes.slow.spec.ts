@@ -67,7 +67,7 @@ describe('While EventStoreDB is down, a process manager', () => {
     expect(stateOf(processes)).toBe('running');
   });
 
-  test('waits for the database if it is just being started', async () => {
+  test('that is just starting waits until the database is back', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
     standIn.stop();
@@ -82,7 +82,7 @@ describe('While EventStoreDB is down, a process manager', () => {
     expect(stateOf(processes)).toBe('running');
   });
 
-  test('can be stopped', async () => {
+  test('can be stopped without waiting for the database', async () => {
     const log = await open();
     standIn.stop();
     const processes = await start(log, keeping([]));

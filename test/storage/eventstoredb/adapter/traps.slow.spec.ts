@@ -128,7 +128,7 @@ describe('An EventStoreDB server that does not answer', () => {
   });
 });
 
-describe('credentials', () => {
+describe('Credentials for EventStoreDB', () => {
   test('a TLS server accepts the right password, and a wrong one gives LogRefused without showing it', async () => {
     const directory = newDirectory();
     const key = join(directory, 'key.pem');
@@ -170,7 +170,7 @@ describe('credentials', () => {
 });
 
 describe('The identity record of an EventStoreDB log', () => {
-  test('is made once, and every node finds it', async () => {
+  test('is written once, and every server reads the same identity', async () => {
     const [one, other] = await Promise.all([open(), open()]);
     expect(other.identity).toEqual(one.identity);
     expect(standIn.log.streams.get('log-identity')).toHaveLength(1);
@@ -181,7 +181,7 @@ describe('The identity record of an EventStoreDB log', () => {
     await expect(open({ clock: 'wall' })).rejects.toThrow(ClockMismatch);
   });
 
-  test('counts how often it was restored', async () => {
+  test('has restoreEpoch 1 after one LogRestored event', async () => {
     await open();
     const event = { contentType: 'application/json', data: Buffer.from('{}'), metadata: new Uint8Array() };
     standIn.log.append('log-identity', 0, [{ ...event, id: 'a', type: 'LogRestored' }]);
@@ -204,8 +204,8 @@ describe('The identity record of an EventStoreDB log', () => {
   });
 });
 
-describe('foreign streams and events', () => {
-  test('streams with names that are not ours are skipped', async () => {
+describe('Streams and events that other programs write to EventStoreDB', () => {
+  test('streams whose names are not Jointly’s are skipped', async () => {
     const log = await open();
     const event = {
       id: 'a',
@@ -220,7 +220,7 @@ describe('foreign streams and events', () => {
     expect(await log.head()).toBe((await deliveredAfter(log)).events[0]!.position);
   });
 
-  test('a foreign event in one of our streams fails the read with the name of the stream', async () => {
+  test('another program’s event in one of Jointly’s streams fails the read, and the error names the stream', async () => {
     const log = await open();
     const event = {
       id: 'a',
@@ -237,7 +237,7 @@ describe('foreign streams and events', () => {
   });
 });
 
-test('two logs on one server do not see each other', async () => {
+test('Two logs on one EventStoreDB server do not see each other’s events', async () => {
   const one = await open({ namespace: 'one.' });
   const other = await open({ namespace: 'other.' });
   expect(one.identity.logId).not.toBe(other.identity.logId);
@@ -256,7 +256,7 @@ test('appends beyond the queue’s limit are refused as overloaded, and the othe
   expect(await log.append(exampleAppend(purchase('p4')))).toMatchObject({ revision: 0 });
 });
 
-test('closing waits for what is being written', async () => {
+test('Closing an EventStoreDB log waits for appends that are still being written', async () => {
   const log = await open();
   standIn.faults.delay = 100;
   const appends = [sesame, linseed].map((stream) => log.append(exampleAppend(stream)));

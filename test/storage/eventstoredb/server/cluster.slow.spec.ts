@@ -23,7 +23,7 @@ afterEach(async () => {
 const open = (options: Parameters<Nodes['open']>[1] = {}) => servers.open(first, { url: cluster.url, ...options });
 
 describe('A server on an EventStoreDB cluster of three nodes', () => {
-  it('goes on when another node becomes the leader', async () => {
+  it('keeps working when another node becomes the leader', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
     cluster.leader = second;
@@ -31,7 +31,7 @@ describe('A server on an EventStoreDB cluster of three nodes', () => {
     expect(second.calls.append).toBeGreaterThan(0);
   });
 
-  it('goes on when the leader dies and another is elected', async () => {
+  it('keeps working when the leader dies and another is elected', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
     first.stop();
@@ -61,14 +61,14 @@ describe('A server on an EventStoreDB cluster of three nodes', () => {
   });
 });
 
-describe('While a node hangs', () => {
+describe('While a node of an EventStoreDB cluster hangs or is slow', () => {
   /** No time limit ends during a test, so only an answer of another node can help. */
   const endless = { callTimeout: 3_600_000, quiet: 3_600_000 };
 
   it.each([
     ['names all nodes', () => cluster.url],
     ['names only this node, to discover the others', () => first.url.replace('esdb', 'esdb+discover')],
-  ])('a waiting command and the copy go on at the new leader, if the address %s', async (_, url) => {
+  ])('a waiting append and the local copy continue at the new leader, if the address %s', async (_, url) => {
     const log = await open({ url: `${url()}&keepAliveInterval=3600000`, ...endless });
     await log.append(exampleAppend(sesame));
     await isComplete(log);
@@ -97,14 +97,14 @@ describe('While a node hangs', () => {
     expect(first.calls.append).toBe(append);
   });
 
-  it('a server starts without waiting for that node', async () => {
+  it('a server starts without waiting for the hanging node', async () => {
     for (const node of [first, second]) node.faults.hanging = true;
     cluster.leader = third;
     const log = await open({ url: `${cluster.url}&gossipTimeout=60`, ...endless });
     expect((await log.append(exampleAppend(sesame))).revision).toBe(0);
   });
 
-  it('a server stays with a leader that is only slow', async () => {
+  it('a server keeps using a leader that answers slowly, and sends its append only once', async () => {
     const mended: string[] = [];
     const log = await open({ ...endless, onMended: (what) => mended.push(what) });
     await isComplete(log);
@@ -115,8 +115,8 @@ describe('While a node hangs', () => {
   });
 });
 
-describe('While nodes that have just started deny every user but administrators', () => {
-  it('a command waits, and is recorded once', async () => {
+describe('While freshly started EventStoreDB nodes deny access to everybody but administrators', () => {
+  it('a command waits until access is granted, and is recorded once', async () => {
     const log = await open();
     first.faults.denying = true;
     const { append } = first.calls;
@@ -129,7 +129,7 @@ describe('While nodes that have just started deny every user but administrators'
     expect(cluster.log.streams.get(sesame)).toHaveLength(1);
   });
 
-  it('a server that starts waits longer than a request would', async () => {
+  it('a starting server keeps retrying beyond the request timeout, and opens the log once access is granted', async () => {
     first.faults.denying = true;
     const starting = open({ patience: 1_000 });
     // In its first second, a call is tried 6 times.
@@ -142,14 +142,14 @@ describe('While nodes that have just started deny every user but administrators'
 describe('If the EventStoreDB user permanently lacks rights', () => {
   const namesRights = /may read \$all and may read and write/;
 
-  it('the start fails, and the error names the missing rights', async () => {
+  it('a server fails to start, and the error names the missing rights', async () => {
     first.faults.denying = true;
     const starting = open({ patience: 500, accessPatience: 1_000 });
     await expect(starting).rejects.toThrow(LogRefused);
     await expect(starting).rejects.toThrow(namesRights);
   });
 
-  it('a running server names the rights, refuses requests, and works again once they are granted', async () => {
+  it('a running server reports the missing rights, refuses requests, and works again once they are granted', async () => {
     const denials: string[] = [];
     const log = await open({ patience: 1_000, onDenied: (why) => denials.push(why) });
     first.faults.denying = true;

@@ -95,7 +95,7 @@ describe('A new server on a shared log', () => {
     expect(await second.models.acrossAssociations.associationIds()).toEqual([association]);
   });
 
-  it('refuses shared data from another epoch, or whose last event the log does not have', async () => {
+  it('refuses another server’s read models if they are from another restore epoch, or the log lacks their last event', async () => {
     const { server } = await startAndShare();
     const directory = nodes.newDirectory();
     const data = sharedBy(server, directory);
@@ -119,7 +119,7 @@ it('read models are shared again only if the log has grown, and by one server at
   expect(await Promise.all([data.share(never), data.share(never)])).toContain(false);
 });
 
-it('a server that keeps papers in its data directory says at its start that other servers need them', async () => {
+it('A server on a shared log that keeps documents in its own data directory warns at its start that other servers need them', async () => {
   const log = createLogger('silent');
   const warn = jest.spyOn(log, 'warn');
   await start(undefined, shared, log);

@@ -52,7 +52,7 @@ async function page(path: string, form?: Record<string, string>) {
   return { status: answer.status, refresh: answer.headers.get('refresh'), html: await answer.text() };
 }
 
-describe('A server that has not reached the end that the log had at its start', () => {
+describe('A newly started server that is still catching up with the log', () => {
   async function expectBehindUntilReleased(count: number): Promise<void> {
     const coordinator = village.by.coordinator.on(other());
     expect(await health()).toMatchObject({ code: 503, ready: false });
@@ -138,7 +138,7 @@ describe('A server whose read models lag', () => {
     return waiting.proposals.filter((proposal: { reference: string }) => proposal.reference === reference).length;
   }
 
-  it('confirms a recorded payment with its token, and names the fields that it can’t read yet', async () => {
+  it('answers a payment mutation with its consistency token, and with PROJECTION_BEHIND for fields that it can’t read yet', async () => {
     const input = { idempotencyKey: 'first', payments: [paymentOf('First')] };
     const selection = 'token: consistencyToken userErrors { code } proposals { id } query { association { name } }';
     const { status, body } = await enter(input, selection);
@@ -158,7 +158,7 @@ describe('A server whose read models lag', () => {
     expect(await timesEntered('First')).toBe(1);
   });
 
-  it('says that a part is recorded if a later step has to wait, and completes it when it is sent again', async () => {
+  it('reports that a mutation with two decisions is only partly recorded, and completes it when it is sent again', async () => {
     const { coordinator, treasurer } = village.by;
     const decisions = [];
     releaseCopies();
@@ -180,7 +180,7 @@ describe('A server whose read models lag', () => {
     expect(await eventually(decide, ({ data }) => data !== null)).toEqual({ data: { decide: { userErrors: [] } } });
   });
 
-  it('tells the treasurer that the payment is saved, while the next page waits', async () => {
+  it('answers a payment form with "Payment recorded" and a notice that the page is being updated', async () => {
     const { status, html } = await page('/village/money', formOf('Second', '50'));
     expect(status).toBe(503);
     // The list of its proposals is empty only because it can't be read yet.
@@ -195,7 +195,7 @@ describe('A server whose read models lag', () => {
     expect(await timesEntered('Second')).toBe(1);
   });
 
-  it('offers to send a form again that it could not finish, with the same key', async () => {
+  it('offers "Send again" for a form that it could not process, and keeps the form’s values and idempotency key', async () => {
     await page('/village/money', formOf('Third', '60'));
     const { status, refresh, html } = await page('/village/money', formOf('Fourth', '70'));
     expect([status, refresh]).toEqual([503, null]);

@@ -43,7 +43,7 @@ function beforeRegistering(name: string, work: () => unknown): void {
 const progress = '{ memberImport { status done } }';
 const count = '{ enterprises(first: 1) { totalCount } }';
 
-it('An import is done only when the list of members shows all its rows', async () => {
+it('A member import reports that it is done only when the list of members shows all imported rows', async () => {
   const { coordinator } = (await found(server, 'village', 0)).by;
   beforeRegistering('Mill 2', () => (standIn.faults.silence = true));
   await coordinator.does('registerEnterprises', { members: mills(3), evidence });
@@ -68,7 +68,7 @@ it('Two coordinators who import the same contact persons at the same time enter 
   expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toHaveLength(3);
 });
 
-it('An import stops when its coordinator loses the role, and another one completes it', async () => {
+it('A member import stops when its coordinator loses the role, and another coordinator can complete it', async () => {
   const city = await found(server, 'city', 0);
   const { coordinator, treasurer } = city.by;
   const second = await giveRole(server, city, 'third', { role: 'COORDINATOR' });

@@ -8,7 +8,7 @@ import { jointly as run, type Ran } from '../../../support/harness/command-line'
 import { Nodes } from '../nodes';
 import { startStandIn, type StandIn } from '../stand-in/stand-in';
 
-describe('An operator who migrates a log at the command line', () => {
+describe('An operator who runs `jointly store` to move or maintain a log', () => {
   let standIn: StandIn;
   let nodes: Nodes;
   let data: string;
@@ -52,7 +52,7 @@ describe('An operator who migrates a log at the command line', () => {
     expect(err).toMatch(/^jointly: .*\n$/);
   };
 
-  test('copies it to EventStoreDB and back, and a second run changes nothing', async () => {
+  test('copies the log to EventStoreDB and back, and a second run changes nothing', async () => {
     await embeddedLog();
     for (let times = 0; times < 2; times++) {
       const { out, err } = await migrate(standIn.url, '--from', 'sqlite:');
@@ -63,7 +63,7 @@ describe('An operator who migrates a log at the command line', () => {
     expect((await migrate('sqlite:', '--from', 'sqlite:', '--to', standIn.url)).code).toBe(0);
   });
 
-  test('moves the keys of sealed fields too, and finds them in another data directory', async () => {
+  test('moves the encryption keys with the log, through EventStoreDB into a new data directory', async () => {
     await embeddedLog();
     const { store, secrets } = openKeys(join(data, 'keys'));
     const { id } = store.keyFor(kaffa, 'person');
@@ -108,7 +108,7 @@ describe('An operator who migrates a log at the command line', () => {
     expect((await jointly('sqlite:', 'scavenge')).err).toMatch(/an erasure is final at once/);
   });
 
-  test('is told that one end must be sqlite: and the other esdb', async () => {
+  test('is told that a migration must be between a sqlite: address and an esdb address', async () => {
     await embeddedLog();
     for (const [url, ...args] of [['sqlite:', '--from', 'sqlite:'], ['', '--to', 'sqlite:'], [standIn.url]] as const)
       await refused(/One end has to be sqlite: and the other esdb/, url, ...args);
@@ -133,7 +133,7 @@ describe('An operator who migrates a log at the command line', () => {
     expect(readdirSync(data)).toEqual([]);
   });
 
-  test('is told that a server has it open, at either end', async () => {
+  test('is told to stop the server first if one has the source or the target log open', async () => {
     await embeddedLog();
     await (await nodes.open(standIn)).close();
     const server = await openEmbedded();
@@ -188,7 +188,7 @@ describe('An operator who migrates a log at the command line', () => {
     expect(existsSync(join(data, 'log-copy'))).toBe(false);
   });
 
-  test('records the restore of a server, and readers from an earlier epoch get an error', async () => {
+  test('records a database restore with `store restored`, after which readers from before the restore get an error', async () => {
     const before = await nodes.open(standIn, { directory: join(data, 'log-copy') });
     expect((await jointly(standIn.url, 'restored')).err).toMatch(/^jointly: Another process has the log .* open\./);
     await before.append(exampleAppend(sesame));

@@ -42,7 +42,7 @@ describe('Several servers on one log', () => {
   }
   const inAnotherPlace = [expect.stringMatching(/^This server keeps papers .* in another place/), 'papers-place'];
 
-  it('notice that one of them keeps papers in another folder, until its files are in the shared one', async () => {
+  it('warn if one of them keeps documents in a different folder, until those files are copied to the shared folder', async () => {
     const wrong = nodes.newDirectory();
     const shared = nodes.newDirectory();
     expect([await warningsWith(wrong), await warningsWith(wrong)]).toEqual([[], []]);

@@ -21,7 +21,7 @@ afterEach(async () => {
   standIn.stop();
 });
 
-describe('A server whose database is restored from a backup', () => {
+describe('A running server whose EventStoreDB is restored from a backup', () => {
   async function withBackup() {
     const log = await nodes.open(standIn, { quiet: 3_600_000 });
     await log.append(exampleAppend(sesame, noStream, 2));
@@ -35,7 +35,7 @@ describe('A server whose database is restored from a backup', () => {
     await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
   }
 
-  it('records nothing more in any stream, and reports how many events only its local copy has', async () => {
+  it('refuses all appends, and reports how many events exist only in its local copy', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1, 3));
     await deliveredAfter(log);
@@ -49,7 +49,7 @@ describe('A server whose database is restored from a backup', () => {
     });
   });
 
-  it('records nothing if it has written lost events that its copy never got', async () => {
+  it('refuses appends if the restore lost events that it wrote, even if they never reached its local copy', async () => {
     const { log, backup } = await withBackup();
     standIn.faults.silence = true;
     await log.append(exampleAppend(sesame, 1));
@@ -58,7 +58,7 @@ describe('A server whose database is restored from a backup', () => {
     expect(standIn.log.records).toHaveLength(backup);
   });
 
-  it('stops although a new server has written more events than were lost', async () => {
+  it('stops even if another server has since written more events than the restore lost', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1));
     await deliveredAfter(log);
@@ -105,7 +105,7 @@ describe('A server whose database is restored from a backup', () => {
     expect(isTransient(await outcome)).toBe(true);
   });
 
-  it('goes on if the backup has all events', async () => {
+  it('keeps working if the backup has all events', async () => {
     const { log, backup } = await withBackup();
     await standIn.restore(backup);
     expect((await log.append(exampleAppend(sesame, 1))).revision).toBe(2);
@@ -119,7 +119,7 @@ function stepsAfterARestore(): string[] {
   return blocks.flatMap(([, lines]) => lines!.trim().split(/\s*\n\s*/));
 }
 
-it('two servers refuse commands after a restore, and the operator saves the lost events as the manual says', async () => {
+it('Two servers refuse commands after an EventStoreDB restore, and the operator can save the lost events by following the manual', async () => {
   const settings = {
     JOINTLY_EVENT_STORE_URL: standIn.url,
     JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),

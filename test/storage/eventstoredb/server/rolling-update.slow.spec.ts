@@ -24,7 +24,7 @@ describe('during a rolling update', () => {
     return server;
   }
 
-  it('a new event type is written only after the last server that can’t read it has stopped, even without notice', async () => {
+  it('a command that writes a new event type is refused until the last older server has stopped or been killed', async () => {
     const before = await start(older);
     const { by, clusterId } = await found(before, 'village', 0);
     const after = await start();

@@ -6,7 +6,7 @@ import { jointly } from '../../../support/harness/command-line';
 import { Nodes, until } from '../nodes';
 import { startCluster, startStandIn } from '../stand-in/stand-in';
 
-test('A scavenge keeps the id of a key that one server made while another one erased its person', async () => {
+test('An EventStoreDB scavenge keeps the id of a key that one server created while another server erased the key’s person', async () => {
   const standIn = await startStandIn();
   const nodes = new Nodes();
   const masterKey = Buffer.alloc(32, 1);
@@ -36,7 +36,7 @@ test('A scavenge keeps the id of a key that one server made while another one er
   }
 });
 
-describe('An operator who scavenges three nodes after an erasure', () => {
+describe('An operator who scavenges three EventStoreDB nodes to remove an erased person’s key', () => {
   let cluster: Awaited<ReturnType<typeof startCluster>>;
   const secret = 'the key of an erased person';
 
@@ -95,7 +95,7 @@ describe('An operator who scavenges three nodes after an erasure', () => {
     expect(err).toContain(`may still be on the disks of 127.0.0.1:${first.port}, 127.0.0.1:${second.port}.`);
   });
 
-  it('is told of a node that is down, and no other one is scavenged, since it could not catch up then', async () => {
+  it('is told if a node is down, and no node is scavenged', async () => {
     const down = cluster.nodes[1];
     down.stop();
     const steps: string[] = [];
@@ -104,7 +104,7 @@ describe('An operator who scavenges three nodes after an erasure', () => {
     expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
   });
 
-  it('is asked to name all nodes if the cluster has forgotten one that has long been down', async () => {
+  it('is asked to name all nodes if the cluster lists only two because the third has long been down', async () => {
     const [first, second, third] = cluster.nodes;
     third.stop();
     for (const node of [first, second]) node.cluster = { nodes: [first, second], leader: first };
@@ -113,7 +113,7 @@ describe('An operator who scavenges three nodes after an erasure', () => {
     expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
   });
 
-  it('is told at once that only an administrator may do this', async () => {
+  it('is told at once that only a database administrator may scavenge', async () => {
     for (const node of cluster.nodes) node.faults.denying = true;
     expect(await scavenge()).toMatchObject({ code: 1, err: expect.stringMatching(/only an administrator/) as string });
   });

@@ -41,7 +41,7 @@ async function idsOf(stream: string): Promise<string[]> {
 describe.each([
   ['Append', { credentials }],
   ['BatchAppend', {}],
-] as const)('Appending through %s', (method, options) => {
+] as const)('Appending to the EventStoreDB stand-in through %s', (method, options) => {
   test('uses the expected gRPC method', async () => {
     await client.appendToStream('s-1', event(1), { ...options, expectedRevision: 'no_stream' });
     expect([standIn.calls.append, standIn.calls.batchAppend]).toEqual(method === 'Append' ? [1, 0] : [0, 1]);
@@ -88,7 +88,7 @@ describe.each([
     expect(await idsOf('s-1')).toEqual(['a', 'a']);
   });
 
-  test('is always idempotent for a given revision, and for "any" only until a restart', async () => {
+  test('always recognises a repeated append that expects a revision, but one that expects "any" only until a restart', async () => {
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'no_stream' });
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'any' });
     expect(await idsOf('s-1')).toEqual(['a']);
@@ -155,7 +155,7 @@ describe('Reading from the EventStoreDB stand-in', () => {
     await expect(idsOf('s-9')).rejects.toMatchObject({ type: ErrorType.STREAM_NOT_FOUND });
   });
 
-  test('$all includes the event at a position forwards but not backwards, and fails between events', async () => {
+  test('includes the event at the start position when $all is read forwards but not backwards, and fails for a position between events', async () => {
     const { position } = await client.appendToStream('s-1', event(0));
     const types = async (fromPosition: Position, backwards = false): Promise<string[]> => {
       const found: string[] = [];
@@ -173,7 +173,7 @@ describe('Reading from the EventStoreDB stand-in', () => {
   });
 });
 
-describe('subscriptions to $all', () => {
+describe('Subscriptions to $all of the EventStoreDB stand-in', () => {
   interface Seen {
     readonly events: string[];
     readonly checkpoints: bigint[];
@@ -288,7 +288,7 @@ test('A restart of the EventStoreDB stand-in keeps its events', async () => {
   await again.dispose();
 });
 
-test('gossip leads a client to the leader', async () => {
+test('The gossip of the EventStoreDB stand-in tells a client which node is the leader', async () => {
   const discovering = EventStoreDBClient.connectionString(`esdb+discover://127.0.0.1:${standIn.port}?tls=false`);
   expect(await discovering.appendToStream('s-1', event(1), { credentials })).toMatchObject({ success: true });
   expect(standIn.calls.gossip).toBe(1);
