@@ -1,4 +1,6 @@
-// How the events of price lists and supply agreements change their documents.
+// How the events of price lists and supply agreements change their documents. An agreement has versions of its terms. A
+// version is proposed, and becomes current with its last approval. `dataWithSealPlaces` returns an event's data with
+// what is needed to decrypt its encrypted fields later.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
 import type { Change, Recorded, RecordedOfType } from '@jointly/projections';
@@ -29,7 +31,7 @@ const markCurrentReplaced = ({ versions }: SupplyAgreementDocument) => ({
 function addArticles(event: RecordedOfType<PriceListEvent, 'ArticlesListed'>, { priceLists }: RoundTables): void {
   const { sequence: since, occurredAt: importedAt } = event;
   const { priceListId: id, supplierId, articles, isLast: isComplete, file } = dataWithSealPlaces(event);
-  const known = priceLists.get(id) ?? {
+  const listSoFar = priceLists.get(id) ?? {
     id,
     bookId: bookIdOf(id),
     supplierId,
@@ -40,25 +42,37 @@ function addArticles(event: RecordedOfType<PriceListEvent, 'ArticlesListed'>, { 
     ...(file && { file }),
   };
   priceLists.put(id, {
-    ...known,
+    ...listSoFar,
     isComplete,
-    articleCount: known.articleCount + articles.length,
-    hasPricesAlone: known.hasPricesAlone || articles.some(({ priceAlone }) => priceAlone),
+    articleCount: listSoFar.articleCount + articles.length,
+    hasPricesAlone: listSoFar.hasPricesAlone || articles.some(({ priceAlone }) => priceAlone),
   });
 }
 
 /** Adds a version that waits for approval. The first version creates the agreement's document. */
 function addVersion(event: RecordedOfType<AgreementEvent, 'SupplyTermsProposed'>, { agreements }: RoundTables): void {
   const { agreementId: id, supplierId, code, pricesAlone, earlierProof, ...terms } = dataWithSealPlaces(event);
-  const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
-  const known = agreements.get(id) ?? { ...first, bookId: bookIdOf(id), versions: [], interests: [] };
-  const lastApproved = known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED');
-  // "Prices alone" are what members would pay without the others. Their evidence can be that of an earlier version.
-  const proven = known.versions.find(({ version }) => version === earlierProof?.version);
+  const initialFields = {
+    id,
+    supplierId,
+    code,
+    since: event.sequence,
+    hasEnded: false,
+    endReason: null,
+    nextRoundNumber: 1,
+  };
+  const agreement = agreements.get(id) ?? { ...initialFields, bookId: bookIdOf(id), versions: [], interests: [] };
+  const lastApproved = agreement.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED');
+  // "Prices alone" are what members would pay without the others. A version can reuse the evidence for these prices
+  // from an earlier version, which `earlierProof` names.
+  const versionWithEvidence = agreement.versions.find(({ version }) => version === earlierProof?.version);
   const version: SupplyVersionDocument = {
     ...terms,
     ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
-    ...ifSet({ pricesAloneAt: proven?.pricesAloneAt, pricesAloneEvidence: proven?.pricesAloneEvidence }),
+    ...ifSet({
+      pricesAloneAt: versionWithEvidence?.pricesAloneAt,
+      pricesAloneEvidence: versionWithEvidence?.pricesAloneEvidence,
+    }),
     status: 'PROPOSED',
     isWithdrawn: false,
     replaces: lastApproved?.version ?? null,
@@ -66,7 +80,7 @@ function addVersion(event: RecordedOfType<AgreementEvent, 'SupplyTermsProposed'>
     proposedAt: event.occurredAt,
     approvedByIds: [],
   };
-  agreements.put(id, { ...known, versions: [version, ...known.versions] });
+  agreements.put(id, { ...agreement, versions: [version, ...agreement.versions] });
 }
 
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
@@ -81,28 +95,30 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
   ...changeFolds(updateAgreement)({
     RoundRhythmSet: () => ({ repeats: true }),
     RoundRhythmStopped: () => ({ repeats: false }),
-    SupplyTermsApproved: (event, known) => {
+    SupplyTermsApproved: (event, agreement) => {
       const { version, approvalsOutstanding } = event.data;
       const isInForce = approvalsOutstanding === 0;
-      const before = isInForce ? { ...known, ...markCurrentReplaced(known), hasEnded: false, endReason: null } : known;
-      const approved = withVersion(before, version, ({ approvedByIds }) => ({
+      const agreementBefore = isInForce
+        ? { ...agreement, ...markCurrentReplaced(agreement), hasEnded: false, endReason: null }
+        : agreement;
+      const approvalChanges = withVersion(agreementBefore, version, ({ approvedByIds }) => ({
         approvedByIds: [...approvedByIds, event.metadata.actor],
         status: isInForce ? 'CURRENT' : 'PROPOSED',
       }));
-      return { ...before, ...approved };
+      return { ...agreementBefore, ...approvalChanges };
     },
-    SupplyTermsRejected: (event, known) => {
+    SupplyTermsRejected: (event, agreement) => {
       const { version, reason: rejection } = dataWithSealPlaces(event);
-      return withVersion(known, version, ({ proposedById }) => ({
+      return withVersion(agreement, version, ({ proposedById }) => ({
         status: 'REJECTED',
         rejection,
         isWithdrawn: proposedById === event.metadata.actor,
       }));
     },
-    SupplyTermsLapsed: ({ data }, known) => withVersion(known, data.version, { status: 'LAPSED' }),
-    SupplyAgreementEnded: (event, known) => {
+    SupplyTermsLapsed: ({ data }, agreement) => withVersion(agreement, data.version, { status: 'LAPSED' }),
+    SupplyAgreementEnded: (event, agreement) => {
       const { reason: endReason } = dataWithSealPlaces(event);
-      return { ...markCurrentReplaced(known), hasEnded: true, endReason };
+      return { ...markCurrentReplaced(agreement), hasEnded: true, endReason };
     },
     SupplierInterestStated: (event, { interests }) => {
       const { personId, reason } = dataWithSealPlaces(event);

@@ -180,16 +180,16 @@ export interface OrderRoundDocument extends ListedDocumentOf<typeof orderRoundSh
   readonly firstDeliveryAt: Instant | null;
 }
 
-/** That a member has answered in a round. `since` is that of the round. */
+/** A member's answer in a round: the status of its basket. `since` is copied from the round, to sort by rounds. */
 export interface AnswerDocument extends Listed {
   readonly roundId: string;
   readonly agreementId: string;
   readonly enterpriseId: EnterpriseId;
   readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
   readonly leftOutReason?: SealedAt;
-  /** Set if the basket last changed because the round took this version. */
+  /** Set if the basket last changed because the round took the prices of this version of the agreement. */
   readonly repriced?: { readonly version: number; readonly at: Instant };
-  /** Set if a basket was moved to the member or away from it. */
+  /** Set if the basket was corrected, taken out after the order, or moved to the member or away from it. */
   readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
 }
 

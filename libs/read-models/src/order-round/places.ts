@@ -8,6 +8,7 @@ import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
 
+/** Copies the members' choices from the previous round into a new round, and marks them as carried over. */
 export function carryChoices({ data, sequence }: Event<'OrderRoundOpened'>, { placeChoices }: RoundTables): void {
   const earlier = placeChoices.get(roundIdOf(data.agreementId, data.number - 1));
   if (!earlier) return;
@@ -15,10 +16,12 @@ export function carryChoices({ data, sequence }: Event<'OrderRoundOpened'>, { pl
   placeChoices.put(data.roundId, { id: data.roundId, since: sequence, members });
 }
 
+/** Stores a round's new places. It marks the choice of each member whose place was changed or removed. */
 export function setPlaces(event: Event<'RoundPlacesSet'>, { rounds, placeChoices }: RoundTables): void {
   const { roundId, places = [], pickUp } = event.data;
   const { pickUp: _replaced, ...round } = rounds.getOrThrow(roundId);
-  // If only one place is left, all members are told of it, as of any new `pickUp`.
+  // A round with only one place has no `places`, and `pickUp` says where to collect. All members are told of that
+  // change.
   const collectionChangedAt = places.length === 0 ? event.occurredAt : undefined;
   rounds.put(roundId, { ...round, places, ...ifSet({ pickUp, collectionChangedAt }) });
   const choices = placeChoices.get(roundId);
@@ -31,6 +34,7 @@ export function setPlaces(event: Event<'RoundPlacesSet'>, { rounds, placeChoices
   placeChoices.put(roundId, { ...choices, members });
 }
 
+/** Stores a member's choice for a round. In a later round than the event's, the choice counts as carried over. */
 function storeChoice(
   event: Event<'RoundPlaceChosen'>,
   { id, since }: OrderRoundDocument,
@@ -40,8 +44,9 @@ function storeChoice(
   const members = placeChoices.get(id)?.members ?? {};
   const earlier = members[enterpriseId];
   // A member is told if an officer chose another place for it. It is not told of its own delegate's choice.
-  const byOfficer = earlier?.placeId === placeId ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
-  const changed = consent?.how === 'DELEGATE' ? undefined : byOfficer;
+  const changeByOfficer =
+    earlier?.placeId === placeId ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
+  const changed = consent?.how === 'DELEGATE' ? undefined : changeByOfficer;
   const choice: PlaceChoice = { placeId, name, ...ifSet({ changed }), ...(id !== roundId && { isCarried: true }) };
   placeChoices.put(id, { id, since, members: { ...members, [enterpriseId]: choice } });
 }
@@ -52,7 +57,7 @@ function storeChoice(
  */
 export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTables): void {
   const { roundId, enterpriseId, placeId } = event.data;
-  const takesItOver = ({ id, receivedAt, places }: OrderRoundDocument): boolean => {
+  const inheritsChoice = ({ id, receivedAt, places }: OrderRoundDocument): boolean => {
     const choice = tables.placeChoices.get(id)?.members[enterpriseId];
     const isOffered = places.length === 0 || findPlace(places, placeId) !== undefined;
     return !receivedAt && isOffered && (!choice || choice.isCarried === true);
@@ -61,5 +66,5 @@ export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTable
   do {
     storeChoice(event, round, tables);
     round = tables.rounds.get(roundIdOf(round.agreementId, round.number + 1));
-  } while (round && takesItOver(round));
+  } while (round && inheritsChoice(round));
 }

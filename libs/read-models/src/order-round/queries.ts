@@ -12,7 +12,7 @@ import type { orderRounds } from './projection';
 
 type Filter<Column extends string> = { readonly [Name in Column]?: string | readonly string[] | undefined };
 
-/** Lists have the newest first. */
+/** Queries on price lists, supply agreements and order rounds. Pages have the newest entry first. */
 export class OrderRoundQueries {
   constructor(private readonly reader: Reader<typeof orderRounds>) {}
 
@@ -57,12 +57,16 @@ export class OrderRoundQueries {
     return this.reader.newestFirst('handOuts', page, { enterprise });
   }
 
-  /** The place that each member chose last, by its id. The round may no longer have that place. */
+  /** Returns the place that each member chose last, by the member's id. The round may have dropped that place since. */
   async placeChoices(roundId: string): Promise<PlaceChoicesDocument['members']> {
     const [choices] = await this.reader.byIds('placeChoices', [roundId]);
     return choices?.members ?? {};
   }
 
+  /**
+   * Returns the rounds in which a member was asked to confirm goods that it took, each with the time of the last
+   * request.
+   */
   memberAskedTakings(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {
     return this.reader.newestFirst('askedTakings', page, { enterprise });
   }

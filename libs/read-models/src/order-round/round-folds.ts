@@ -40,7 +40,7 @@ function storeAnswer(
   });
 }
 
-/** After the order, this event takes a basket out. Its member is told. */
+/** Stores whether a basket is filled. After the order was placed, the event means that the basket was taken out. */
 function setBasket(event: Event<'BasketSet'>, tables: RoundTables): void {
   const { orderedAt } = tables.rounds.getOrThrow(event.data.roundId);
   storeAnswer(event, tables, {
@@ -55,19 +55,24 @@ function repriceBasket(event: Event<'BasketRepriced'>, tables: RoundTables): voi
   storeAnswer(event, tables, { status, repriced: { version, at: event.occurredAt } });
 }
 
+/**
+ * Gives a round the prices and terms of a newer version. `progress` towards the minimum order is null without a
+ * minimum.
+ */
 function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: RoundTables): void {
-  const { roundId, repriced: _members, progress: step, ...prices } = data;
+  const { roundId, repriced: _members, progress: newProgress, ...prices } = data;
   const { unprovenArticles: _former, ...round } = rounds.getOrThrow(roundId);
-  const progress = prices.terms.minimumOrder?.minor ? (step ?? round.progress) : null;
+  const progress = prices.terms.minimumOrder?.minor ? (newProgress ?? round.progress) : null;
   rounds.put(roundId, { ...round, ...prices, progress });
 }
 
+/** Moves a basket that was entered for the wrong member. If the round is billed already, an officer has work again. */
 function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
   const { roundId, fromEnterpriseId } = event.data;
   const status = tables.answers.get([roundId, fromEnterpriseId])?.status === 'FILLED' ? 'FILLED' : 'EMPTY';
-  const ofWrongMember = { ...event, data: { ...event.data, enterpriseId: fromEnterpriseId } };
+  const eventOfWrongMember = { ...event, data: { ...event.data, enterpriseId: fromEnterpriseId } };
   storeAnswer(event, tables, { status, mended: { how: 'ADDED', at: event.occurredAt } });
-  storeAnswer(ofWrongMember, tables, { status: 'EMPTY', mended: { how: 'REMOVED', at: event.occurredAt } });
+  storeAnswer(eventOfWrongMember, tables, { status: 'EMPTY', mended: { how: 'REMOVED', at: event.occurredAt } });
   tables.rounds.update(roundId, ({ billedAt, work }) => ({ work: billedAt ? 'WAITS' : work }));
 }
 

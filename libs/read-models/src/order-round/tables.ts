@@ -1,4 +1,6 @@
-// The database tables of the read model of order rounds.
+// The database tables of the read model of order rounds. The first argument of `listed` maps each column to a field of
+// the document, or to a function of it. The second argument has the columns that lists filter by, and each gets an
+// index.
 import { bookOf } from '@jointly/domain';
 import type { Writers } from '@jointly/projections';
 import { listed } from '../documents';
@@ -11,6 +13,7 @@ import type {
   SupplyAgreementDocument,
 } from './documents';
 
+/** Returns whose accounts a document belongs to: a consortium's, or the association's own. The id shows that. */
 const book = ({ id }: { readonly id: string }): string => bookOf(id);
 
 export const tables = {
@@ -25,7 +28,10 @@ export const tables = {
     [['enterprise']],
   ),
   placeChoices: listed<PlaceChoicesDocument>(),
-  /** The last time that a member was asked to confirm goods in a round. The round says whether it still is. */
+  /**
+   * The last time that a member was asked to confirm goods in a round. The round's state says whether that is still
+   * open.
+   */
   askedTakings: listed<HandOutDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
   handOuts: listed<HandOutDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
 };

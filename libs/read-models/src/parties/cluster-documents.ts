@@ -1,5 +1,5 @@
-// What the directory stores about clusters, and the API shows. Functions such as `seatsWith` return fields with text
-// that may name people. Here this text is encrypted.
+// What the directory stores about clusters, and the API shows. Functions such as `seatsWith` take the schema to use for
+// text that may name people. They get `sealedText` here, since the stored text is encrypted.
 import { Type } from '@sinclair/typebox';
 import {
   clusterStageSchema,

@@ -20,6 +20,7 @@ function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmR
   firmReports.put([enterpriseId, String(year)], { practices: [], ...report, isWithdrawn });
 }
 
+/** Removes a member's statement that it is ready to take part in an activity of the plan. */
 const withoutReadiness = (
   { data }: Extract<ClusterEvent, { type: `ClusterReadiness${string}` }>,
   { ready }: ClusterDocument,
@@ -91,6 +92,7 @@ export const clusterFolds: FoldsInto<
     }),
     ClusterBodySeated: (event, { bodies }) => {
       const { clusterId: _, ...seatedBody } = dataWithSealPlaces(event);
+      // The event replaces the seats of a commission or committee. A body without seats is removed.
       const newBodies = seatedBody.seats.length > 0 ? [seatedBody] : [];
       return {
         bodies: [...bodies.filter(({ body }) => body !== seatedBody.body), ...newBodies],
@@ -134,6 +136,7 @@ export const clusterFolds: FoldsInto<
       };
     },
     TwinningRecordRemoved: ({ data }, { twins }) => {
+      // `twinningId` is the id of either a partner cluster or one of its results.
       const stays = ({ id }: { readonly id: string }): boolean => id !== data.twinningId;
       return {
         twins: twins.filter(stays).map((twin) => ({ ...twin, results: twin.results.filter(stays) })),

@@ -62,7 +62,10 @@ export const associationShape = defineDocument('Association', 'An association. E
   paymentAccount: nullable(paymentAccountShape, 'The account that members pay to. Null until one is confirmed.'),
 });
 
-/** `end` is exclusive. */
+/**
+ * A person's term of office as a development agent. The grant's `end` is exclusive. `endedAt` is when the grant was
+ * removed or replaced.
+ */
 export type AgentTerm = RoleGrant & { readonly start: Instant; readonly endedAt?: Instant };
 
 export interface AssociationDocument extends DocumentOf<typeof associationShape> {

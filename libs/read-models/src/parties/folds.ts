@@ -51,14 +51,14 @@ function withGrants({ agents: earlierTerms }: AssociationDocument, grants: reado
   const agentGrants = grants.filter(({ role, awaits }) => role === 'CDA' && awaits === undefined);
   const termKey = ({ personId, clusterIds, actionIds, end }: RoleGrant) =>
     JSON.stringify([personId, clusterIds, actionIds, end]);
-  const running = new Set(earlierTerms.filter(({ endedAt }) => !endedAt).map(termKey));
-  const granted = new Set(agentGrants.map(termKey));
+  const runningTermKeys = new Set(earlierTerms.filter(({ endedAt }) => !endedAt).map(termKey));
+  const grantedTermKeys = new Set(agentGrants.map(termKey));
   const updatedTerms = earlierTerms.map((term) => {
-    const endsNow = !term.endedAt && !granted.has(termKey(term));
+    const endsNow = !term.endedAt && !grantedTermKeys.has(termKey(term));
     return endsNow ? { ...term, endedAt: at } : term;
   });
   const newTerms = agentGrants
-    .filter((grant) => !running.has(termKey(grant)))
+    .filter((grant) => !runningTermKeys.has(termKey(grant)))
     .map((grant) => ({ ...grant, start: at }));
   return { grants, agents: [...updatedTerms, ...newTerms] };
 }
@@ -67,8 +67,8 @@ function withGrants({ agents: earlierTerms }: AssociationDocument, grants: reado
 const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
   AssociationFounded: ({ association, data, occurredAt: foundedAt }, { associations }) => {
     const { name, currency, timeZone, locale = null, rules } = data;
-    const known = { id: association, name, currency, timeZone, locale, rules: toStatedRules(rules), foundedAt };
-    associations.put(wholeAssociation, { association, ...known, paymentAccount: null, grants: [], agents: [] });
+    const stored = { id: association, name, currency, timeZone, locale, rules: toStatedRules(rules), foundedAt };
+    associations.put(wholeAssociation, { association, ...stored, paymentAccount: null, grants: [], agents: [] });
   },
   RulesProposed: documentsUnchanged,
   TitleCorrected: (event, tables) => {
@@ -77,15 +77,17 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
     if (parseStreamId(stream).category === 'association') updateAssociation(event, tables, { name });
     else tables.clusters.update(subjectId, { name });
   },
+  // In the directory, the only texts that can be edited are a cluster's sector and territory.
   TextEdited: ({ data: { subjectId, edited, text } }, { clusters }) =>
     clusters.update(subjectId, edited === 'SECTOR' ? { sector: text } : { territory: text }),
   ...changeFolds(updateAssociation)({
     LanguageChanged: ({ data }) => ({ locale: data.locale }),
     RulesChanged: ({ data }) => ({ rules: toStatedRules(data.rules) }),
-    RoleGranted: (event, known) =>
-      withGrants(known, withRole(known.grants, event.data, event.metadata.actor), event.recordedAt),
-    RoleConfirmed: (event, known) => withGrants(known, withConfirmedRole(known.grants, event.data), event.recordedAt),
-    RoleRevoked: (event, known) => withGrants(known, withoutRole(known.grants, event.data), event.recordedAt),
+    RoleGranted: (event, stored) =>
+      withGrants(stored, withRole(stored.grants, event.data, event.metadata.actor), event.recordedAt),
+    RoleConfirmed: (event, stored) =>
+      withGrants(stored, withConfirmedRole(stored.grants, event.data), event.recordedAt),
+    RoleRevoked: (event, stored) => withGrants(stored, withoutRole(stored.grants, event.data), event.recordedAt),
     PaymentAccountProposed: ({ data }) => ({ proposedAccount: data }),
     PaymentAccountConfirmed: (event, { proposedAccount, paymentAccount }) => ({
       paymentAccount: {
@@ -139,6 +141,8 @@ const enterpriseFolds: FoldsInto<
     })),
   DelegateAppointed: ({ data, metadata }, tables) => addMandate(data, toConsentFields(data.consent, metadata), tables),
   MandateMoved: ({ data, metadata }, tables) => {
+    // The mandate passes from a duplicate entry to the original. The joining of the entries stands in for a signed
+    // paper.
     const consent = { how: 'CONFIRMED_ON_BEHALF', wordId: data.joinId, recordedBy: data.recordedBy } as const;
     addMandate(data, { ...toConsentFields(consent, metadata), confirmedById: null }, tables);
   },
@@ -146,9 +150,10 @@ const enterpriseFolds: FoldsInto<
     mandates.update(data.mandateId, { given: 'CONFIRMED_ON_BEHALF', confirmedById: metadata.actor }),
   PlotLocated: (event, tables) => {
     const { latitude, longitude, plot } = dataWithSealPlaces(event);
-    const located = latitude && longitude ? [{ plot, latitude, longitude }] : [];
+    // An event without coordinates removes the plot.
+    const locatedPlots = latitude && longitude ? [{ plot, latitude, longitude }] : [];
     tables.enterprises.update(event.data.enterpriseId, ({ plots = [] }) => ({
-      plots: [...plots.filter((knownPlot) => knownPlot.plot !== plot), ...located],
+      plots: [...plots.filter((knownPlot) => knownPlot.plot !== plot), ...locatedPlots],
     }));
   },
   MandateEnded: ({ data, occurredAt: endedAt }, { mandates }) => mandates.update(data.mandateId, { endedAt }),

@@ -1,4 +1,5 @@
-// Keeps track of entries that were joined. A duplicate is still found by its id, but is in no list.
+// Keeps track of people and enterprises that were entered twice. Joining marks one entry as the duplicate of the other,
+// and separating undoes that. A duplicate is still found by its id, but is in no list.
 import type { JoinEvent } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import { documentsUnchanged, type FoldsInto } from '../documents';
@@ -10,7 +11,7 @@ function joinOrSeparate(
 ): void {
   const { duplicateId, originalId } = data;
   const isJoined = type === 'EntriesJoined';
-  const update = (id: string, change: (known: { readonly duplicateIds?: readonly string[] }) => object) =>
+  const update = (id: string, change: (entry: { readonly duplicateIds?: readonly string[] }) => object) =>
     id.startsWith('person_') ? tables.persons.update(id, change) : tables.enterprises.update(id, change);
   update(duplicateId, () => ({ originalId: isJoined ? originalId : undefined }));
   update(originalId, ({ duplicateIds = [] }) => ({

@@ -21,16 +21,17 @@ import type { DirectoryTables } from './tables';
 function updateEntry(
   event: Recorded<EntryEvent | CorrectionEvent>,
   tables: DirectoryTables,
-  change: (known: WithCorrections) => object,
+  change: (storedEntry: WithCorrections) => object,
 ): void {
   const { subjectId } = event.data;
   const { category } = parseStreamId(event.stream);
   if (category === 'person') tables.persons.update(subjectId, change);
-  else if (category === 'enterprise') tables.enterprises.update(subjectId, (known) => change(known as WithCorrections));
+  else if (category === 'enterprise')
+    tables.enterprises.update(subjectId, (storedEntry) => change(storedEntry as WithCorrections));
   else tables.suppliers.update(subjectId, change);
 }
 
-const nothingKnown: Omit<PersonDocument, 'id' | 'name'> = {
+const emptyPersonFields: Omit<PersonDocument, 'id' | 'name'> = {
   confirmedContacts: [],
   phone: null,
   email: null,
@@ -68,9 +69,9 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updat
 
 /** Removes a correction that waited. If it was confirmed, its value replaces the present one. */
 const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables): void =>
-  updateEntry(event, tables, (known) => {
+  updateEntry(event, tables, (storedEntry) => {
     const field = fieldOfDetail[event.data.detail];
-    const { [field]: value, ...corrections } = known.corrections ?? {};
+    const { [field]: value, ...corrections } = storedEntry.corrections ?? {};
     return { corrections, ...(event.type === 'CorrectionConfirmed' && { [field]: value }) };
   });
 
@@ -103,29 +104,29 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   },
   EntryErased: (event, tables) => {
     const isPerson = parseStreamId(event.stream).category === 'person';
-    const erasedFields = isPerson ? { ...nothingKnown, erasedAt: event.occurredAt } : { village: null };
+    const erasedFields = isPerson ? { ...emptyPersonFields, erasedAt: event.occurredAt } : { village: null };
     updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...erasedFields }));
   },
   PersonRegistered: (event, { persons }) => {
-    const { personId: id, identity: _, ...entered } = dataWithSealPlaces(event);
-    persons.put(id, { id, ...nothingKnown, ...entered });
+    const { personId: id, identity: _, ...enteredFields } = dataWithSealPlaces(event);
+    persons.put(id, { id, ...emptyPersonFields, ...enteredFields });
   },
   LoginConfirmed: documentsUnchanged,
   LoginRejected: documentsUnchanged,
   SignedOutEverywhere: documentsUnchanged,
   SessionEnded: documentsUnchanged,
   LostPhoneReported: ({ data }, { associations }) =>
-    associations.update(wholeAssociation, (known) => ({
-      lostPhoneIds: uniq([...(known.lostPhoneIds ?? []), data.personId]),
+    associations.update(wholeAssociation, (storedEntry) => ({
+      lostPhoneIds: uniq([...(storedEntry.lostPhoneIds ?? []), data.personId]),
     })),
   LostPhoneConfirmed: documentsUnchanged,
   LostPhoneCancelled: documentsUnchanged,
   SupplierRegistered: (event, { suppliers }) => {
-    const { supplierId: id, institution = null, ...entered } = dataWithSealPlaces(event);
+    const { supplierId: id, institution = null, ...enteredFields } = dataWithSealPlaces(event);
     suppliers.put(id, {
       id,
       institution,
-      ...entered,
+      ...enteredFields,
       status: 'ACTIVE',
       since: event.sequence,
     });

@@ -51,7 +51,8 @@ export class DirectoryQueries {
   ): Promise<Page<EnterpriseDocument>> {
     const { clusterId: cluster, membership } = filter;
     const read = () => this.page('enterprises', page, { cluster, membership, isListed: 1 });
-    // Each page in the order of names needs the whole list, which can be too long for the answers that a file keeps.
+    // Sorting by names needs the whole list for each page. The reader's general cache may refuse so long an answer, so
+    // the whole list is cached under a key of its own.
     return page === wholeList ? this.reader.cached(['enterprises', cluster, membership], read) : read();
   }
 
@@ -116,6 +117,7 @@ export class DirectoryQueries {
       .execute();
   }
 
+  /** Reads a page of a table, the oldest entry first, with the total number of matching entries. */
   private async page<Table extends 'clusters' | 'enterprises' | 'suppliers'>(
     table: Table,
     page: PageRequest,

@@ -17,8 +17,8 @@ export class ProposalQueries {
   }
 
   /**
-   * Returns the open proposals for a person who decides, the oldest first: all of them, or those of some kinds. It leaves
-   * out the mandates that they entered themselves, since a list of members leaves thousands.
+   * Returns the open proposals for a person who decides, the oldest first: all of them, or those of some kinds. It
+   * leaves out the mandates that this person entered, since importing a list of members can propose thousands of them.
    */
   openFor(
     person: PersonId,

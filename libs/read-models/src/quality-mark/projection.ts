@@ -39,7 +39,9 @@ export const qualityMarks = defineProjection({
   aggregates: [qualityMark],
   tables,
   fold(event: Recorded<QualityMarkEvent>, tables, { after }: StreamStates<QualityMarkState>) {
+    // An event about a change that waits for approval affects only the list of proposals.
     if (isAboutChange(event)) return;
+    // `after` is the state of the mark's stream after this event.
     const mark = after as QualityMark;
     switch (event.type) {
       case 'QualityMarkSetUp':

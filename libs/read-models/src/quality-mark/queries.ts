@@ -6,7 +6,7 @@ import type { qualityMarks } from './projection';
 export class QualityMarkQueries {
   constructor(private readonly reader: Reader<typeof qualityMarks>) {}
 
-  /** Returns them in the order in which they were created. */
+  /** Returns the quality marks in the order in which they were created. */
   marks(page: PageRequest): Promise<Page<QualityMarkDocument>> {
     return this.reader.oldestFirst('marks', page);
   }
@@ -15,7 +15,10 @@ export class QualityMarkQueries {
     return this.reader.byIds('marks', ids);
   }
 
-  /** Those of these enterprises that ever applied. */
+  /**
+   * Returns the licences and applications of these enterprises. Enterprises that never applied for the mark are left
+   * out.
+   */
   holdersAmong(mark: string, enterprises: readonly string[]): Promise<MarkHolderDocument[]> {
     const keys = enterprises.map((enterprise) => [mark, enterprise]);
     return this.reader.byIds('holders', keys);

@@ -7,8 +7,8 @@ import type { AssetDocument } from './documents';
 import type { AssetDetails } from './file-documents';
 
 /**
- * Makes the entry from the state that decisions are based on, and from the stored details, which contain what this
- * state does not keep.
+ * Builds an asset's entry for lists. Most fields come from the domain's state of the asset after the event. The rest
+ * comes from `details`, which the read model stores because the state does not keep them.
  */
 export function toAsset(state: SharedAssetState, details: AssetDetails, event: Recorded): AssetDocument {
   const asset = state as Asset;

@@ -62,7 +62,10 @@ const selectBookings = (reader: Reader<typeof sharedAssets>, question: CalendarQ
     .where('takenUntil', '>', question.period.from)
     .where('takenFrom', '<', question.period.until);
 
-/** A downtime without an end is found for any period, even if it is expected to end before that. */
+/**
+ * Reads the downtimes, maintenance and joint runs within the period. The query finds an ongoing downtime for every
+ * later period, so the last step drops it if it is expected to end before the period.
+ */
 async function readBlockEntries(
   reader: Reader<typeof sharedAssets>,
   question: CalendarQuestion,
@@ -88,14 +91,15 @@ export const bookingsAround = (
     .where('start', '<', instant(Date.parse(period.until) + longestBooking))
     .orderBy('start');
 
+/** Selects the "blocks" that overlap a period: the downtimes, maintenance and joint runs that occupy the asset. */
 export const selectBlocks = (
   reader: Reader<typeof sharedAssets>,
   { asset, period }: Pick<CalendarQuestion, 'asset' | 'period'>,
 ) => reader.from('blocks', { asset, takesTime: 1 }).where('end', '>', period.from).where('start', '<', period.until);
 
 /**
- * `movedAt` is the last change that viewers without a right to the details may see. Everybody may see these entries in
- * full, so it is the last change of any kind.
+ * Makes the calendar entry of a block, without its times. `movedAt` is the last change that viewers without a right to
+ * the details may see. Everybody may see a block in full, so its `movedAt` is its last change of any kind.
  */
 const toCalendarEntry = (block: BlockDocument) => ({
   id: block.id,
@@ -105,7 +109,10 @@ const toCalendarEntry = (block: BlockDocument) => ({
   movedAt: block.changedAt,
 });
 
-/** A downtime that has not ended occupies the asset until its expected end, or until now if that is later. */
+/**
+ * Returns the time that a block occupies. An ongoing downtime lasts until its expected end, or until now if that is
+ * later.
+ */
 export const occupiedSlot = (block: BlockDocument, now: Instant): Slot => ({
   start: block.start,
   end: block.of === 'DOWNTIME' ? (block.end ?? latest(block.expectedEndAt, now)) : block.end,

@@ -47,12 +47,12 @@ export async function periodOfAsset(
     return { from: start, until: end, of: block.of, completed: block.of === 'RUN' && block.status === 'COMPLETED' };
   });
   const timesOfKind = (kind: BlockDocument['of']) => takenTimes.filter((block) => block.of === kind);
-  const blocked = {
+  const blockedTimes = {
     maintenance: timesOfKind('MAINTENANCE'),
     downtime: timesOfKind('DOWNTIME'),
     runs: timesOfKind('RUN'),
   };
-  return { period: question.period, bookings, ...blocked, ledger };
+  return { period: question.period, bookings, ...blockedTimes, ledger };
 }
 
 const bookingColumns = [
@@ -82,7 +82,9 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
   }));
 }
 
-/** These are found however long ago they began, since an asset may be in use for long before it comes back. */
+/**
+ * Selects the bookings that are in use. It has no earliest start, since an asset may stay out long after its booking.
+ */
 const bookingsInUse = (reader: Reader<typeof sharedAssets>, { asset, period }: CalendarQuestion) =>
   reader.from('bookings', { asset, status: 'IN_USE' }).where('start', '<', period.until);
 

@@ -77,7 +77,10 @@ export class SharedAssetQueries {
     return schedule ? [...freeSpans(schedule, search)] : [];
   }
 
-  /** Returns undefined for an asset that can't be booked. */
+  /**
+   * Collects what a search for free time needs: the rules and the occupied times. Returns undefined for an asset that
+   * can't be booked, because it is unknown, not in service, or due for maintenance.
+   */
   private async schedule(id: string, search: FreeSpanSearch): Promise<Schedule | undefined> {
     const [asset, details] = await Promise.all([this.asset(id), this.file(id)]);
     if (!asset?.commissionedAt || !details || asset.phase === 'RETIRED' || asset.maintenancePlan?.due) return undefined;
@@ -85,11 +88,11 @@ export class SharedAssetQueries {
     const { now } = search;
     const takenTimes = await takenTime(this.reader, questionAbout(details, search, now));
     // An overdue asset is not offered for the rest of the day.
-    const stillOut = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
+    const overdueBlock = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
     return {
       rules,
       timeZone,
-      calendar: dueBackAt && dueBackAt < now ? withBlock(takenTimes, stillOut) : takenTimes,
+      calendar: dueBackAt && dueBackAt < now ? withBlock(takenTimes, overdueBlock) : takenTimes,
       ...ifSet({ downtime }),
     };
   }
@@ -108,8 +111,8 @@ export class SharedAssetQueries {
     if (!asset || !details) return undefined;
     // The asset may have events that are newer than the last one that the caller knows.
     const { sequence, asOf } = asset.sequence > lastKnown.sequence ? asset : lastKnown;
-    const during = await periodOfAsset(this.reader, questionAbout(details, period, latest(asOf, now)));
-    return buildStatement(asset, details, during, { sequence, asOf });
+    const periodData = await periodOfAsset(this.reader, questionAbout(details, period, latest(asOf, now)));
+    return buildStatement(asset, details, periodData, { sequence, asOf });
   }
 
   /** Income from use and costs of the asset within a period, in the order of time. */
@@ -156,6 +159,7 @@ export class SharedAssetQueries {
   }
 }
 
+/** Makes the arguments with which an asset's calendar is read for a period. */
 const questionAbout = ({ id, longestBooking }: AssetDetails, period: Period, now: Instant): CalendarQuestion => ({
   asset: id,
   period,

@@ -37,15 +37,15 @@ export type AssetStatement = DocumentOf<typeof statementShape>;
 export function buildStatement(
   asset: AssetDocument,
   details: AssetDetails,
-  during: PeriodOfAsset,
+  periodData: PeriodOfAsset,
   at: LogTime,
 ): AssetStatement {
-  const { period, bookings, maintenance, downtime, ledger } = during;
-  const runs = during.runs.filter(({ completed }) => completed);
+  const { period, bookings, maintenance, downtime, ledger } = periodData;
+  const runs = periodData.runs.filter(({ completed }) => completed);
   const uses = bookings
     .flatMap(({ used, member }) => (used ? [{ ...used, member }] : []))
     .filter(({ from, until }) => from < period.until && until > period.from);
-  const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...during.runs];
+  const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...periodData.runs];
   const openTimes = openingTimes(asset, details, period);
   const dueBookings = countDueBookings(bookings, period);
   const usage = utilisation(
@@ -66,7 +66,10 @@ export function buildStatement(
   };
 }
 
-/** The opening hours of each time within the period, between commissioning and retirement. */
+/**
+ * Returns the times in which the asset was open within the period, between its commissioning and its retirement. Each
+ * version of the opening hours applies until the next version begins.
+ */
 function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails, period: Period): Period[] {
   const { rules, timeZone, commissionedAt, retiredAt } = asset;
   if (commissionedAt === null) return [];
@@ -77,18 +80,18 @@ function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails
     const start = index === 0 ? first : latest(from, first);
     const end = earliest(versions[index + 1]?.from ?? last, last);
     if (start >= end) return [];
-    const open = openings({ rules: { ...rules, openingHours: [...hours] }, timeZone }, { start, end });
-    return [...open].map((slot) => ({ from: slot.start, until: slot.end }));
+    const openSlots = openings({ rules: { ...rules, openingHours: [...hours] }, timeZone }, { start, end });
+    return [...openSlots].map((slot) => ({ from: slot.start, until: slot.end }));
   });
 }
 
-/** Bookings that began within the period and were used or missed. */
+/** Counts the bookings that began within the period and were used or missed (`due`), and the missed ones among them. */
 function countDueBookings(bookings: readonly BookedTime[], { from, until }: Period): { due: number; missed: number } {
-  const expected = bookings.filter(
+  const dueBookings = bookings.filter(
     ({ start, status, used, wasBooked }) =>
       wasBooked && start >= from && start < until && (used !== undefined || status === 'NO_SHOW'),
   );
-  return { due: expected.length, missed: expected.filter(({ status }) => status === 'NO_SHOW').length };
+  return { due: dueBookings.length, missed: dueBookings.filter(({ status }) => status === 'NO_SHOW').length };
 }
 
 function sumLedger(

@@ -43,6 +43,7 @@ export const tables = {
     ],
   }),
   series: documents<SeriesDocument>(),
+  /** Everything except bookings that occupies an asset: downtimes, maintenance and joint runs. */
   blocks: documents<BlockDocument, 'asset' | 'of' | 'takesTime' | 'start' | 'end' | 'since'>({
     columns: {
       asset: 'assetId',
@@ -57,6 +58,7 @@ export const tables = {
       ['association', 'asset', 'of', 'since'],
     ],
   }),
+  // A withdrawn reading gets no asset in its column, so that the asset's list leaves it out.
   readings: listed<ReadingDocument, 'asset'>({ asset: ({ assetId, isWithdrawn }) => (isWithdrawn ? null : assetId) }, [
     ['asset'],
   ]),

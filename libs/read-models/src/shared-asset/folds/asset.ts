@@ -1,4 +1,5 @@
-// Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison.
+// Keeps an asset's "file" up to date: the document with its details, such as opening hours, tariffs and hire baselines.
+// A hire baseline is a price elsewhere, against which the savings of a use are measured.
 import { sortBy } from 'es-toolkit';
 import { sealedAt } from '@jointly/kernel';
 import { changeFolds, dataWithSealPlaces, withChangesWhere, documentsUnchanged } from '../../documents';
@@ -8,6 +9,7 @@ import { noteReading } from './readings';
 
 export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
+  // The edited text is the title of a block, such as maintenance or a joint run. `partId` is the id of that block.
   TextEdited: ({ data: { subjectId, partId = '', text: title }, recordedAt: changedAt }, { blocks }) =>
     blocks.update([subjectId, partId], (block) => ({ ...block, title, changedAt })),
   ClusterCorrected: documentsUnchanged,
@@ -19,7 +21,7 @@ export const assetFolds = {
   AssetDepreciated: documentsUnchanged,
   AssetCommissioned: (event, tables) => {
     const { reading } = event.data;
-    // The event contains no id for the reading. This one is the same as in the asset's state.
+    // The event contains no id for the reading. The asset's state derives the id from the event in the same way.
     const id = `reading_${event.eventId}`;
     if (reading !== undefined) noteReading(event, { id, of: 'COMMISSIONING', at: event.occurredAt, reading }, tables);
   },

@@ -70,7 +70,7 @@ export const bookingFolds = {
   }),
 } satisfies AssetFolds;
 
-/** A booking that was released with its whole series has the reason that was given for the series. */
+/** Returns the reason for a release. A booking that was released with its whole series has the reason of the series. */
 function findReleaseReason(event: EventOfType<'BookingReleased'>, { series }: AssetTables): SealedAt | null {
   const { seriesId, reason = null } = dataWithSealPlaces(event);
   return seriesId === undefined ? reason : series.getOrThrow(seriesId).releasedBecause;
@@ -92,7 +92,7 @@ function addBooking(
 ): void {
   const { data, occurredAt: requestedAt, recordedAt: changedAt, sequence: since } = event;
   const { bookingId: id, consent: _, ...requested } = data;
-  const known = {
+  const requestFields = {
     ...withSealPlaces(requested, event),
     takenFrom: data.start,
     requestedAt,
@@ -100,7 +100,7 @@ function addBooking(
     movedAt: changedAt,
     since,
   };
-  tables.bookings.put(id, { id, ...known, ...notUsedYet, ...entry });
+  tables.bookings.put(id, { id, ...requestFields, ...notUsedYet, ...entry });
   noteLength(event, data.start, data.end, tables);
 }
 
@@ -124,8 +124,8 @@ export const notUsedYet = {
 } as const;
 
 /**
- * Notes the length of the longest booking, by which a search for a period knows how much earlier to begin. The asset's
- * details are written only if the length grew, since they are larger than a booking.
+ * Stores a booking's length if it is the asset's longest so far. A search for the bookings in a period has to begin
+ * that much earlier. The asset's details are written only if the length grew, since they are larger than a booking.
  */
 export function noteLength(
   event:
@@ -147,6 +147,7 @@ export function noteLength(
     updateAssetDetails(event, tables, { longestBooking: length });
 }
 
+/** Returns the changes for a booking that ends without a use. It stops occupying the asset. */
 export const asEnded = (
   { occurredAt }: EventOfType,
   status: BookingDocument['status'],

@@ -21,10 +21,10 @@ export const pastUseFolds = {
     const { handOver, return: returned } = tables.bookings.getOrThrow(bookingId);
     for (const id of [handOver?.readingId, returned?.readingId])
       if (id) tables.readings.update(id, { isWithdrawn: true });
-    const unused = { handOver: null, return: null, overdueAt: null, bill: null, dispute: null };
+    const clearedUseFields = { handOver: null, return: null, overdueAt: null, bill: null, dispute: null };
     updateBooking(event, tables, {
       ...asEnded(event, 'RELEASED', { reason }),
-      ...unused,
+      ...clearedUseFields,
       withdrawnAt: event.recordedAt,
     });
   },
@@ -33,16 +33,17 @@ export const pastUseFolds = {
     updateBooking(event, tables, { dispute: { at: event.recordedAt, reason, upheldAt: null, answer: null } });
   },
   UseUpheld: (event, tables) => {
-    const answered = { upheldAt: event.recordedAt, answer: sealedAt(event.data.reason, event) };
-    updateBooking(event, tables, ({ dispute }) => ({ dispute: dispute && { ...dispute, ...answered } }));
+    const answerFields = { upheldAt: event.recordedAt, answer: sealedAt(event.data.reason, event) };
+    updateBooking(event, tables, ({ dispute }) => ({ dispute: dispute && { ...dispute, ...answerFields } }));
   },
 } satisfies AssetFolds;
 
+/** Makes the booking for a use from the logbook. Nobody booked this use, so the booking starts out as returned. */
 function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<'UseEntered'>): BookingDocument {
   const { bookingId: id, assetId, enterpriseId, member, start, end, readings, isInvoicedMonthly } = data;
-  const exchange = (read?: { readonly readingId: string; readonly value: string }) =>
+  const toExchangeFields = (meterReading?: { readonly readingId: string; readonly value: string }) =>
     ({
-      ...ifSet({ readingId: read?.readingId, reading: read?.value }),
+      ...ifSet({ readingId: meterReading?.readingId, reading: meterReading?.value }),
       condition: 'GOOD',
       recordedById: metadata.actor,
     }) as const;
@@ -62,7 +63,7 @@ function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<
     cutOffPassed: true,
     expiresAt: null,
     expectedCharge: null,
-    handOver: { ...exchange(readings?.first), at: start },
-    return: { ...exchange(readings?.last), at: end, usedMinutes, lateMinutes: 0, reviewEndsAt: recordedAt },
+    handOver: { ...toExchangeFields(readings?.first), at: start },
+    return: { ...toExchangeFields(readings?.last), at: end, usedMinutes, lateMinutes: 0, reviewEndsAt: recordedAt },
   };
 }

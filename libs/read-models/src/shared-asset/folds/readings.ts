@@ -23,10 +23,10 @@ export function correctReading(event: EventOfType<'MeterReadingCorrected'>, tabl
   const { data } = event;
   const { was, correctedBy: correctedById, reading } = data;
   const correction = { was, correctedById, correctedAt: event.occurredAt, reason: sealedAt(data.reason, event) };
-  const known = tables.readings.getOrThrow(data.readingId);
-  tables.readings.update(data.readingId, { reading, corrections: [...known.corrections, correction] });
-  if (known.bookingId !== null)
-    tables.bookings.update(known.bookingId, (booking) => ({
+  const storedReading = tables.readings.getOrThrow(data.readingId);
+  tables.readings.update(data.readingId, { reading, corrections: [...storedReading.corrections, correction] });
+  if (storedReading.bookingId !== null)
+    tables.bookings.update(storedReading.bookingId, (booking) => ({
       handOver: booking.handOver && withReading(booking.handOver, data.readingId, reading),
       return: booking.return && withReading(booking.return, data.readingId, reading),
     }));

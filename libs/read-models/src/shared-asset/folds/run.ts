@@ -43,6 +43,7 @@ export const runFolds = {
   RunPlaceLapsed: leaveRun,
   RunCostStated: (event, tables) => (event.data.awaitsApproval ? undefined : updateCost(event, tables)),
   CompletedRunCorrected: ({ data: { assetId, runId, moved } }, { blocks }) => {
+    // `moved` is present if the run's cost is owed to somebody else than before.
     if (!moved) return;
     const { supplierId: _, ...run } = blocks.getOrThrow([assetId, runId]) as RunDocument;
     blocks.put([assetId, runId], { ...run, ...ifSet({ supplierId: moved.supplierId }) });
@@ -51,6 +52,7 @@ export const runFolds = {
   RunCostApproved: updateCost,
   RunCostShared: (event, tables) => {
     const { enterpriseId, attended, chargeId, amount, dueAt, replaces } = event.data;
+    // If the share replaces an earlier one, only the difference is entered in the ledger.
     const minor = amount.minor - (replaces?.minor ?? 0);
     enterInLedger(event, 'RUN_INCOME', { enterprise: enterpriseId, minor }, tables);
     const share = { attended, chargeId, amount, dueAt };
@@ -117,6 +119,7 @@ const enterInLedger = (
 const partsOfOthers = ({ parts }: RunDocument, enterprise: string): RunPart[] =>
   parts.filter(({ enterpriseId }) => enterpriseId !== enterprise);
 
+/** Returns a run's `parts`, which say what each member brings, with their total quantity as `joined`. */
 function withParts({ capacity }: Pick<RunDocument, 'capacity'>, parts: readonly RunPart[]) {
   const joined = parts.reduce((total, { quantity }) => total.plus(quantityToDecimal(quantity)), new Decimal(0));
   return { parts, joined: quantityFromDecimal(joined, capacity.unit) };

@@ -1,4 +1,5 @@
-// Keeps the downtimes and the maintenance of an asset up to date.
+// Keeps the downtimes and the maintenance of an asset up to date. Both are stored as "blocks": entries other than
+// bookings that occupy the asset's time.
 import { sealedAt } from '@jointly/kernel';
 import { withChange, type Change } from '@jointly/projections';
 import { dataWithSealPlaces, documentsUnchanged } from '../../documents';
@@ -12,7 +13,8 @@ export const upkeepFolds = {
     const started = { of: 'DOWNTIME', id, ...downtime, end: null, reportedById, takesTime: true } as const;
     blocks.put([downtime.assetId, id], { ...started, ...firstRecorded(event) });
   },
-  // It is listed with the damages, which competitors don't see. It becomes a downtime once somebody confirms it.
+  // A reported breakdown is listed with the damages, which competitors don't see. It becomes a downtime once somebody
+  // confirms it.
   BreakdownReported: (event, tables) => {
     const { downtimeId: id, bookingId, summary } = dataWithSealPlaces(event);
     const damage = { id, bookingId, summary, reportedById: event.metadata.actor, at: event.occurredAt };
@@ -20,6 +22,7 @@ export const upkeepFolds = {
   },
   DowntimeEnded: (event, tables) => {
     const { assetId, downtimeId, end } = event.data;
+    // A breakdown that nobody confirmed has no block.
     if (tables.blocks.get([assetId, downtimeId])) updateBlock<'DOWNTIME'>(event, downtimeId, tables, { end });
   },
   MaintenancePlanSet: documentsUnchanged,
@@ -75,7 +78,7 @@ export const updateBlock = <Of extends Kind>(
 /** The fields that a new document gets from its first event. */
 export const firstRecorded = ({ recordedAt: changedAt, sequence: since }: EventOfType) => ({ changedAt, since });
 
-/** Maintenance that ends early no longer occupies the rest of its time. */
+/** Returns the changes for completed maintenance. If it ends early, it frees the rest of its time. */
 function asCompleted(
   { start, end }: Pick<MaintenanceDocument, 'start' | 'end'>,
   event: EventOfType<'MaintenanceCompleted'>,

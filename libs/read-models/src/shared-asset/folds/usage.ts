@@ -114,9 +114,11 @@ function appendToLedger(
   });
 }
 
+/** Returns the difference between the meter readings of a bill, or 0 if the bill has none. */
 const countUnits = (interval: BillDocument['interval'] | undefined): Decimal =>
   interval ? new Decimal(interval.to).minus(interval.from) : new Decimal(0);
 
+/** Corrects the times of a use's hand-over and return. That also ends a dispute about the use. */
 function correctTimes(event: EventOfType<'UseCorrected' | 'UseCorrectedFromLogbook'>, tables: AssetTables): void {
   const { start: handedOverAt, end: at, usedMinutes, lateMinutes } = event.data;
   updateBooking(event, tables, ({ start, end, enteredAt, overdueAt, handOver, return: returned }) => ({
