@@ -1,4 +1,6 @@
-// Reads the rows of a price list as articles. Reading a row can ask a question, add a doubt, skip the row or refuse it.
+// Reads the rows of a price list as articles. `line.doubt` adds a warning to a row. `line.skip` and `line.refuse`
+// return an error that ends the reading of the row. `line.ask` returns the person's answer to a question about the
+// whole list, or else the proposed answer in its fourth argument. If there is neither, it throws, and the row waits.
 import { wordsOf } from '../headings';
 import { unlessUnanswered } from '../list/report';
 import { isMeasured } from '../units';
@@ -43,8 +45,9 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const name = readName(line);
     const code = line.text(codeColumn);
     if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeColumn);
-    // An open question ends the reading of the row. The questions about tax are put first without ending it, so that
-    // the person sees them together with those about the pack. They are put again below if they are still open.
+    // An open question ends the reading of the row. So the questions about tax are first asked in a way that does not
+    // end it, and the person sees them together with the questions about the pack. If they are still open, they are
+    // asked again below.
     const answeredHasTax = unlessUnanswered(() => askWhetherTaxed(line, column));
     const answeredRate = unlessUnanswered(() => readTaxRate(line));
     const sale = sales.read(line, column, price);

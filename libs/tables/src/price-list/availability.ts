@@ -5,7 +5,10 @@ import { isBlank, estimateFigure } from './figures';
 import { nameAt, findUnusedColumns, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
 import { means, mentions } from './words';
 
-/** Returns the function that skips a row that is not on offer, and doubts one that may not be. */
+/**
+ * Returns the function that checks whether a row is on offer. That function throws to skip a row that is not on offer,
+ * and to refuse a row in another currency. It adds a warning (`doubt`) to a row that is unclear.
+ */
 export function offerChecker(table: PriceTable, known: PriceListKnown, codeColumn: number | undefined) {
   const unusedColumns = findUnusedColumns(table);
   const isStatusColumn = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
@@ -27,7 +30,10 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
   };
 }
 
-/** A name such as "Total yogurt" is an article if it has a figure in it, or a code or a pack beside it. */
+/**
+ * Whether a row that looks like a total is an article, as "Total yogurt" may be. It is one if its name has a figure, or
+ * if it has a code or a pack.
+ */
 function looksLikeArticle(line: PriceLine, codeColumn: number | undefined): boolean {
   const name = line.text(nameAt(line));
   if (!name) return false;

@@ -5,7 +5,7 @@ import type { Cell, Rows } from '../cell';
 import { withGermanUnitsInWords } from '../units';
 import type { PriceLine, PriceTable } from './meanings';
 
-/** The keys stand for the reduced and the full rate. These are the German ones. */
+/** The German rates of tax in percent, by BNN's keys: 1 is the reduced rate, and 2 is the full rate. */
 export const bnnTaxRates: Readonly<Record<string, string>> = { 1: '7', 2: '19' };
 
 /** The places of an article's fields, counted from 0. */
@@ -42,6 +42,7 @@ const currencyField = 6;
 
 const taxHeading = 'MwSt (BNN)';
 
+/** Whether a table was rewritten from a BNN list. Such a table is recognised by the heading that it got for the tax. */
 export const isBnn = ({ heading }: PriceTable): boolean => heading.cells[field.taxKey] === taxHeading;
 
 /** Returns the headings of the fields that are read, by their places. */
@@ -130,7 +131,10 @@ export function withBnnHeadings(rows: Rows): Rows {
 
 const isPromotion = (line: PriceLine): boolean => line.text(field.status).startsWith('Aktion');
 
-/** Returns the function that skips a deposit, and one of the two rows of an article that is in a promotion. */
+/**
+ * Returns the function that skips the rows of deposits. If an article has both a regular row and a row for a promotion,
+ * that function asks the person which price counts, and skips the other row.
+ */
 export function bnnFilter({ lines }: PriceTable) {
   const rowsByCodeAndStatus = countBy(
     lines,

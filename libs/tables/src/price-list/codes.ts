@@ -1,4 +1,5 @@
-// Gives each article a code that is its own in this list, and the same as in the supplier's last one.
+// Gives each article of a price list a code that is unique in the list, and that is the same as in the supplier's
+// previous list. If the list has no codes, they are made from the names and units of the articles.
 import { groupBy, isEqual, omit, sortBy, uniq } from 'es-toolkit';
 import type { TakenLine } from '../list/kind';
 import type { Report } from '../list/report';
@@ -26,7 +27,7 @@ export const cut = (text: string, length: number): string =>
     .replace(/[\ud800-\udbff]$/, '')
     .trim();
 
-/** A text that is too long for a code ends with its hash, so that texts with the same beginning stay apart. */
+/** Shortens a text to fit a code. A shortened text ends with its hash, so that texts with one beginning stay apart. */
 const toCode = (text: string): string => (text.length <= longestCode ? text : `${cut(text, 33)} ${shortHash(text)}`);
 
 /** Makes the code of an article that has none, such as "Oats 500 g". It is the same in next month's list. */
@@ -46,7 +47,10 @@ export function countsRows({ lines, leftOut }: PriceTable, column: number | unde
   return inSequence.length >= (numbers.length - 1) * 0.75;
 }
 
-/** Finds the column that identifies the articles. If it only counts the rows, it has codes only if a person says so. */
+/**
+ * Finds the column that identifies the articles (`numberColumn`), and whether it only counts the rows (`isCounted`).
+ * `codeColumn` is the same column, but is undefined if the column counts the rows and does not have the meaning "code".
+ */
 export function findCodeColumns(table: PriceTable) {
   const { code, name, article, number } = table.columns;
   const articleBesideName = name ? article : undefined;
@@ -56,24 +60,31 @@ export function findCodeColumns(table: PriceTable) {
 }
 
 /** Changes the codes of the lines, and skips or refuses lines, until each code is unique and stable. */
-export function settleCodes(lines: readonly ArticleLine[], earlier: readonly KnownArticle[], report: Report): void {
+export function settleCodes(
+  lines: readonly ArticleLine[],
+  earlierArticles: readonly KnownArticle[],
+  report: Report,
+): void {
   const tables = uniq(lines.map(({ table }) => table));
   const columnsByTable = new Map(tables.map((table) => [table, findCodeColumns(table)]));
   const hasCode = (line: ArticleLine) => !isBlank(line.text(columnsByTable.get(line.table)?.codeColumn));
   distinguishBySection(lines.filter((line) => !hasCode(line)));
   refuseRepeated(lines, hasCode);
-  const numbered: NumberedRow[] = [];
+  const numberedRows: NumberedRow[] = [];
   for (const line of lines) {
     const { numberColumn, isCounted = false } = columnsByTable.get(line.table) ?? {};
     const number = line.text(numberColumn);
     if (line.status !== 'TAKEN' || !isNumber(number)) continue;
     const nameCode = hasCode(line) ? codeFromName(line, line.value.name) : line.value.code;
-    numbered.push({ line, number, isCounted, nameCode });
+    numberedRows.push({ line, number, isCounted, nameCode });
   }
-  keepIdentities(numbered, earlier, report);
+  keepIdentities(numberedRows, earlierArticles, report);
 }
 
-/** Without codes, one name in several sections is several articles: "Rice (Brand A)" and "Rice (Brand B)". */
+/**
+ * Adds the section to the code and the name of articles that have no code and share a name across sections. They become
+ * "Rice (Brand A)" and "Rice (Brand B)".
+ */
 function distinguishBySection(linesWithoutCode: readonly ArticleLine[]): void {
   for (const namesakes of Object.values(groupBy(linesWithoutCode, ({ value }) => value.code))) {
     const sections = uniq(namesakes.map(({ value }) => value.section));

@@ -1,5 +1,7 @@
-// Checks by the cells what the headings of a price list propose. Each step adds, changes or drops the meanings of some
-// columns, and the preview shows the result. A column in `table.chosen` has a meaning that a person gave it.
+// Decides what each column of a price list means, such as the name, the pack or the price. The headings have suggested
+// meanings already. The steps in this file check them against the cells, and add, change or drop meanings.
+// `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
+// to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
 import { uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
@@ -17,6 +19,7 @@ class Meanings extends Map<number, Meaning> {
     for (const [meaning, indexes = []] of Object.entries(table.columns)) this.setAll(indexes, meaning as Meaning);
   }
 
+  /** Returns the indexes of the columns that have one of these meanings. */
   of(...wanted: readonly Meaning[]): number[] {
     return [...this].flatMap(([index, meaning]) => (wanted.includes(meaning) ? index : []));
   }
@@ -31,7 +34,7 @@ class Meanings extends Map<number, Meaning> {
       if (!this.table.chosen.has(index) && isUnfit(index, this.table.headingOf(index))) this.delete(index);
   }
 
-  /** As `drop`, if a better column remains. The person is asked if several remain. */
+  /** Drops the worse columns with these meanings, but only if a better column or a chosen one remains. */
   dropWorse(wanted: readonly Meaning[], isWorse: (index: number, heading: string) => boolean): void {
     const isBetter = (index: number) => this.table.chosen.has(index) || !isWorse(index, this.table.headingOf(index));
     if (this.of(...wanted).some(isBetter)) this.drop(wanted, isWorse);
@@ -45,7 +48,7 @@ export function decideColumns(table: PriceTable): Columns<Meaning> {
   return toColumns(meanings);
 }
 
-/** A person may call a lower price just a price. */
+/** Finds the tiers again after a person has chosen columns, since the person may call a tier's column just "price". */
 export function decideChosenPrices(table: PriceTable): Columns<Meaning> {
   const meanings = new Meanings(table);
   decideTiers(table, meanings);
@@ -58,7 +61,7 @@ const toColumns = (meanings: Meanings): Columns<Meaning> =>
 const isStatus = (text: string): boolean => means(text, 'yes') || means(text, 'no') || means(text, 'soldOut');
 const isAmount = (text: string): boolean => estimateFigure(text) >= 0;
 
-/** The cells that a column needs if its heading has a known word among unknown ones. */
+/** For each meaning, the test that most cells of a proposed column have to pass. */
 const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
   pack: (text) => Boolean(parsePack(text) ?? parseMeasuredAmount(text, estimateFigure)),
   tax: (text) => text.length < 20,
@@ -72,6 +75,7 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
   currency: (text) => /^(?:[A-Z]{3}|\p{Sc})$/u.test(text),
 };
 
+/** Accepts proposed columns whose cells fit their meaning, if no other column has it. Then it drops unfit columns. */
 function takeProposed(table: PriceTable, meanings: Meanings): void {
   for (const [meaning, fits] of Object.entries(fittingCells) as [Meaning, (text: string) => boolean][]) {
     if (meanings.of(meaning).length > 0) continue;
@@ -89,7 +93,10 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
   meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
 }
 
-/** "Pieces per box" is the case. "Seeds per pack" and "Per tray" are neither the case nor what the price is for. */
+/**
+ * Decides on headings with "per" that name no price. "Pieces per box" is the pack. "Seeds per pack" and "Per tray" lose
+ * their meaning, since they say neither how large the case is nor what the price is for.
+ */
 function decideHeadingsWithPer(table: PriceTable, meanings: Meanings): void {
   const { pack = [], priceUnit = [] } = table.proposed;
   const takenPacks = pack.filter((index) => meanings.has(index));
@@ -101,14 +108,16 @@ function decideHeadingsWithPer(table: PriceTable, meanings: Meanings): void {
   }
 }
 
-/** "Bottles per crate" counts the units of a case, unless the crate itself is the unit. */
+/** Whether a heading counts the units of a case. "Bottles per crate" does, unless the crate itself is the unit. */
 function countsUnits(table: PriceTable, heading: string): boolean {
-  const counted = heading.slice(0, heading.search(pricedPer)).trim().replace(/s$/, '');
-  const isUnit = counted !== '' && table.hasMostly('unit', (text) => wordsOf(text).split(' ').includes(counted));
-  const isInCase = isContainer(counted) && !table.hasMostly('unit', (text) => means(text, 'case'));
+  const countedWord = heading.slice(0, heading.search(pricedPer)).trim().replace(/s$/, '');
+  const isUnit =
+    countedWord !== '' && table.hasMostly('unit', (text) => wordsOf(text).split(' ').includes(countedWord));
+  const isInCase = isContainer(countedWord) && !table.hasMostly('unit', (text) => means(text, 'case'));
   return mentions(heading, 'piece') || mentions(heading, 'count') || isUnit || isInCase;
 }
 
+/** Drops the columns with additional texts, such as "Name 2" and "Description", if another column has the names. */
 function decideNames(table: PriceTable, meanings: Meanings): void {
   // A single word with a digit, such as "OAT500", is a code.
   const hasWords = (index: number, word: RegExp) =>
@@ -120,23 +129,24 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
     meanings.drop(['name'], isSideText);
 }
 
+/** Chooses the column with the articles' codes. */
 function decideCode(table: PriceTable, meanings: Meanings): void {
   // A code that many rows share is that of a group or a tariff.
   const isShared = (index: number) => uniq(table.cells(index)).length * 3 < table.cells(index).length;
   meanings.drop(['code', 'number'], (index, heading) => isShared(index) || mentions(heading, 'tax'));
   // A column that only counts the rows 1, 2, 3 has numbers, and no codes.
-  const counting = meanings
+  const countingColumns = meanings
     .of('code', 'article')
     .filter((index) => !table.chosen.has(index) && countsRows(table, index));
-  if (counting.length > 0) meanings.drop(['code', 'article', 'number'], (index) => countsRows(table, index));
-  if (meanings.of('number').length === 0) meanings.setAll(counting.slice(0, 1), 'number');
+  if (countingColumns.length > 0) meanings.drop(['code', 'article', 'number'], (index) => countsRows(table, index));
+  if (meanings.of('number').length === 0) meanings.setAll(countingColumns.slice(0, 1), 'number');
   // One column has the code: "Code", or else "Article" beside a name, or else "No."
   const has = (meaning: Meaning) => meanings.of(meaning).length > 0;
   meanings.drop(['number'], () => has('code') || (has('name') && has('article')));
   meanings.drop(['article'], () => has('code') && has('name'));
 }
 
-/** Money is no unit. Without a heading for it, a column of units is known by its cells. */
+/** Drops a column of units that contains money. If no column gives the unit, it looks for cells that are units. */
 function decideUnit(table: PriceTable, meanings: Meanings): void {
   const isMoney = (text: string) => /\p{Sc}|^\d+[.,]\d\d$/u.test(text);
   meanings.drop(['unit'], (index) => table.hasMostly(index, isMoney));
@@ -158,7 +168,7 @@ function decideUnit(table: PriceTable, meanings: Meanings): void {
 /** A column with one of these meanings keeps it, even if its heading has the word "price". */
 const neverPrices: readonly (Meaning | undefined)[] = ['other', 'from', 'deposit', 'discount', 'currency'];
 
-/** These say more than "price", so a heading without a further clue does not replace them. */
+/** These meanings are more specific than "price", so a heading that only says "price" does not replace them. */
 const specificPrices: readonly (Meaning | undefined)[] = [
   'unitPrice',
   'casePrice',
@@ -167,7 +177,7 @@ const specificPrices: readonly (Meaning | undefined)[] = [
   'priceAlone',
 ];
 
-/** Each heading with the word "price" is a candidate, such as "Case price incl. VAT". */
+/** Decides which kind of price a column has, for each heading that names a price, such as "Case price incl. VAT". */
 function decidePrices(table: PriceTable, meanings: Meanings): void {
   for (const index of table.heading.cells.keys()) {
     const heading = table.headingOf(index);
@@ -195,7 +205,7 @@ function classifyPriceHeading(heading: string): Meaning {
 export const findTierQuantity = (heading: string): string | undefined =>
   /(\d+) ?\+/.exec(heading)?.[1] ?? /\b(?:from|partir de|des|desde|ab|vanaf) (\d+)\b/.exec(wordsOf(heading))?.[1];
 
-/** A lower price has its quantity in its heading, or in a column before it. */
+/** Marks the columns of tiers. A tier has its quantity in its heading, or in the column before it ("from"). */
 function decideTiers(table: PriceTable, meanings: Meanings): void {
   const firstPriceColumn = Math.min(...meanings.of(...listPrices));
   const readQuantity = (index: number) => Number(findTierQuantity(table.headingOf(index)));
@@ -208,7 +218,10 @@ function decideTiers(table: PriceTable, meanings: Meanings): void {
   for (const index of meanings.of('from')) if (meanings.get(index + 1) !== 'tierPrice') meanings.set(index, 'other');
 }
 
-/** "Price" is that of the case if it is about the unit price times the pack: 24.00 beside 2.00 and a pack of 12. */
+/**
+ * Marks the column "Price" as the price of the case, if it is about the unit price times the pack in most rows. An
+ * example is 24.00 beside a unit price of 2.00 and a pack of 12.
+ */
 function decideCasePrice(table: PriceTable, meanings: Meanings): void {
   const [priceColumn] = meanings.of('price');
   const [unitPriceColumn] = meanings.of('unitPrice');
@@ -219,18 +232,22 @@ function decideCasePrice(table: PriceTable, meanings: Meanings): void {
   if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(priceColumn ?? -1, 'casePrice');
 }
 
-/** A price that a person chose counts, and else one without tax. The person is asked about the candidates that remain. */
+/**
+ * Narrows down the columns that can be the list price. It prefers a column that a person chose, and otherwise a filled
+ * column without tax. The person is asked later if several candidates remain.
+ */
 function keepOnePrice(table: PriceTable, meanings: Meanings): void {
   meanings.dropWorse(listPrices, (index) => !table.isFilled(index));
-  const [gross] = meanings.of('grossPrice');
+  const [grossColumn] = meanings.of('grossPrice');
   meanings.dropWorse(listPrices, (_, heading) => includesTax(heading));
-  // Beside a price that a person chose, all others are worse.
+  // Every column counts as worse here, so the others are dropped only if a person chose one of these prices.
   meanings.dropWorse(['unitPrice', 'price', 'grossPrice'], () => true);
   // Beside another price, "Price per kg" is only for comparison.
   meanings.dropWorse(['unitPrice', 'price'], (index, text) => meanings.get(index) === 'price' && pricedPer.test(text));
   decideCasePrice(table, meanings);
-  const net = meanings.of('unitPrice', 'price');
-  if (net.length > 1) meanings.setAll(net, 'price');
-  // Without a column for the rate, the price with tax shows it.
-  if (gross !== undefined && net.length > 0 && meanings.of('tax').length === 0) meanings.set(gross, 'grossPrice');
+  const netColumns = meanings.of('unitPrice', 'price');
+  if (netColumns.length > 1) meanings.setAll(netColumns, 'price');
+  // Without a column for the rate of tax, the price with tax is kept, since the rate follows from the two prices.
+  if (grossColumn !== undefined && netColumns.length > 0 && meanings.of('tax').length === 0)
+    meanings.set(grossColumn, 'grossPrice');
 }

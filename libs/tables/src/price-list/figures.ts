@@ -8,7 +8,7 @@ import { namesMeasure, namesOtherCurrency, type Measure } from '../units';
 import { listPrices, type Meaning, type PriceLine, type PriceTable } from './meanings';
 import { pricedPer } from './words';
 
-/** Decimal text with at most six decimals. */
+/** Writes a number as decimal text with at most six decimals. */
 export const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
 
 /** The smallest figure that `decimal` can write. */
@@ -20,7 +20,7 @@ export const roundingTolerance = 0.0051;
 /** Matches an empty text, dashes and "n/a". */
 export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test(text);
 
-/** A figure to compare columns by. It asks nothing, and is NaN if the cell has none. */
+/** Reads a cell's figure roughly, to compare columns by. It asks the person nothing, and returns NaN for no figure. */
 export const estimateFigure = (cell: Cell): number =>
   /^\d+(?:[.,]\d+)?$/.test(`${cell}`)
     ? Number(`${cell}`.replace(',', '.'))
@@ -50,7 +50,10 @@ function withoutBasis(price: string): string {
   return end < 0 ? price : price.slice(0, end);
 }
 
-/** Each method throws if the row has to be corrected, or if the decimal mark has to be asked for. */
+/**
+ * Reads the figures in the rows of one table, with the decimal mark that the table uses. Each method throws if the row
+ * has to be corrected, or if the person has to be asked for the decimal mark.
+ */
 export class Figures {
   private readonly read;
   private readonly readMoney;
@@ -91,14 +94,17 @@ export class Figures {
     throw line.refuse(isForeign ? 'NOT_OWN_CURRENCY' : 'NOT_A_FIGURE', at, { currency });
   }
 
-  /** "67/70" is two prices, or the price of 70. A program is not asked about the usual "12.50/100". */
+  /**
+   * Whether a cell such as "67/70" has two prices. It can also be the price of 70 units, so the person is asked.
+   * Outside a preview, where no person sees the result, "/100" and "/1000" count as quantities without a question.
+   */
   private hasTwoPrices(line: PriceLine, at: At<Meaning>): boolean {
-    const [, second] = /\/ ?(\d+(?:[.,]\d+)*)$/.exec(line.text(at)) ?? [];
-    if (!second || (!this.isPreview && /^1000?$/.test(second))) return false;
-    return /\D/.test(second) || line.ask('SLASH_IN_PRICE', ['PRICES', 'PER'], at) === 'PRICES';
+    const [, figureAfterSlash] = /\/ ?(\d+(?:[.,]\d+)*)$/.exec(line.text(at)) ?? [];
+    if (!figureAfterSlash || (!this.isPreview && /^1000?$/.test(figureAfterSlash))) return false;
+    return /\D/.test(figureAfterSlash) || line.ask('SLASH_IN_PRICE', ['PRICES', 'PER'], at) === 'PRICES';
   }
 
-  /** Undefined for an empty cell, and for 0. */
+  /** Reads an amount of money. Returns undefined for an empty cell, and for 0. */
   moneyIn(line: PriceLine, at: At<Meaning>): number | undefined {
     return this.in(line, at, { currency: this.currency }) || undefined;
   }

@@ -32,6 +32,10 @@ const joinUnit = (unit: string, detail: string): string =>
 export const estimateCaseSize = (line: PriceLine): number =>
   estimateFigure(parsePack(line.text('pack') || line.text('content') || line.text('unit'))?.count ?? 1);
 
+/**
+ * Reads a row's unit and the size of its case. The unit "bottle", the content "1 l" and the pack "12" give 12 times
+ * "bottle 1 l".
+ */
 export function readGoods(line: PriceLine, figures: Figures): Goods {
   const content = readText(line, 'content');
   const pack = readText(line, 'pack');
@@ -46,7 +50,8 @@ export function readGoods(line: PriceLine, figures: Figures): Goods {
   // Nothing is sold by the single gram, so "450" beside "g" is the content of a packet.
   if (!content && isFigure(pack) && isSmallMeasure(unit) && estimateFigure(pack) >= 20)
     return { unit: `${pack} ${unit}` };
-  // Without a pack, the content stands for it if it is one ("6 x 1 l"), or if the unit has its own size ("500 g").
+  // If the row has no pack, its content is read as the pack in two cases: the content is written as a pack ("6 x 1 l"),
+  // or the unit already has a size ("500 g").
   const isContentPack = !pack && (/\d/.test(unit) || parsePack(content)?.unit);
   if (isContentPack) return withPack(line, unit, content, makeCase);
   return withPack(line, withContent(unit, content), pack, makeCase);
@@ -111,7 +116,7 @@ function withPack(line: PriceLine, unit: string, packText: string, makeCase: Mak
   return withUncountedPack(line, unit, packText, makeCase);
 }
 
-/** "12" beside "kg" counts kilograms. Neither "12 pcs" beside "kg" nor "7.5" beside "ml" counts its unit. */
+/** Whether the pack is a number of units. "12" beside "kg" is. "12 pcs" beside "kg" and "7.5" beside "ml" are not. */
 const canCount = (pack: Pack, unit: string): boolean => !measureOf(unit) || (!pack.counted && !isSmallMeasure(unit));
 
 /** Reads a pack that has a figure and is no plain count, such as "25 kg". If no rule fits, the person is asked. */
@@ -136,7 +141,10 @@ function withUncountedPack(line: PriceLine, unit: string, packText: string, make
   return { unit: joinUnit(unit, packText), caseSize: 1 };
 }
 
-/** The unit "6 x 30 g" beside a pack of 6 can be the whole case, or one of its six units. The person says which. */
+/**
+ * Whether a unit such as "6 x 30 g" is the whole case. Beside a pack of 0 or 1, it is. Beside a pack of 6, it can also
+ * be one of six units in the case, so the person is asked.
+ */
 function isSameCase(line: PriceLine, unit: string, packInUnit: Pack, pack: Pack | undefined): boolean {
   if (pack?.count === '0' || pack?.count === '1') return true;
   if (pack?.count !== packInUnit.count) return false;

@@ -1,5 +1,6 @@
-// Keeps the codes of articles stable in a list that numbers its rows 1, 2, 3. If the supplier adds an article, number 2
-// may be "Beans" this month and have been "Oats" in the last. So an article is recognised by its name and unit.
+// Keeps the codes of articles stable in a price list that numbers its rows 1, 2, 3. If the supplier adds an article,
+// number 2 may be "Beans" this month and have been "Oats" in the last. So an article is recognised by its name and
+// unit. A "spelling" is any text by which an article can be found: its code, an alias, or its name with its unit.
 import { countBy } from 'es-toolkit';
 import type { TakenLine } from '../list/kind';
 import type { Report } from '../list/report';
@@ -36,6 +37,10 @@ function indexBySpelling(articles: readonly KnownArticle[]): Map<string, KnownAr
   return bySpelling;
 }
 
+/**
+ * Finds the row's article in the last list. It tries in this order: the code made from the name; the number with the
+ * same name and unit; the name and unit; the number with the same name.
+ */
 function findPredecessor(row: NumberedRow, bySpelling: ReadonlyMap<string, KnownArticle>): KnownArticle | undefined {
   const { name, unit } = row.line.value;
   const byNameCode = bySpelling.get(row.nameCode);
@@ -46,9 +51,12 @@ function findPredecessor(row: NumberedRow, bySpelling: ReadonlyMap<string, Known
   return bySpelling.get(`${name}\t${unit}`) ?? byNumberAndName;
 }
 
-/** Leaves out the rows whose number is a real code: it does not count the rows, and the article had no alias. */
-function compareWithEarlier(rows: readonly NumberedRow[], earlier: readonly KnownArticle[]): ComparedRow[] {
-  const bySpelling = indexBySpelling(earlier);
+/**
+ * Compares each row with the last list. It leaves out the rows whose number is a real code, which is so if the numbers
+ * do not just count the rows and the article had no alias in the last list.
+ */
+function compareWithEarlier(rows: readonly NumberedRow[], earlierArticles: readonly KnownArticle[]): ComparedRow[] {
+  const bySpelling = indexBySpelling(earlierArticles);
   const compared = rows.map((row) => {
     const predecessor = findPredecessor(row, bySpelling);
     const numberHolder = bySpelling.get(row.number);
@@ -59,27 +67,30 @@ function compareWithEarlier(rows: readonly NumberedRow[], earlier: readonly Know
 
 /** Gives each article the code that it had in the last list. Its number and its name code become aliases. */
 export function keepIdentities(
-  numbered: readonly NumberedRow[],
-  earlier: readonly KnownArticle[],
+  numberedRows: readonly NumberedRow[],
+  earlierArticles: readonly KnownArticle[],
   report: Report,
 ): void {
-  const rows = compareWithEarlier(numbered, earlier);
+  const rows = compareWithEarlier(numberedRows, earlierArticles);
   const areRenamed = askAboutNumbers(rows, report) === 'SAME';
   const stillListed = new Set(rows.map(({ predecessor }) => predecessor));
-  const spellings = numbered.flatMap(({ number, nameCode }) => [number, nameCode]);
+  const spellings = numberedRows.flatMap(({ number, nameCode }) => [number, nameCode]);
   // The underscore keeps a name such as "constructor" apart from the properties of objects.
-  const uses = countBy(spellings, (spelling) => `_${spelling}`);
-  const isRepeated = (spelling: string) => (uses[`_${spelling}`] ?? 0) > 1;
-  const takenCodes = new Set(numbered.map(({ line }) => line.value.code));
+  const countBySpelling = countBy(spellings, (spelling) => `_${spelling}`);
+  const isRepeated = (spelling: string) => (countBySpelling[`_${spelling}`] ?? 0) > 1;
+  const takenCodes = new Set(numberedRows.map(({ line }) => line.value.code));
 
   function chooseCode({ line, number, nameCode, predecessor, displaced }: ComparedRow): string {
-    const renamed = areRenamed && !stillListed.has(displaced) ? displaced : undefined;
-    const earlierCode = (predecessor ?? renamed)?.code;
+    // If the person says that articles were renamed, the row continues the article that had its number, unless that
+    // article is still in the list.
+    const renamedArticle = areRenamed && !stillListed.has(displaced) ? displaced : undefined;
+    const earlierCode = (predecessor ?? renamedArticle)?.code;
     if (earlierCode && !isRepeated(earlierCode)) {
       // A number stays a code only while the supplier uses it for this article.
       const isFree = isNumber(earlierCode) ? earlierCode === number : !takenCodes.has(earlierCode);
       if (isFree) return earlierCode;
     }
+    // A number that belonged to another article is avoided as a code, if the code made from the name is unique.
     return displaced && !isRepeated(nameCode) ? nameCode : line.value.code;
   }
 
@@ -97,6 +108,7 @@ const mostRowsDoubted = 20;
 function askAboutNumbers(rows: readonly ComparedRow[], report: Report): string | undefined {
   const changes = rows.flatMap(({ line, number, displaced }) => {
     if (!displaced) return [];
+    // `displaced` is the other article that had this number in the last list.
     const values = { text: number, name: line.value.name, before: displaced.name };
     return { line, wasCode: displaced.code === number, values };
   });
@@ -106,6 +118,6 @@ function askAboutNumbers(rows: readonly ComparedRow[], report: Report): string |
   // The question names these very changes, so that its answer is not used for another list.
   const code = `NUMBER_CHANGED:${shortHash(JSON.stringify(changes.map(({ values }) => values)))}`;
   const values = { ...example.values, row: example.line.place, count: changes.length };
-  const proposed = changes.some(({ wasCode }) => wasCode) ? undefined : 'OTHER';
-  return report.ask(code, ['OTHER', 'SAME'], values, proposed);
+  const proposedAnswer = changes.some(({ wasCode }) => wasCode) ? undefined : 'OTHER';
+  return report.ask(code, ['OTHER', 'SAME'], values, proposedAnswer);
 }

@@ -1,4 +1,6 @@
-// A supplier's price list, as a kind of list.
+// Declares how a supplier's price list is read by the general reader of lists: what its columns can mean, and how a row
+// becomes an article. It also computes each row's "shape", a key that is equal for rows that are written and read
+// alike.
 import { join } from 'node:path';
 import type { ListKind, TakenLine } from '../list/kind';
 import { namesOtherCurrency } from '../units';
@@ -46,22 +48,27 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   },
 };
 
+/**
+ * Checks a table's prices and currency, and returns the function that reads a row as an article. That function returns
+ * undefined for a section's heading, and for every row of a table with a fault.
+ */
 function rowReader(table: PriceTable, known: PriceListKnown) {
   if (table.chosen.size > 0) table.columns = decideChosenPrices(table);
   const remarks = [...table.title.split(' \n '), ...table.lines.flatMap((line) => findLoneText(line) ?? [])];
   const hasFault = reportPriceFault(table, known.currency);
   confirmCurrency(table, known.currency, remarks);
   if (hasFault) return () => undefined;
-  const read = articleReader(table, known, remarks);
+  const readArticle = articleReader(table, known, remarks);
   const sectionOf = sectionReader(table, known.isPreview);
   const askAboutHeading = newHeadingAsker(table, known.isPreview);
-  const filter = isBnn(table) ? bnnFilter(table) : undefined;
+  // BNN is the format of German organic wholesalers. Its rows for deposits and promotions need a check of their own.
+  const filterBnnRow = isBnn(table) ? bnnFilter(table) : undefined;
   return (line: PriceLine): ListedArticle | undefined => {
     const section = sectionOf(line);
     if (section === undefined) return undefined;
-    filter?.(line);
+    filterBnnRow?.(line);
     askAboutHeading(line);
-    return read(line, section);
+    return readArticle(line, section);
   };
 }
 
@@ -76,12 +83,13 @@ function reportPriceFault(table: PriceTable, currency: string): boolean {
   const { columns, report, heading, prefix } = table;
   const headings = priceColumnsOf(table).map((index) => table.headingOf(index));
   const place = prefix + heading.row;
-  const foreign = headings.find((text) => scaledPrices.test(text) || namesOtherCurrency(text, currency));
+  const foreignHeading = headings.find((text) => scaledPrices.test(text) || namesOtherCurrency(text, currency));
   const hasSeveralPrices = (columns.price?.length ?? 0) > 1;
   const hasSeveralNames = (columns.name ?? columns.article ?? []).length > 1;
   if (hasSeveralPrices && hasSeveralNames && headings[0] === headings[1]) report.fail('SIDE_BY_SIDE', { place });
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
-  else if (foreign && !hasSeveralPrices) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
+  else if (foreignHeading && !hasSeveralPrices)
+    report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreignHeading, currency });
   else return false;
   return true;
 }
@@ -108,13 +116,16 @@ const toPattern = (text: string): string =>
     .replace(/[\s.]/g, '')
     .replace(/a+/g, 'a');
 
-/** Whether it has a pack such as "6 x 1 kg" or "500 g x 20". The price may then be for one of those. */
+/** Whether an article's name contains a pack, such as "6 x 1 kg". The price may then be for one unit of that pack. */
 const namesPack = (name: string): boolean =>
   [...name.matchAll(/\d ?[x×*] ?[\d.,]+ ?(\p{L}+)|\d ?(\p{L}+?) ?[x×*] ?\d/giu)].some(([, behind, before]) =>
     ['kg', 'l'].includes(measureOf(behind ?? before ?? '')?.unit ?? ''),
   );
 
-/** What a case counts, and beside which unit. "100 pcs" is a case beside "piece", but may be the content of a "box". */
+/**
+ * Returns the word that a pack counts together with the row's unit, such as "pcs box". Both belong to the shape, since
+ * "100 pcs" is a case beside the unit "piece", but may be the content of the unit "box".
+ */
 function describeCounted(line: PriceLine): string {
   const counted = parsePack(line.text('pack'))?.counted;
   return counted ? `${counted} ${line.text('unit').replace(/[\d.,]+ ?/g, '')}`.toLowerCase() : '';
@@ -123,11 +134,11 @@ function describeCounted(line: PriceLine): string {
 /** Describes how the pack and the price are written, and how they were read. A person checks one row of each shape. */
 function describeShape(line: TakenLine<Meaning, ListedArticle>): string {
   const { name, unit, caseSize, step, taxRate, tiers, deposit, priceAlone } = line.value;
-  const written = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((meaning) =>
+  const cellTexts = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((meaning) =>
     line.text(meaning),
   );
   return [
-    ...[...written, unit].map(toPattern),
+    ...[...cellTexts, unit].map(toPattern),
     describeCounted(line),
     caseSize === step && namesPack(name),
     caseSize === step,

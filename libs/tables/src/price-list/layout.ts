@@ -9,6 +9,7 @@ type Cells = readonly Cell[];
 
 const mostRowsSearched = 100;
 
+/** Joins headings that span two rows, or stacks tables that stand side by side. Other rows are returned unchanged. */
 export function asPlainTable(rows: Rows): Rows {
   const findTables = tableFinder('prices');
   const tables = findTables('', rows.slice(0, mostRowsSearched));

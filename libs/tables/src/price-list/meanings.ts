@@ -1,7 +1,15 @@
 // What the columns of a price list can mean, and what is read from them.
 import type { ListLine, ListTable } from '../list/table';
 
-/** "number" is the code if no other column is. "article" is the name, or the code if another column has the name. */
+/**
+ * What a column can contain. These meanings need an explanation:
+ * - "number" is the article's code if no other column has the code.
+ * - "article" is the name, or the code if another column has the name.
+ * - "pack" is the number of units in a case, and "step" is the quantity in whose multiples members order.
+ * - "priceUnit" says what the price is for, such as "100 g". "grossPrice" includes tax.
+ * - "tierPrice" is a lower price that applies from the quantity in "from".
+ * - "priceAlone" is what a member would pay alone, such as a shop's price.
+ */
 export const meanings = [
   'code',
   'number',
@@ -37,6 +45,7 @@ export type Meaning = (typeof meanings)[number] | 'other';
 export type PriceTable = ListTable<Meaning>;
 export type PriceLine = ListLine<Meaning>;
 
+/** The meanings of the columns that can have the supplier's price, the preferred one first. */
 export const listPrices = ['unitPrice', 'price', 'grossPrice', 'casePrice'] as const;
 
 /** Returns the indexes of the columns with prices. The first of them has the list price. */
@@ -53,7 +62,10 @@ export interface PriceListKnown {
   readonly currency: string;
   /** The rate of tax of rows that have none, such as "0.06". */
   readonly taxRate?: string | undefined;
-  /** Whether a person sees the result. Then more questions have no proposal, and loose goods are proposed in tenths. */
+  /**
+   * Whether a person sees the result before the import. In a preview, fewer questions have a proposed answer, and the
+   * proposal for goods that are sold by the kilogram or litre is that members order them in tenths.
+   */
   readonly isPreview?: boolean;
   /** The articles of the supplier's last list. */
   readonly earlier?: readonly KnownArticle[];

@@ -7,6 +7,7 @@ export interface Amount {
   readonly unit: string;
 }
 
+/** Each measure with a pattern for its names, and with its size in a base unit. */
 const sizesOfMeasures: readonly (readonly [names: string, size: number, unit: string])[] = [
   ['kgs?|kilos?|kilogram(?:me?|o)?s?', 1, 'kg'],
   ['gr?s?|gms?|gram(?:me?|o)?s?', 0.001, 'kg'],

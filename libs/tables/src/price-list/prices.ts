@@ -1,5 +1,8 @@
-// Reads the prices of an article: each for one unit, and without tax. A tier is a price that applies from a quantity on.
-// The shop price (`priceAlone`) is what a member would pay alone, and savings are measured against it.
+// Reads the prices of an article, and converts each into the price of one unit without tax. For example, 12.84 for a
+// case of 6 with 7 % tax becomes 2.00. A tier is a price that applies from a quantity on. The shop price (`priceAlone`)
+// is what a member would pay alone, and savings are measured against it.
+// `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
+// throws, and the row waits.
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
 import { estimateCaseSize } from './goods';
@@ -24,7 +27,10 @@ const doPricesFall = (tiers: readonly Tier[]): boolean =>
     return !previous || (tier.from > previous.from && tier.price <= previous.price);
   });
 
-/** A deposit that is taxed like its goods is listed as they are, with tax or without. */
+/**
+ * Asks whether deposits are taxed like their goods, and returns the deposit's fields. If a taxed deposit stands in a
+ * list whose prices include tax, the tax is taken off the deposit too.
+ */
 function describeDeposit(line: PriceLine, deposit: number, taxRate: number, hasTax: boolean) {
   const isTaxed = taxRate > 0 && line.ask('DEPOSIT_TAX', ['NONE', 'AS_GOODS'], undefined, 'NONE') === 'AS_GOODS';
   if (!isTaxed) return { deposit: decimal(deposit) };
@@ -66,17 +72,20 @@ export class Prices {
     });
   }
 
-  /** @param listed the price as the list has it */
-  read(line: PriceLine, listed: number, sale: Sale, taxRate: number, hasTax: boolean): ArticlePrices {
+  /** Reads the tiers, the shop price and the deposit of a row. `listedPrice` is the price as the list has it. */
+  read(line: PriceLine, listedPrice: number, sale: Sale, taxRate: number, hasTax: boolean): ArticlePrices {
     const factor = (sale.factor / (hasTax ? 1 + taxRate : 1)) * this.shareAfterDiscount(line);
-    const price = listed * factor;
-    if (price < smallestFigure) throw line.refuse('NOT_A_FIGURE', undefined, { text: decimal(listed) });
+    const price = listedPrice * factor;
+    if (price < smallestFigure) throw line.refuse('NOT_A_FIGURE', undefined, { text: decimal(listedPrice) });
     const unitsPriced = sale.isOfCase ? (sale.caseSize ?? 1) : 1;
     const tiers = [{ from: 0, price }, ...this.lowerPrices(line, factor, unitsPriced)];
     if (!doPricesFall(tiers) || tiers.length > mostTiers)
       throw line.refuse('TIERS_DO_NOT_FALL', 'tierPrice', { code: line.text('code') || line.text('name') });
-    const shop = this.shopPrice(line, sale, price);
-    const netShopPrice = shop > 0 && taxRate > 0 && this.hasShopTax(line, hasTax) ? shop / (1 + taxRate) : shop;
+    const listedShopPrice = this.shopPrice(line, sale, price);
+    const netShopPrice =
+      listedShopPrice > 0 && taxRate > 0 && this.hasShopTax(line, hasTax)
+        ? listedShopPrice / (1 + taxRate)
+        : listedShopPrice;
     if (netShopPrice > 0 && netShopPrice < price) line.doubt('SHOP_PRICE_LOW', 'priceAlone');
     const deposit = this.deposit(line, unitsPriced, sale);
     return {
@@ -86,6 +95,7 @@ export class Prices {
     };
   }
 
+  /** Returns the share of the price that is left after the row's discount, such as 0.95 for 5 %. */
   private shareAfterDiscount(line: PriceLine): number {
     const discount = this.figures.in(line, 'discount');
     if (!discount || line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount') === 'IGNORE') return 1;
@@ -94,16 +104,21 @@ export class Prices {
     return 1 - (isFraction ? discount : discount / 100);
   }
 
-  /** @param unitsCounted a list that prices whole cases counts its quantities in cases too */
+  /**
+   * Reads the row's tiers. Each has its quantity in its heading, or in the column before its price.
+   * @param factor turns a listed price into the price of one unit without tax
+   * @param unitsCounted the units that a listed quantity of 1 stands for. A list that prices cases counts in cases.
+   */
   private lowerPrices(line: PriceLine, factor: number, unitsCounted: number): Tier[] {
     const { tierPrice = [], from: quantities } = this.table.columns;
     return tierPrice
       .toSorted((left, right) => left - right)
       .flatMap((column) => {
-        const inHeading = Number(findTierQuantity(this.table.headingOf(column)));
-        const from = inHeading || (quantities?.includes(column - 1) ? this.figures.in(line, column - 1) : undefined);
+        const quantityInHeading = Number(findTierQuantity(this.table.headingOf(column)));
+        const from =
+          quantityInHeading || (quantities?.includes(column - 1) ? this.figures.in(line, column - 1) : undefined);
         const price = this.figures.moneyIn(line, column);
-        if (!price && (inHeading || !from)) return [];
+        if (!price && (quantityInHeading || !from)) return [];
         if (!price || !from) throw line.refuse('NOT_FILLED', price ? column - 1 : column);
         return { from: from * unitsCounted, price: price * factor };
       });
@@ -112,26 +127,34 @@ export class Prices {
   /** Reads the shop price of one unit. Returns 0 if the row has none. */
   private shopPrice(line: PriceLine, { unit, caseSize = 1, factor, isOfCase }: Sale, price: number): number {
     const hasOnlyWords = /^[\p{L} .]+$/u.test(line.text('priceAlone'));
-    const listed = hasOnlyWords ? 0 : (this.figures.moneyIn(line, 'priceAlone') ?? 0);
-    if (listed === 0) return 0;
+    const listedPrice = hasOnlyWords ? 0 : (this.figures.moneyIn(line, 'priceAlone') ?? 0);
+    if (listedPrice === 0) return 0;
     const namesCase = mentions(this.shopHeading, 'case');
     if (isOfCase || namesCase || line.cell('casePrice')) {
-      const seemsOfCase = measureOf(unit) ? listed >= price * caseSize : this.isShopPriceOfCase;
+      const seemsOfCase = measureOf(unit) ? listedPrice >= price * caseSize : this.isShopPriceOfCase;
       return (
-        listed * askForShopFactor(line, { basis: 'CASE', factor: 1 / caseSize, isLikely: namesCase || seemsOfCase })
+        listedPrice *
+        askForShopFactor(line, { basis: 'CASE', factor: 1 / caseSize, isLikely: namesCase || seemsOfCase })
       );
     }
-    // Beside a price for 100 g, the shop price can be for 100 g too. The one that is nearer to our price is proposed.
+    // Beside a price for 100 g, the shop price can be for 100 g too, or for one unit. The reading is proposed that
+    // brings the shop price nearer to the list's price of one unit.
     const distanceTo = (shopPrice: number) => Math.abs(Math.log(shopPrice / price));
-    const isLikely = distanceTo(listed * factor) < distanceTo(listed);
-    return listed * askForShopFactor(line, { basis: 'SAME', factor, isLikely });
+    const isLikely = distanceTo(listedPrice * factor) < distanceTo(listedPrice);
+    return listedPrice * askForShopFactor(line, { basis: 'SAME', factor, isLikely });
   }
 
-  /** Recommended prices mostly include tax, whatever the list's own prices do. */
+  /**
+   * Asks whether the shop prices include tax. The heading and the list's own prices propose the answer. Recommended
+   * prices mostly include tax, so a preview does not propose "no" for them.
+   */
   private hasShopTax(line: PriceLine, hasTax: boolean): boolean {
-    const byHeading = includesTax(this.shopHeading) || (hasTax && !mentions(this.shopHeading, 'net')) ? 'YES' : 'NO';
-    const isOpen = byHeading === 'NO' && this.known.isPreview && mentions(this.shopHeading, 'recommended');
-    return line.ask(`SHOP_TAX:${byHeading}`, ['YES', 'NO'], 'priceAlone', isOpen ? undefined : byHeading) === 'YES';
+    const likelyAnswer = includesTax(this.shopHeading) || (hasTax && !mentions(this.shopHeading, 'net')) ? 'YES' : 'NO';
+    const needsAnswer = likelyAnswer === 'NO' && this.known.isPreview && mentions(this.shopHeading, 'recommended');
+    return (
+      line.ask(`SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', needsAnswer ? undefined : likelyAnswer) ===
+      'YES'
+    );
   }
 
   /** Reads the deposit of one unit, with its share of the case's deposit. Returns 0 if the row has none. */

@@ -1,4 +1,6 @@
-// Calculates how an article is sold if its price is for a measure, or if the list has a price for the case as well.
+// Works out how a listed price relates to one unit of an article, in two cases: the price is for a measure such as 100
+// g, or the list has a price for the whole case as well. The result is a `Sale`. For a jar of 500 g with a price for
+// 100 g, its `factor` is 5.
 import { decimal, estimateFigure, roundingTolerance, type Figures } from './figures';
 import type { Goods } from './goods';
 import { nameAt, type PriceLine } from './meanings';
@@ -31,35 +33,39 @@ const calculateCaseCost = (price: number, { caseSize = 1, factor }: Sale): numbe
 /** Whether both prices agree, if each is rounded to the cent. 12 units at 0.83 agree with 10.00 for the case. */
 export function matchesCasePrice(price: number, sale: Sale | undefined, casePrice: number): boolean {
   if (!sale) return false;
+  // The listed price goes into the case's price this many times, and so does its rounding error.
   const pricesPerCase = calculateCaseCost(1, sale);
   return Math.abs(calculateCaseCost(price, sale) - casePrice) <= roundingTolerance * (1 + pricesPerCase);
 }
 
 /** Makes the sale for a price that is for an amount such as "100 g". Undefined if the goods have no such measure. */
-export function saleByMeasure(priced: Amount, goods: Goods, line: PriceLine, figures: Figures): Sale | undefined {
+export function saleByMeasure(pricedAmount: Amount, goods: Goods, line: PriceLine, figures: Figures): Sale | undefined {
   const { unit, caseSize } = goods;
   const content = parseMeasuredAmount(unit, figures.inText);
-  const loose = { unit: priced.unit, factor: 1 / priced.size };
+  const saleOfLooseGoods = { unit: pricedAmount.unit, factor: 1 / pricedAmount.size };
   if (content && !isApproximate(unit)) {
-    if (content.unit !== priced.unit) return undefined;
+    if (content.unit !== pricedAmount.unit) return undefined;
     // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
-    const isSack = !measureOf(unit) && (caseSize ?? 1) === 1 && content.size >= 1 && priced.size === 1;
-    if (isSack) return { ...loose, caseSize: content.size };
+    const isSack = !measureOf(unit) && (caseSize ?? 1) === 1 && content.size >= 1 && pricedAmount.size === 1;
+    if (isSack) return { ...saleOfLooseGoods, caseSize: content.size };
     // A jar of 500 g costs five times the price for 100 g.
-    return { ...goods, factor: content.size / priced.size };
+    return { ...goods, factor: content.size / pricedAmount.size };
   }
-  const piece = findWeighedPiece(line, unit, priced, figures);
-  if (piece) return { ...loose, piece, caseSize: piece.size * (caseSize ?? 1) };
-  return unit === '' ? { ...loose, caseSize } : undefined;
+  const piece = findWeighedPiece(line, unit, pricedAmount, figures);
+  if (piece) return { ...saleOfLooseGoods, piece, caseSize: piece.size * (caseSize ?? 1) };
+  return unit === '' ? { ...saleOfLooseGoods, caseSize } : undefined;
 }
 
-/** A piece has its usual weight in its unit ("about 2 kg"), in the column of weights, or in its name ("Gouda ~4 kg"). */
-function findWeighedPiece(line: PriceLine, unit: string, priced: Amount, figures: Figures): Sale['piece'] {
+/**
+ * Finds the usual weight of a piece that is billed by its weight. That weight can be in the unit ("about 2 kg"), in the
+ * column of weights, or in the name ("Gouda ~4 kg").
+ */
+function findWeighedPiece(line: PriceLine, unit: string, pricedAmount: Amount, figures: Figures): Sale['piece'] {
   // A bare figure counts kilograms.
   const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
   const name = isApproximate(line.text('name')) ? line.text('name') : '';
   const source =
-    [unit, weight, name].find((text) => parseMeasuredAmount(text, figures.inText)?.unit === priced.unit) ?? '';
+    [unit, weight, name].find((text) => parseMeasuredAmount(text, figures.inText)?.unit === pricedAmount.unit) ?? '';
   const size = parseMeasuredAmount(source, figures.inText)?.size;
   if (!size) return undefined;
   if (source === weight) return { size, words: `${unit} ~${weight}`.trim() };
@@ -74,11 +80,11 @@ export function withCasePrice(line: PriceLine, sale: Sale, price: number, casePr
   if (matchesCasePrice(price, sale, casePrice)) return pricedByCase(sale);
 
   // The prices may show a case that the list does not name: 2.00 beside 24.00 is a case of 12.
-  const inferred = inferCase(casePrice / price / sale.factor, sale, line);
-  const isNewCase = (!sale.caseSize || inferred.unit !== sale.unit) && inferred.caseSize > 1;
-  if (isNewCase && matchesCasePrice(price, inferred, casePrice)) {
-    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', describeExample(line, inferred));
-    return pricedByCase(answer === 'YES' ? inferred : sale);
+  const inferredSale = inferCase(casePrice / price / sale.factor, sale, line);
+  const isNewCase = (!sale.caseSize || inferredSale.unit !== sale.unit) && inferredSale.caseSize > 1;
+  if (isNewCase && matchesCasePrice(price, inferredSale, casePrice)) {
+    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', describeExample(line, inferredSale));
+    return pricedByCase(answer === 'YES' ? inferredSale : sale);
   }
 
   const values = { ...describeExample(line, sale), expected: decimal(expectedCasePrice) };
@@ -99,7 +105,9 @@ function inferCase(priceRatio: number, sale: Sale, line: PriceLine) {
   return { ...sale, caseSize: Math.round(priceRatio * partsOfUnit) / partsOfUnit };
 }
 
-/** The unit "10 pcs" can be a case of ten pieces, and the name "Potatoes 10 kg" one of ten kilograms. */
+/**
+ * Finds a case in the row's words. The unit "10 pcs" can be ten pieces, and the name "Potatoes 10 kg" ten kilograms.
+ */
 function findNamedCase({ unit, caseSize }: Sale, line: PriceLine): Amount | undefined {
   const pack = parsePack(unit);
   if (pack?.counted) return { unit: pack.counted, size: estimateFigure(pack.count) * (caseSize ?? 1) };

@@ -1,5 +1,9 @@
-// Finds out what a listed price is for. Beside "6 x 500 g", 12.00 can be for one unit, the case or a kilogram. The
-// person is asked, and headings and figures only propose the answer.
+// Finds out what a listed price is for, which is called its "basis". Beside "6 x 500 g", 12.00 can be for one unit, the
+// case or a kilogram. If the row does not state its basis, the person is asked, and headings and figures only propose
+// the answer. The result is a `Sale`: the goods, with the factor that turns the listed price into the price of one
+// unit.
+// `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
+// throws, and the row waits.
 import { wordsOf } from '../headings';
 import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
@@ -33,8 +37,8 @@ const answersByGroup = {
 /** Two groups have questions of their own: `MULTIPACK` is "6 x 1 l", and `WEIGHED` is a piece of "about 2 kg". */
 type Group = keyof typeof answersByGroup | 'MULTIPACK' | 'WEIGHED';
 
-/** The file says nothing about these, so a preview proposes nothing. */
-const openGroups: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
+/** For these groups, nothing in the file shows what the price is for. So a preview proposes no answer. */
+const groupsWithoutProposal: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
 
 /** Returns the size of a unit in kilograms or litres, and 0 for any other unit. */
 function measureUnit(unit: string): number {
@@ -66,8 +70,9 @@ const namesCase = (line: PriceLine, text: string): boolean =>
 /** Reads the sale of each row. A "basis" is what a price is for: words such as "100 g", or an answer such as `CASE`. */
 export class Sales {
   private readonly basisInNotes;
-  /** Shop prices are rarely below the list's prices. If most are, the list's prices are for the case. */
+  /** Whether most prices are well above the shop prices in the same rows. They are then likely to be for the case. */
   private readonly isAboveShop;
+  /** Whether most prices are at most as high as the shop prices. They are then likely to be for one unit. */
   private readonly isBelowShop;
 
   constructor(
@@ -88,7 +93,7 @@ export class Sales {
     this.isBelowShop = isRatioToShopMostly((ratio) => ratio <= 1);
   }
 
-  /** @param column that of the row's price */
+  /** Reads the goods of a row, and what its price is for. `column` is the index of the column that has this price. */
   read(line: PriceLine, column: number, price: number): Sale {
     const goods = readGoods(line, this.figures);
     const isCaseColumn = this.isCaseColumn(column);
@@ -108,7 +113,10 @@ export class Sales {
     return this.table.columns.casePrice?.includes(column) ?? false;
   }
 
-  /** An amount such as "100 g" is clear. Beside a case, a word is clear only if it names the unit or the case. */
+  /**
+   * Whether a stated basis leaves no doubt. An amount such as "100 g" is always clear. If the goods come in a case, a
+   * word is clear only if it names the unit or the case.
+   */
   private isClearBasis(basis: string, line: PriceLine, column: number, { unit, caseSize = 1 }: Goods): boolean {
     if (/\d/.test(basis) || measureOf(basis)) return true;
     if (this.isCaseColumn(column)) return false;
@@ -136,6 +144,7 @@ export class Sales {
     return answer === 'STATED' ? basis : answer;
   }
 
+  /** Chooses the group of a row whose basis is not stated. `answersByGroup` explains the groups. */
   private chooseGroup(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Group {
     const { unit, caseSize = 1, isMultipack } = goods;
     const listedUnit = line.text('unit');
@@ -161,19 +170,22 @@ export class Sales {
     return isUnitPlainWord && !findBasisInHeading(this.table.headingOf(column)) ? 'UNIT' : 'COUNT';
   }
 
+  /**
+   * Asks what the prices of a group's rows are for, and returns the answer. It does not ask if only one answer fits.
+   */
   private askAboutGroup(line: PriceLine, column: number, goods: Goods, group: Group): string {
-    const ask = (code: string, options: readonly string[], proposed?: string) =>
-      line.ask(code, options, column, proposed, describeExample(line, goods));
+    const ask = (code: string, options: readonly string[], proposedAnswer?: string) =>
+      line.ask(code, options, column, proposedAnswer, describeExample(line, goods));
     if (group === 'WEIGHED') return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], this.isPreview ? undefined : 'PIECE');
     if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
     const options = answersByGroup[group];
     const hasCase = (goods.caseSize ?? 1) !== 1;
-    const proposed = this.isPreview && openGroups.includes(group) ? undefined : options[0];
+    const proposedAnswer = this.isPreview && groupsWithoutProposal.includes(group) ? undefined : options[0];
     // A price for "kg" or "1 l" is that of a kilogram or a litre already.
     const isUnitKilogram = measureUnit(goods.unit) === 1 && group !== 'KILOGRAM';
     if (!hasCase && (isUnitKilogram || group === 'CASE')) return 'UNIT';
-    if (isUnitKilogram) return ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposed);
-    return ask(`PRICE_PER:${group}`, options, proposed);
+    if (isUnitKilogram) return ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposedAnswer);
+    return ask(`PRICE_PER:${group}`, options, proposedAnswer);
   }
 
   /** Makes the sale for a basis. Undefined if the basis does not fit the unit, as "kg" does not fit "1 l". */
@@ -187,9 +199,10 @@ export class Sales {
     // The price is for a number of units, such as "100" or "100 pcs".
     if (/^[1-9]\d*( ?\p{L}+\.?)?$/u.test(basis)) return { ...goods, factor: 1 / parseInt(basis) };
     if (/\d/.test(basis)) return undefined;
-    // The count is no case: 40 beside "tray" may be its plants, which gives the unit "tray (40)".
+    // The answer `WHOLE` says that the count is part of the unit: 40 beside "tray" may be its plants, as in "tray
+    // (40)".
     if (basis === 'WHOLE') return { unit: `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
-    // The text is no multipack: "600 x 1200 matt" is a size.
+    // The answer `WRITTEN` says that the text is no multipack and stays as written: "600 x 1200 matt" is a size.
     if (basis === 'WRITTEN') return { unit: `${decimal(caseSize)} x ${unit}`, factor: 1 };
     if (basis === 'CASE' || (namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit)))
       return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };

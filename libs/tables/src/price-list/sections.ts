@@ -1,5 +1,6 @@
-// A row with one text and no price is the heading of a section. Several such rows below each other are its levels:
-// "Dairy" above "Cheese" gives the section "Dairy · Cheese".
+// Finds the sections of a price list. A row with one text and no price is the heading of a section. Several such rows
+// below each other are its levels: "Dairy" above "Cheese" gives the section "Dairy · Cheese". The person can turn
+// headings off by answering the question `CATEGORIES`, and can keep only the lowest level by answering `LEVELS`.
 import { partition, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { cut } from './codes';
@@ -10,7 +11,10 @@ export const longestSection = 60;
 const mostLevels = 3;
 const longestNote = 600;
 
-/** Merged cells may repeat a text, and a spreadsheet's formulas may give 0 or -1. */
+/**
+ * Returns the different texts in these cells, since merged cells may repeat a text. It leaves out zeros and negative
+ * figures, which a spreadsheet's formulas may give.
+ */
 const listDistinctTexts = (cells: readonly (Cell | undefined)[]): string[] =>
   uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text) && !/^[-−][\d.,]+$/.test(text));
 
@@ -31,17 +35,20 @@ export function findLoneText(line: PriceLine): string | undefined {
   );
 }
 
-/** A name with a price of 0, a number or a subtotal beside it may be an article too, so the person is asked. */
+/**
+ * Whether a row with one text and no price is a heading. A name with a price of 0, a number or a subtotal beside it may
+ * be an article too, so the person is asked.
+ */
 function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   if (line.table.report.given('CATEGORIES') === 'NONE') return false;
   const isName = text === (line.text('name') || line.text('article'));
-  const beside = listDistinctTexts(line.cells).filter((cellText) => isName && cellText !== text);
-  if (beside.some((cellText) => /\p{L}/u.test(cellText)) || /\d[.,]\d\d\b/.test(text)) return false;
-  if (!hasFigure(line) && beside.every((cellText) => cellText === line.text('section'))) return true;
+  const otherTexts = listDistinctTexts(line.cells).filter((cellText) => isName && cellText !== text);
+  if (otherTexts.some((cellText) => /\p{L}/u.test(cellText)) || /\d[.,]\d\d\b/.test(text)) return false;
+  if (!hasFigure(line) && otherTexts.every((cellText) => cellText === line.text('section'))) return true;
   if (line.isTotal) return false;
   const values = { row: line.place, name: cut(text, 60) };
-  const proposed = isPreview ? undefined : 'ARTICLE';
-  return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposed) === 'HEADING';
+  const proposedAnswer = isPreview ? undefined : 'ARTICLE';
+  return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposedAnswer) === 'HEADING';
 }
 
 const hasFigure = (line: PriceLine): boolean =>
@@ -51,51 +58,53 @@ interface Heading {
   readonly row: number;
   readonly text: string;
   readonly column: number;
-  /** Its column, and whether it is in capitals. */
+  /** The heading's column, and whether it is in capitals. Headings with the same style are taken to be on one level. */
   readonly style: string;
 }
 
 /**
- * Returns the levels that apply below new headings. These replace the last heading in their style, or else the lowest
- * levels. Below "Dairy · Cheese", the new heading "Milk" gives "Dairy · Milk".
- * @param waiting the headings since the last article
+ * Returns the levels that apply below new headings. The new headings replace the last heading with the same style, or
+ * else the lowest levels. Below "Dairy · Cheese", the new heading "Milk" gives "Dairy · Milk".
+ * @param newHeadings the headings since the last article
  */
 function nextLevels(
   levels: readonly Heading[],
-  waiting: readonly Heading[],
+  newHeadings: readonly Heading[],
   { isFirst }: { isFirst: boolean },
 ): Heading[] {
   // In a list with one level, a text above a heading is an article without a price, so only the last text counts.
-  const styles = uniq(waiting.map(({ style }) => style));
+  const styles = uniq(newHeadings.map(({ style }) => style));
   const depth = isFirst ? mostLevels : Math.min(mostLevels, Math.max(levels.length, styles.length));
-  const added = waiting.slice(-depth);
-  const mostKept = Math.max(0, levels.length - added.length);
-  const levelInSameStyle = levels.slice(0, mostKept + 1).findLastIndex(({ style }) => style === added[0]?.style);
-  const keptCount = levelInSameStyle < 0 ? mostKept : levelInSameStyle;
-  return [...levels.slice(0, keptCount), ...added];
+  const addedLevels = newHeadings.slice(-depth);
+  const maxKeptCount = Math.max(0, levels.length - addedLevels.length);
+  const levelInSameStyle = levels
+    .slice(0, maxKeptCount + 1)
+    .findLastIndex(({ style }) => style === addedLevels[0]?.style);
+  const keptCount = levelInSameStyle < 0 ? maxKeptCount : levelInSameStyle;
+  return [...levels.slice(0, keptCount), ...addedLevels];
 }
 
-/** A text that is too long for a section is a note, unless it stands directly above the articles. */
+/** Leaves out the notes: texts that are too long for a section's name and do not stand directly above the articles. */
 const withoutNotes = (headings: readonly Heading[]): Heading[] =>
   headings.filter((heading) => heading.text.length <= longestSection || heading === headings.at(-1));
 
 /** The headings above each article, by its row. */
 function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<number, Heading[]> {
   const levelsByRow = new Map<number, Heading[]>();
-  let waiting: Heading[] = [];
+  let newHeadings: Heading[] = [];
   let levels: Heading[] = [];
   for (const line of lines) {
     const text = findLoneText(line);
     if (text === '') continue;
     if (text && isHeading(line, text, isPreview)) {
       const column = line.cells.findIndex((cell) => textIn(cell) === text);
-      waiting.push({ row: line.row, text, column, style: `${column} ${text === text.toUpperCase()}` });
+      newHeadings.push({ row: line.row, text, column, style: `${column} ${text === text.toUpperCase()}` });
       continue;
     }
     const isFirst = levels.length === 0 && levelsByRow.size === 0;
-    if (waiting.length > 0) levels = nextLevels(levels, withoutNotes(waiting), { isFirst });
+    if (newHeadings.length > 0) levels = nextLevels(levels, withoutNotes(newHeadings), { isFirst });
     if (!text) levelsByRow.set(line.row, report.given('LEVELS') === 'ONE' ? levels.slice(-1) : levels);
-    waiting = [];
+    newHeadings = [];
   }
   return levelsByRow;
 }
@@ -109,7 +118,10 @@ function roomFor(levels: readonly Heading[]): number {
   return length;
 }
 
-/** Gives the function that names a section. A heading is shortened alike wherever it stands, or it would become several. */
+/**
+ * Returns the function that names a section. A heading is shortened to the same length in all of its sections.
+ * Otherwise it would appear as several different headings.
+ */
 function sectionNamer(sections: readonly Heading[][]): (levels: readonly Heading[]) => string {
   const lengths = new Map<number, number>();
   for (const levels of sections.filter(({ length }) => length > 1)) {
@@ -123,23 +135,29 @@ function sectionNamer(sections: readonly Heading[][]): (levels: readonly Heading
   return (levels) => levels.map(nameOfLevel).join(' · ');
 }
 
-/** Headings are a guess, so the person sees them and can refuse them. No levels are proposed if there are too many to show. */
+/**
+ * Shows the person the sections that were found, and asks whether to use them and all of their levels. If the sections
+ * are too many to be shown in full, the question about levels has no proposed answer.
+ */
 function showLevels({ report }: PriceTable, sections: readonly Heading[][], unusedTexts: readonly string[]): void {
   const text = uniq(sections.map(sectionNamer(sections)))
     .filter(Boolean)
     .join('; ');
-  const shown = (whole: string) => shortened(whole, longestNote);
+  const shortenNote = (whole: string) => shortened(whole, longestNote);
   if (text || report.given('CATEGORIES')) report.ask('CATEGORIES', ['HEADINGS', 'NONE'], {}, 'HEADINGS');
   if (!text) return;
-  report.note('SECTIONS', { text: shown(text) });
+  report.note('SECTIONS', { text: shortenNote(text) });
   if (!report.given('LEVELS') && sections.every(({ length }) => length < 2)) return;
-  report.ask('LEVELS', ['ALL', 'ONE'], {}, text === shown(text) ? 'ALL' : undefined);
-  if (unusedTexts.length > 0) report.note('UNUSED_HEADINGS', { text: shown(uniq(unusedTexts).join('; ')) });
+  report.ask('LEVELS', ['ALL', 'ONE'], {}, text === shortenNote(text) ? 'ALL' : undefined);
+  if (unusedTexts.length > 0) report.note('UNUSED_HEADINGS', { text: shortenNote(uniq(unusedTexts).join('; ')) });
 }
 
 const listLoneTexts = (lines: readonly PriceLine[]): string[] => lines.flatMap((line) => findLoneText(line) || []);
 
-/** In an unused column that is mostly empty, the next heading may stand beside an article. */
+/**
+ * Warns if an article has another text in the column of its section's heading, since that text may be the next heading.
+ * It looks only at `sparseColumns`, which are unused and mostly empty.
+ */
 function doubtOtherSection(line: PriceLine, levels: readonly Heading[], sparseColumns: readonly number[]): void {
   for (const { column, text } of levels) {
     if (!sparseColumns.includes(column)) continue;
@@ -149,7 +167,10 @@ function doubtOtherSection(line: PriceLine, levels: readonly Heading[], sparseCo
   }
 }
 
-/** Gives the function that reads the section of an article. It skips other rows, and gives undefined for a heading. */
+/**
+ * Returns the function that gives the section of an article's row. That function returns undefined for a heading and
+ * for a row without text. It throws to skip any other row that has one text and no price.
+ */
 export function sectionReader(table: PriceTable, isPreview = false) {
   const levelsByRow = findLevels(table, isPreview);
   const sections = uniq([...levelsByRow.values()]);

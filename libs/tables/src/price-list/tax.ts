@@ -30,7 +30,8 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
     includesTax(text) && !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net'));
   const note = [heading, table.headingOf(columns.tax?.[0] ?? -1), ...notes].find(saysTaxIsIncluded);
   const byHeading = isGross ? 'YES' : 'NO';
-  // If the last list said in a note that it has tax, this one may only lack the note.
+  // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
+  // proposed.
   const proposed = !isGross && table.report.earlier('WITH_TAX') === 'YES' ? undefined : byHeading;
   return (line: PriceLine, column: number): boolean => {
     if (note && !isGross)
@@ -68,7 +69,8 @@ class TaxAmounts {
 /** Returns the function that reads a row's rate, as a fraction such as 0.07. */
 export function rateReader(table: PriceTable, figures: Figures, priceColumn: number, known: PriceListKnown) {
   const defaultRate = known.taxRate === undefined ? undefined : Number(known.taxRate);
-  // Without a column, a preview asks for the value of all rows, which single rows can differ from.
+  // If the list has no column for tax, a preview asks `ALL:tax`. Its answer counts for all rows, and the person can
+  // make exceptions for single rows. Otherwise the question for a missing rate is `TAX_RATE`.
   const asksForAllRows = known.isPreview && !table.columns.tax && !table.report.given('TAX_RATE');
   const rateQuestion = asksForAllRows ? 'ALL:tax' : 'TAX_RATE';
   const taxTexts = listTaxTexts(table);
@@ -128,7 +130,10 @@ function askRate(line: PriceLine, question: string, column: number | 'tax', prop
   return rate;
 }
 
-/** Short words such as "V" are keys. So are single digits, if both 1 and 2 occur, or if most rows have 0, 1 or 2. */
+/**
+ * Returns the texts in the column for tax that are keys for rates. Short words such as "V" are keys. So are single
+ * digits, if both 1 and 2 occur, or if most rows have 0, 1 or 2.
+ */
 function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const words = texts.filter((text) => /^[\p{L}*][\p{L}\d* -]{0,19}$/u.test(text));
   const digits = texts.filter((text) => /^[1-9]$/.test(text));
@@ -160,17 +165,21 @@ function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] 
   return rates;
 }
 
-/** Whether the column for tax has amounts. Its "0.14" could also be a rate of 14 %. */
+/**
+ * Whether the column for tax has amounts of money, since "0.14" could also be a rate of 14 %. The figures count as
+ * amounts if a few rates explain them all, and one of three signs is present: they vary with the prices, each row has
+ * the total with tax, or a figure is too high for a rate.
+ */
 function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
   const ratesAboveZero = impliedRates.length - 1;
   if (ratesAboveZero < 1) return false;
   const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
   const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
-  const followPrices = taxFigures.length > ratesAboveZero * 2;
+  const varyWithPrices = taxFigures.length > ratesAboveZero * 2;
   const hasTotalBeside = (line: PriceLine) =>
     line.cells.some(
       (cell) => Math.abs(estimateFigure(cell) - amounts.price(line) - amounts.amount(line)) < roundingTolerance,
     );
   const isTooHighForRate = (figure: number) => figure > highestUsualRate && figure < 1;
-  return followPrices || taxedLines.every(hasTotalBeside) || taxFigures.some(isTooHighForRate);
+  return varyWithPrices || taxedLines.every(hasTotalBeside) || taxFigures.some(isTooHighForRate);
 }

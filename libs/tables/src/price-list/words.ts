@@ -23,20 +23,22 @@ type Word =
   | 'no'
   | 'soldOut';
 
+/** Collects the spellings of a word in all languages, from the file "price-words" in libs/languages/headings. */
 const getPatterns = memoize((word: Word) => {
   const names = readListHeadings('price-words').flatMap(({ meaning, text }) => (meaning === word ? wordsOf(text) : []));
   return { whole: new Set(names), part: new RegExp(`\\b(?:${names.join('|')})\\b`) };
 });
 
-/** Whether the whole text is such a word. */
+/** Whether the whole text is this word in any language. */
 export const means = (text: string, word: Word): boolean => getPatterns(word).whole.has(wordsOf(text));
 
+/** Whether the text contains this word in any language. */
 export const mentions = (text: string, word: Word): boolean => getPatterns(word).part.test(wordsOf(text));
 
 /** Whether a heading or a sentence says that tax is included. */
 export const includesTax = (text: string): boolean =>
   (mentions(text, 'gross') || (mentions(text, 'including') && mentions(text, 'tax'))) && !mentions(text, 'net');
 
-/** Splits "4.00 €/kg" and "Price per 100 g (net)" before what the price is for. */
+/** Matches "/" or "per" with what a price is for. It captures "kg" in "4.00 €/kg", and "100 g" in "Price per 100 g". */
 export const pricedPer =
   /(?: ?\/ ?| (?:per|par|pour|por|pro|je|au|le|al) )((?:\d+ ?)?\p{L}+|\d+(?![\d/]))(?=$|[\s.,)])/iu;
