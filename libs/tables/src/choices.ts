@@ -1,4 +1,5 @@
-// What a person says about a list that was not understood, and what they are shown to decide by.
+// The choices that a person makes when an imported list was not understood: what its columns contain, corrected cells,
+// rows to leave out, and answers to questions. This file also describes the columns for the person who chooses.
 import { intersection, sortBy } from 'es-toolkit';
 import { textIn, type Line, type Rows } from './cell';
 import { encodings, type EncodingName } from './decoded';
@@ -12,7 +13,7 @@ export interface ColumnChoice {
 }
 
 export interface ListChoices {
-  /** They apply to the first table of a list, and to others with its headings. */
+  /** The meanings of columns. They apply to the list's first table, and to other tables with the same headings. */
   readonly columns?: readonly ColumnChoice[] | undefined;
   /** New contents of cells, such as "C6", or "Seed!C6" in another sheet. */
   readonly cells?: readonly { readonly cell: string; readonly text: string }[] | undefined;
@@ -37,13 +38,17 @@ export interface ListColumn extends ColumnChoice {
 export const columnName = (index: number): string =>
   (index >= 26 ? columnName(Math.floor(index / 26) - 1) : '') + String.fromCharCode(65 + (index % 26));
 
+/** Returns the index of a column from its letters: A is 0, AA is 26. */
 export const columnIndex = (letters: string): number =>
   [...letters].reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
 /** Matches the name of a cell, such as "C6" or "Seed!C6". */
 export const cellPattern = '^(.{1,60}!)?([A-Z]{1,2})([1-9][0-9]{0,4})$';
 
-/** The rows of a sheet with the person's corrections. @param prefix what stands before its cells' names */
+/**
+ * Returns the rows of a sheet with the person's corrections.
+ * @param prefix what stands before the names of this sheet's cells, such as "Seed!". It is empty for the main sheet.
+ */
 export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''): Rows {
   const result = [...rows];
   for (const { cell, text } of cells) {
@@ -57,10 +62,12 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   return result;
 }
 
-/** Each column that is shown is an option of every field. The API takes no column beyond ZZ. */
+/** At most this many columns are described, since the person is offered each of them for every meaning. */
 const mostColumns = 150;
+/** The number of the columns from A to ZZ. The API takes no column beyond ZZ. */
 const columnsUpToZz = 702;
 
+/** Returns the first three different texts in a column. */
 function firstValues(lines: readonly Line[], index: number): string[] {
   const values = new Set<string>();
   for (const { cells } of lines) {

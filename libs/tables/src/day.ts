@@ -1,3 +1,5 @@
+// Reads a date as people write it, such as "2027-01-18", "18/01/27" or "18 janv. 2027". If a text can mean several
+// dates, all of them are returned, and the caller chooses.
 import { plainLetters, withPlainDigits, type Cell } from './cell';
 import type { Language } from './marks';
 
@@ -57,7 +59,7 @@ const weekdays = new Set(
 );
 
 /** Matches a time at the end of a text, such as " at 3:15 pm" or "T10:30:00+02:00". */
-const time =
+const timeAtEnd =
   /[\sT,]+(?:(?:at|à|a las)\s+)?\d{1,2}[:h.]\d{2}(?:[:.]\d{2})?(?:[.,]\d+)?\s*(?:[ap]\.?\s?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d{2}:?\d{2})?$/i;
 
 /** The day in a text that contains a day and nothing else. A time before or after it is ignored. */
@@ -68,7 +70,7 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
     // Hungarians and Czechs write a blank after each dot: "2026. 03. 09.".
     .replace(/^(\d+\.)\s*(\d\d?\.)\s*(?=\d)/, '$1$2')
     .replace(/^\d{1,2}:\d{2}(:\d{2})?\s+/, '')
-    .replace(time, '')
+    .replace(timeAtEnd, '')
     .replace(/^(\d{8})[ T]\d{4}(\d\d)?$/, '$1')
     .replace(/(\d)\.$/, '$1');
   // The year is first in "2027-01-18", "2027/1/18" and "20270118".
@@ -76,23 +78,25 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   if (year && month && day) return clearDay(toIsoDay(year, month, day));
   // Three numbers with the same mark between them, as in "18/01/2027" and "1-18-27".
   const [, first, mark, second, third] = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain) ?? [];
-  if (first && mark && second && third) return inEitherOrder(first, second, third, mark);
-  return withMonthName(plain, monthNames(language));
+  if (first && mark && second && third) return readInEitherOrder(first, second, third, mark);
+  return readWithMonthName(plain, monthNames(language));
 }
 
 /**
- * A spreadsheet that lost the format of a day shows the days since 30 December 1899, such as 46090, and the time as
- * decimals. Only a column that is known to have days can be read so, since any amount looks the same.
+ * Turns a spreadsheet's serial number, such as 46090, into its date, and returns other cells as they are. A cell that
+ * lost its date format shows the days since 30 December 1899, with the time as decimals. Call this only for a column
+ * that is known to have dates, since an amount looks the same.
  */
 export function withDayForNumber(cell: Cell): Cell {
   const [, days] = /^([345]\d{4})([.,]\d+)?$/.exec(String(cell)) ?? [];
   return days ? new Date(Date.UTC(1899, 11, 30 + Number(days))).toISOString().slice(0, 10) : cell;
 }
 
+/** Wraps a date that can be read in one way only. */
 const clearDay = (day: string | undefined): WrittenDay | undefined => (day === undefined ? undefined : { day });
 
 /** Reads three numbers. With dots between them, the day always comes first. */
-function inEitherOrder(first: string, second: string, third: string, mark: string): WrittenDay | undefined {
+function readInEitherOrder(first: string, second: string, third: string, mark: string): WrittenDay | undefined {
   const day = toIsoDay(third, second, first);
   const monthFirst = toIsoDay(third, first, second);
   // The first number is tried as a year only from 2020 on.
@@ -103,23 +107,26 @@ function inEitherOrder(first: string, second: string, third: string, mark: strin
   return day ? { day, monthFirst } : { monthFirst, order: 'MONTH_FIRST' };
 }
 
-/** "18 janv. 2025", "Jan 18, 2025", "5 de abril de 2025". */
-function withMonthName(text: string, names: MonthNames): WrittenDay | undefined {
+/** Reads a date with the name of a month, such as "18 janv. 2025", "Jan 18, 2025" or "5 de abril de 2025". */
+function readWithMonthName(text: string, names: MonthNames): WrittenDay | undefined {
   const parts = text.match(/\p{L}[\p{L}\p{M}]*|\d+/gu) ?? [];
-  const [first, second, another] = parts.filter((part) => /\d/.test(part));
+  const [first, second, thirdNumber] = parts.filter((part) => /\d/.test(part));
   const words = parts.filter((part) => /\p{L}/u.test(part)).map(plainLetters);
   const month = findMonthInWords(words, names);
-  if (!first || !second || another || !month) return undefined;
+  if (!first || !second || thirdNumber || !month) return undefined;
   const [year, day] = first.length === 4 ? [first, second] : [second, first];
   return clearDay(toIsoDay(year, `${month}`, day));
 }
 
-/** "mar" can be March or Tuesday (mardi, martes). It is a weekday if another word is the month. */
+/**
+ * Returns the number of the month that the words of a date name. Returns undefined if a word does not belong in a date.
+ * "mar" can be March or Tuesday (mardi, martes). It counts as a weekday if another word is the month.
+ */
 function findMonthInWords(words: readonly string[], names: MonthNames): number | undefined {
   const months = words.filter((word) => findMonthByName(word, names));
-  const [month, another] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
+  const [month, secondMonth] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
   const isDay = words.every((word) => months.includes(word) || fillers.has(word) || weekdays.has(word));
-  return month && !another && isDay ? findMonthByName(month, names) : undefined;
+  return month && !secondMonth && isDay ? findMonthByName(month, names) : undefined;
 }
 
 /** Finds a month by its name or by its first letters, at least three: "janv", "sept", "dic". */

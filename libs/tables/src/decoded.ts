@@ -1,3 +1,4 @@
+// Turns the bytes of a text file into text. If the file is not valid Unicode, its encoding is guessed.
 import { isUtf8 } from 'node:buffer';
 import { decode } from 'iconv-lite';
 
@@ -33,7 +34,7 @@ export function decodeText(bytes: Uint8Array, chosen?: EncodingName): string {
   return guessed ? decode(bytes, chosen ?? guessed) : new TextDecoder(detectUtf16(bytes) ?? 'utf-8').decode(bytes);
 }
 
-/** Undefined for a file that is valid Unicode. */
+/** Guesses the encoding of a file that is not valid Unicode. Returns undefined for a file that is valid Unicode. */
 export function guessEncoding(bytes: Uint8Array): EncodingName | undefined {
   if (detectUtf16(bytes) || isUtf8(bytes)) return undefined;
   const text = new TextDecoder('utf-8').decode(bytes);
@@ -50,6 +51,7 @@ function guessCodePage(latin: string): EncodingName {
   const letters = count(latin, /[À-ÿ]/g);
   // These codes are accented letters in DOS. In Windows they are signs that stand in no word. "á" is "ß" in DOS.
   const isDos = count(latin, /(?<=[a-z])[\x81-\x84\x87-\x89\x94\xa1\xa2\xa4](?=[a-z])/gi) > count(latin, /[À-àâ-ÿ]/g);
+  // A wholesaler's price list in the format BNN 3 is also read as DOS text if it begins like this.
   if (isDos || latin.startsWith('BNN;3;0;')) return 'cp850';
   if (count(latin, /[À-ÿ](?=[À-ÿ])/g) > letters / 2) return 'windows-1251';
   return /[ÐÝÞðýþ]/.test(latin) ? 'windows-1254' : 'windows-1252';
@@ -58,8 +60,9 @@ function guessCodePage(latin: string): EncodingName {
 const count = (text: string, characters: RegExp): number => text.match(characters)?.length ?? 0;
 
 /**
- * UTF-16 without a mark is recognised by its zeros, since Latin text has one in every second byte. A fifth of all bytes
- * is enough, since there may be other letters too.
+ * Returns the byte order of a file in UTF-16, or undefined for another file. Without a byte-order mark, UTF-16 is
+ * recognised by its zeros, since Latin text has one in every second byte. Zeros in a fifth of all bytes are enough,
+ * since the text may have other letters too.
  */
 function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const [first, second] = bytes;

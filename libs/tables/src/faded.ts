@@ -1,15 +1,19 @@
-// Finds the cells of an .xlsx workbook that are struck through or grey. People mark so what no longer counts.
+// Finds the "faded" cells of an .xlsx workbook: those that are struck through or grey. People use these styles to mark
+// entries that do not count any more.
 import { columnIndex } from './choices';
 import { attribute, findXmlTags } from './xml';
 
-/** The indexes of such columns, by the number of their row. */
+/** The column indexes of the faded cells, by the number of their row. */
 export type Faded = ReadonlyMap<number, readonly number[]>;
 
 /** Returns the XML between the opening and the closing tag of the first element with this name. */
 const innerXml = (xml: string, name: string): string =>
   xml.split(new RegExp(`</?(?:[\\w.-]+:)?${name}(?=[\\s>])`), 2)[1] ?? '';
 
-/** The light grey of striped tables does not count. Colour 0 of a theme is white, and colour 1 is black. */
+/**
+ * Whether the tag of a colour describes a middle grey. The light grey of striped tables does not count. Colour 0 of a
+ * theme is white, and colour 1 is black. A negative tint darkens the colour, and a positive tint lightens it.
+ */
 function isGrey(color: string): boolean {
   const theme = attribute(color, 'theme');
   const tint = Number(attribute(color, 'tint'));
@@ -22,13 +26,13 @@ const isFaded = (font: string): boolean =>
   findXmlTags(font, 'strike').some((tag) => !/^(0|false)$/.test(attribute(tag, 'val'))) ||
   findXmlTags(font, 'color').some(isGrey);
 
-/** The children of an element, such as each font of `fonts`. */
+/** Returns the XML of each item in a list element. For the name "font", these are the fonts within `<fonts>`. */
 const listChildren = (xml: string, name: string): string[] =>
   innerXml(xml, `${name}s`)
     .split(new RegExp(`<(?:[\\w.-]+:)?${name}(?=[\\s/>])`))
     .slice(1);
 
-/** The numbers of the styles with such a font, or with a grey background. */
+/** Returns the numbers of the cell styles that have a struck-through or grey font, or a grey background. */
 export function findFadedStyles(styles = ''): Set<string> {
   const fonts = listChildren(styles, 'font').map(isFaded);
   const fills = listChildren(styles, 'fill').map(

@@ -1,3 +1,5 @@
+// Reads a figure as people write it in different countries, such as "1,250.50", "1 250,50 €" or "(12.-)". A "mark" is a
+// dot, a comma or a blank between digits. A mark either separates groups of thousands or begins the decimals.
 import { withPlainDigits } from './cell';
 import { lookUpMarks, type Language } from './marks';
 
@@ -44,32 +46,38 @@ export function writtenFigure(text: string): WrittenFigure | undefined {
   const [value, ...furtherValues] = possibleValues(body);
   if (!value) return undefined;
   const isBracketed = before.includes('(') && behind.includes(')');
-  const beside = `${before} ${behind}`;
-  const words = isBracketed ? beside.replace(/[()]/g, ' ') : beside;
+  const surroundingText = `${before} ${behind}`;
+  const words = isBracketed ? surroundingText.replace(/[()]/g, ' ') : surroundingText;
   return {
-    isNegative: isBracketed || minus.test(beside),
+    isNegative: isBracketed || minus.test(surroundingText),
     values: [value, ...furtherValues],
     words: words.replace(new RegExp(minus, 'g'), ' ').trim(),
   };
 }
 
-/** A mark that occurs twice separates groups. Of two different marks, the last is the decimal one. */
+/**
+ * Returns the values that digits with marks can have: the whole number first, then the number with decimals. A mark
+ * that occurs twice separates groups. Of two different marks, the last is the decimal mark.
+ */
 function possibleValues(body: string): FigureValue[] {
   const marks = [...body.replace(/\d/g, '')].map((mark) => (blank.test(mark) ? ' ' : mark));
   const parts = body.split(/\D/);
   const lastMark = marks.at(-1);
   const earlierMarks = marks.slice(0, -1);
-  if (!lastMark) return [{ value: trimmed(body) }];
+  if (!lastMark) return [{ value: trimZeros(body) }];
   const grouping = marks[0] === ' ' ? {} : { groupedBy: marks[0] as '.' | ',' };
   const values: FigureValue[] = [];
-  if (isGrouped(parts, marks)) values.push({ value: trimmed(parts.join('')), ...grouping });
+  if (isGrouped(parts, marks)) values.push({ value: trimZeros(parts.join('')), ...grouping });
   if (lastMark === ' ' || earlierMarks.includes(lastMark) || !isGrouped(parts.slice(0, -1), earlierMarks))
     return values;
-  const value = trimmed(`${parts.slice(0, -1).join('')}.${parts.at(-1)}`);
+  const value = trimZeros(`${parts.slice(0, -1).join('')}.${parts.at(-1)}`);
   return [...values, { value, mark: lastMark as '.' | ',', ...(earlierMarks.length > 0 && grouping) }];
 }
 
-/** Groups of three digits, or Indian ones: "1,25,000". Nothing is grouped after a zero or after four digits. */
+/**
+ * Whether the parts are groups of three digits, or Indian groups as in "1,25,000". The first group neither begins with
+ * a zero nor has more than three digits.
+ */
 function isGrouped(parts: readonly string[], marks: readonly string[]): boolean {
   if (marks.some((mark) => mark !== marks[0])) return false;
   const [first = '', ...groups] = parts;
@@ -81,7 +89,7 @@ function isGrouped(parts: readonly string[], marks: readonly string[]): boolean 
 }
 
 /** The value without unnecessary zeros. */
-const trimmed = (value: string): string => {
+const trimZeros = (value: string): string => {
   const whole = value.replace(/^0+(?=\d)/, '');
   return whole.includes('.') ? whole.replace(/\.?0+$/, '') : whole;
 };

@@ -11,12 +11,12 @@ export interface Match {
   readonly meaning: string;
   /** The languages that have this very heading. Empty if it only contains a known one. */
   readonly languages: readonly string[];
-  /** Whether it has only known and harmless words. Otherwise it only proposes its meaning. */
+  /** Whether each word is part of a known heading or is harmless, as "EUR" is. Otherwise `meaning` is only a guess. */
   readonly isWhole: boolean;
 }
 type Matches = readonly (Match | undefined)[];
 
-/** "  Téléphone n° " is "telephone n". */
+/** Reduces a text to lower-case words without accents and punctuation: " Téléphone n° " becomes "telephone n". */
 export const wordsOf = (text: string): string =>
   text
     .normalize('NFD')
@@ -30,7 +30,7 @@ const harmlessWords = new Set('in of the en de du des del la el em van di euro e
 
 const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
 
-/** A number, a year, a currency or a unit beside a known heading leaves its meaning as it is. */
+/** Whether a word leaves the meaning of a heading as it is, as a filler word, a number, a currency or a unit does. */
 const isHarmless = (word: string): boolean =>
   harmlessWords.has(word) ||
   isCurrencyCode(word.toUpperCase()) ||
@@ -50,16 +50,18 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
     if (`${cell}`.length > 60) return undefined;
     const words = ` ${wordsOf(`${cell}`)} `;
     const letters = words.replaceAll(' ', '');
-    const equal = knownHeadings.filter((heading) => heading.letters === letters);
-    const contained = knownHeadings.filter((heading) => words.includes(heading.words));
-    const best = equal[0] ?? maxBy(contained, (heading) => heading.words.length);
+    const equalHeadings = knownHeadings.filter((heading) => heading.letters === letters);
+    const containedHeadings = knownHeadings.filter((heading) => words.includes(heading.words));
+    const best = equalHeadings[0] ?? maxBy(containedHeadings, (heading) => heading.words.length);
     if (!best) return undefined;
-    const knownWords = new Set(contained.flatMap((heading) => heading.words.split(' ')));
-    const isWhole = equal.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));
-    return { meaning: best.meaning, languages: uniq(equal.map(({ language }) => language)), isWhole };
+    const knownWords = new Set(containedHeadings.flatMap((heading) => heading.words.split(' ')));
+    const isWhole =
+      equalHeadings.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));
+    return { meaning: best.meaning, languages: uniq(equalHeadings.map(({ language }) => language)), isWhole };
   };
 }
 
+/** Whether the cell equals a known heading. Only such a match has languages. */
 const isExact = (match: Match | undefined): boolean => Boolean(match?.languages.length);
 
 /** Counts the different meanings among the matches of a row's cells. */
@@ -69,7 +71,10 @@ export const countMeanings = (matches: Matches): number =>
 /** Counts only the meanings of cells that equal a known heading. */
 export const countExactMeanings = (matches: Matches): number => countMeanings(matches.filter(isExact));
 
-/** "Phone 1" and "Phone 2" are both phones. A column with the very heading that is known comes first. */
+/**
+ * Groups the indexes of columns by their meaning: "Phone 1" and "Phone 2" are both phones. Within a group, the columns
+ * that exactly equal a known heading come first.
+ */
 export function groupColumnsByMeaning<Meaning extends string>(matches: Matches): Columns<Meaning> {
   const columns: Partial<Record<Meaning, number[]>> = {};
   const [exact, inexact] = partition([...matches.entries()], ([, match]) => isExact(match));

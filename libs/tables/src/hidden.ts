@@ -47,14 +47,14 @@ export function findHiddenInXlsx(parts: Parts): (Hiding & Pick<SheetValues, 'mer
   const targets = new Map(relations.map((tag) => [attribute(tag, 'Id'), attribute(tag, 'Target')]));
   const fadedStyles = findFadedStyles(parts.get('xl/styles.xml'));
   // Several sheets can point to the same file, which is searched once.
-  const search = memoize((path: string) => ({
+  const inspectSheet = memoize((path: string) => ({
     hiddenRows: findHiddenRows(parts.get(path)),
     merged: findMergedCells(parts.get(path)),
     faded: findFadedCells(parts.get(path), fadedStyles),
   }));
   return findXmlTags(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
     const path = `xl/${targets.get(attribute(tag, 'id'))?.replace(/^\/?xl\//, '')}`;
-    return { isHidden: /hidden/i.test(attribute(tag, 'state')), ...search(path) };
+    return { isHidden: /hidden/i.test(attribute(tag, 'state')), ...inspectSheet(path) };
   });
 }
 
@@ -64,14 +64,14 @@ export function findHiddenInOds(xml: string): Hiding[] {
   const hidingStyles = new Set(styles.map((style) => attribute(` ${style}`, 'name')));
   const [, ...sheets] = xml.split(/(?=<table:table\s)/);
   return sheets.map((sheet) => {
-    let next = 1;
+    let nextRow = 1;
     const hiddenRows = findXmlTags(sheet, 'table-row').flatMap((tag) => {
-      const first = next;
+      const firstRow = nextRow;
       const count = Number(attribute(tag, 'number-rows-repeated')) || 1;
-      next += count;
+      nextRow += count;
       // No list is read beyond this row.
-      const isHidden = /collapse|filter/.test(attribute(tag, 'visibility')) && first < 100_000;
-      return isHidden ? range(first, Math.min(next, 100_000)) : [];
+      const isHidden = /collapse|filter/.test(attribute(tag, 'visibility')) && firstRow < 100_000;
+      return isHidden ? range(firstRow, Math.min(nextRow, 100_000)) : [];
     });
     // The text of a sheet begins with its own tag.
     const [sheetTag = ''] = findXmlTags(sheet, 'table');

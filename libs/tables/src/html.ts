@@ -10,14 +10,18 @@ const readSpan = (attributes: string, name: 'colspan' | 'rowspan'): number =>
 /** Matches a tag with its name, its attributes and the text up to the next tag. */
 const tagWithText = /<(\/?\w*)([^<>]*)>?([^<]*)/g;
 
-/** The rows of all tables; undefined if the text is no web page with a table. @param merged gets its merged cells */
+/**
+ * Returns the rows of all tables in a web page, or undefined if the text is no web page with a table.
+ * @param merged is filled with the cells that span several rows. A2 to A5 gets the key "2 0" and the value 5.
+ */
 export function rowsOfHtml(text: string, merged?: Map<string, number>): string[][] | undefined {
   if (!text.trimStart().startsWith('<') || !/<tr[\s>]/i.test(text)) return undefined;
   const rows: string[][] = [];
   // `openCell` is the index of the cell that takes the following text, or -1 between cells.
   let openCell = -1;
   let cellCount = 0;
-  // For each column, the last row that a cell from above reaches. The rows below it leave that cell out.
+  // For each column, this has the last row that a cell from above spans. The HTML of the spanned rows has no cell in
+  // that column, so they get an empty one.
   let coveredTo: number[] = [];
   for (const [, tag = '', attributes = '', content = ''] of text.matchAll(tagWithText)) {
     const name = tag.toLowerCase();

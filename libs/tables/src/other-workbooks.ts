@@ -5,7 +5,7 @@ import type { SheetValues } from './hidden';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
-/** The library reads a file with only a part of this signature as text. */
+/** Whether a file begins with the whole signature of .xls files. The library reads a file with a part of it as text. */
 export const isXls = (bytes: Uint8Array): boolean =>
   Buffer.from(bytes.subarray(0, 8)).toString('hex') === 'd0cf11e0a1b11ae1';
 
@@ -22,7 +22,10 @@ export function readOtherWorkbook(bytes: Uint8Array): SheetValues[] {
   }));
 }
 
-/** The library counts rows (`r`) and columns (`c`) from 0. */
+/**
+ * Returns the cells that are merged over several rows: A2 to A5 gets the key "2 0" and the value 5. The library counts
+ * rows (`r`) and columns (`c`) from 0.
+ */
 function findMergedCells(sheet: WorkSheet): Map<string, number> {
   const merged = new Map<string, number>();
   for (const { s: first, e: last } of sheet['!merges'] ?? [])

@@ -4,7 +4,11 @@ import { escapeRegExp } from 'es-toolkit';
 /** A cell with loose quotes is not looked for beyond this length. */
 const longestCell = 500;
 
-/** The length of a quoted cell with further quotes in it, or 0. Such a cell ends before the next quoted one begins. */
+/**
+ * Returns the length of the quoted cell at the start of `rest`, whose inner quotes are not doubled. Returns 0 if the
+ * cell has no closing quote. The closing quote stands before a delimiter or the line's end, and before the next quoted
+ * cell.
+ */
 function looseLength(rest: string, delimiter: string): number {
   const [line = ''] = rest.split('\n', 1);
   const nextCell = line.indexOf(`${delimiter}"`, 1);
@@ -18,19 +22,22 @@ function looseLength(rest: string, delimiter: string): number {
   return ends.find((end) => line.slice(0, end).split('"').length % 2 === 1) ?? ends[0] ?? 0;
 }
 
-/** A quote without a closing one is part of the text. Otherwise a cell like 12" pipe would include the rows below. */
+/**
+ * Splits a text into rows of cells. A quote without a closing one is kept as part of the text. Otherwise a cell such as
+ * 12" pipe would include the rows below.
+ */
 export function splitLoosely(text: string, delimiter: string): string[][] {
-  const end = escapeRegExp(delimiter);
+  const escapedDelimiter = escapeRegExp(delimiter);
   // A properly quoted cell doubles each quote within it. A plain cell ends at the next delimiter.
-  const proper = new RegExp(`"([^"]{0,2000}(?:""[^"]{0,2000}){0,50})"(?=${end}|\\n|$)`, 'y');
-  const plain = new RegExp(`[^\\n${end}]*`, 'y');
+  const properCell = new RegExp(`"([^"]{0,2000}(?:""[^"]{0,2000}){0,50})"(?=${escapedDelimiter}|\\n|$)`, 'y');
+  const plainCell = new RegExp(`[^\\n${escapedDelimiter}]*`, 'y');
   const readCell = (start: number): [cell: string, length: number] => {
-    proper.lastIndex = start;
-    plain.lastIndex = start;
-    const [quoted, content = ''] = proper.exec(text) ?? [];
+    properCell.lastIndex = start;
+    plainCell.lastIndex = start;
+    const [quoted, content = ''] = properCell.exec(text) ?? [];
     if (quoted) return [content.replaceAll('""', '"'), quoted.length];
     const length = text[start] === '"' ? looseLength(text.slice(start, start + longestCell), delimiter) : 0;
-    const cell = length > 0 ? text.slice(start + 1, start + length - 1) : (plain.exec(text)?.[0] ?? '');
+    const cell = length > 0 ? text.slice(start + 1, start + length - 1) : (plainCell.exec(text)?.[0] ?? '');
     return [cell, length || cell.length];
   };
   const rows: string[][] = [];
@@ -44,7 +51,10 @@ export function splitLoosely(text: string, delimiter: string): string[][] {
   return rows;
 }
 
-/** A spreadsheet that took each line for one cell saves it in quotes. Undefined if the text was not saved so. */
+/**
+ * Removes the quotes around whole lines. A spreadsheet saves them if it took each line for one cell. Returns undefined
+ * if the text was not saved in this way.
+ */
 export function withoutQuotesAroundLines(text: string): string | undefined {
   const lines = text.split('\n');
   const isWrapped = (line: string) => /^".*"$/.test(line) && !line.slice(1, -1).replaceAll('""', '').includes('"');

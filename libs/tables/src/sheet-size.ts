@@ -1,5 +1,5 @@
-// The reader of workbooks fills the whole rectangle from A1 to the farthest cell with content. So a file of 1 kB can
-// take gigabytes, and the rectangle is measured first.
+// Counts the cells of a workbook before it is read. The library that reads workbooks fills the whole rectangle from A1
+// to the farthest cell with content, so a file of 1 kB could take gigabytes of memory.
 import { UnreadableTable } from './unreadable';
 
 /** The most cells that are read of one file, empty ones between the others included. */
@@ -11,7 +11,10 @@ const lastRowOfSpreadsheets = 2 ** 20;
 const rowOrCell = /<(?:[\w.-]+:)?(row|c)\s([^<]*)/g;
 const address = /(?:^|[\s:])r\s*=\s*["']([^"']*)/;
 
-/** The cells that reading this XML of a sheet makes. An empty row counts as one. @throws UnreadableTable */
+/**
+ * Counts the cells that the library would create for this XML of a sheet. An empty row counts as one cell.
+ * @throws UnreadableTable
+ */
 export function countCellsInXlsx(xml: string): number {
   let rows = 0;
   let filledRows = 0;

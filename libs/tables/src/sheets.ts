@@ -10,7 +10,7 @@ export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 
 /** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. There is always one sheet. */
 export type Sheets = Awaited<ReturnType<typeof readWorkbookSheets>> & {
-  /** Whether its tabs may only pad cells that commas or semicolons separate. */
+  /** Whether the text has tabs that may only be padding, beside the commas or semicolons that separate its cells. */
   readonly mayBePadded?: boolean;
 };
 
@@ -49,6 +49,9 @@ function sheetOfText(text: string): Sheet {
   return { name: '', rows, ...(merged.size > 0 && { merged }) };
 }
 
+/**
+ * Removes the empty rows at the end of each sheet, and refuses too many rows. A list without sheets gets an empty one.
+ */
 function withinLimit({ sheets, hidden }: Sheets): Sheets {
   for (const { rows } of sheets) rows.length = rows.findLastIndex((cells) => cells.some(isFilled)) + 1;
   if (sumBy(sheets, ({ rows }) => rows.length) > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');

@@ -1,3 +1,5 @@
+// Splits a text into rows of cells. The text can be CSV with any common separator, a web page with a table, a bank's
+// bookings that were copied from a PDF, or columns that are aligned with spaces.
 import { parse } from 'papaparse';
 import { orderBy } from 'es-toolkit';
 import { visibleText, type Cell } from './cell';
@@ -6,10 +8,12 @@ import { splitLoosely, withoutQuotesAroundLines } from './quotes';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
-/** The first ones are more reliable: a comma may be part of figures and names, and a tab hardly ever is. */
+/**
+ * The possible separators, the most reliable first. A comma may be part of figures and names, and a tab hardly ever is.
+ */
 const separators = ['\t', ';', '|', ','];
 /** Whether columns are aligned with spaces. Cells between commas may be padded with them. */
-const isSpaced = /[^\s,] {2,}[^\s,]/;
+const alignedColumnsPattern = /[^\s,] {2,}[^\s,]/;
 
 /**
  * Splits a text into rows. Empty rows are kept, so that row numbers are those of a spreadsheet.
@@ -26,7 +30,10 @@ export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][]
   return rows.map((row) => row.map(cellText));
 }
 
-/** Banks put a tab beside a figure, so that a spreadsheet keeps it as text. Undefined unless all tabs look like that. */
+/**
+ * Removes the tabs that banks put beside a figure so that a spreadsheet keeps it as text. Such a tab stands next to a
+ * comma, a semicolon or a line's start or end. Returns undefined if the text has no such tabs, or has other tabs too.
+ */
 export function withoutPaddingTabs(text: string): string | undefined {
   if (!/\t"?[,;]|[,;]"?\t/.test(text)) return undefined;
   const unpadded = text.replace(/\t(?="?(?:[,;]|$))|(?<=(?:^|[,;])"?)\t/gm, '');
@@ -34,10 +41,12 @@ export function withoutPaddingTabs(text: string): string | undefined {
 }
 
 function splitBySeparator(text: string): string[][] {
-  const unwrapped = withoutQuotesAroundLines(text);
-  const inner = unwrapped && findSeparator(unwrapped);
-  // Names in quotes, one in each line, can have commas too. Their heading then has none.
-  if (unwrapped && inner && unwrapped.trimStart().split('\n', 1)[0]?.includes(inner)) return split(unwrapped, inner);
+  const unwrappedText = withoutQuotesAroundLines(text);
+  const innerSeparator = unwrappedText && findSeparator(unwrappedText);
+  // The lines may also be single quoted names with commas in them. Their heading then has no comma, so the lines are
+  // split only if the first one has the separator.
+  if (unwrappedText && innerSeparator && unwrappedText.trimStart().split('\n', 1)[0]?.includes(innerSeparator))
+    return split(unwrappedText, innerSeparator);
   const separator = findSeparator(text);
   return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
 }
@@ -45,10 +54,11 @@ function splitBySeparator(text: string): string[][] {
 /** A day, words and an amount with single blanks between them, as they are copied from a PDF. */
 const booking = /^(\d[\d./-]{5,9}) (\p{L}(?:[^\s;|,]| (?! )){0,200}?) ([-+−]?\d{1,3}(?:[ .,]?\d{3})*[.,]\d\d)$/u;
 
+/** Splits each line into its day, its words and its amount. Returns undefined unless most lines are such bookings. */
 function splitCopiedBookings(text: string): string[][] | undefined {
   const lines = text.split('\n').map((line) => line.trim());
-  const first = lines.filter(Boolean).slice(0, 100);
-  if (first.filter((line) => booking.test(line)).length <= first.length * 0.7) return undefined;
+  const firstLines = lines.filter(Boolean).slice(0, 100);
+  if (firstLines.filter((line) => booking.test(line)).length <= firstLines.length * 0.7) return undefined;
   // In "Order 12 318,40", the amount may be 318,40 or 12 318,40. Such a row is not split, so it is reported.
   return lines.map((line) => {
     const [, day, words, amount] = booking.exec(line) ?? [];
@@ -76,9 +86,9 @@ function findSeparator(text: string): string | undefined {
   const neededShare = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
   const clearSeparator = candidates.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : neededShare));
   const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
-  if (!isSure && mostHave(isSpaced)) return undefined;
-  const frequent = candidates.filter(({ share }) => share >= 0.2);
-  return (clearSeparator ?? orderBy(frequent, ['share'], ['desc'])[0])?.separator;
+  if (!isSure && mostHave(alignedColumnsPattern)) return undefined;
+  const frequentCandidates = candidates.filter(({ share }) => share >= 0.2);
+  return (clearSeparator ?? orderBy(frequentCandidates, ['share'], ['desc'])[0])?.separator;
 }
 
 /** The share of non-empty rows that have the most frequent number of cells; 0 if that number is 1. */
@@ -94,11 +104,11 @@ function evenness(rows: readonly string[][]): number {
  * row.
  */
 function columnsBySpaces(lines: readonly string[]): string[][] {
-  const table = lines.filter((line) => isSpaced.test(line));
+  const table = lines.filter((line) => alignedColumnsPattern.test(line));
   const columnStarts = [...overlayLines(table).matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length);
   if (table.length * columnStarts.length > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   return lines.map((line) => {
-    if (columnStarts.length === 0 || !isSpaced.test(line)) return line.trim().split(/ {2,}/);
+    if (columnStarts.length === 0 || !alignedColumnsPattern.test(line)) return line.trim().split(/ {2,}/);
     return [0, ...columnStarts].map((start, index) => line.slice(start, columnStarts[index]));
   });
 }
@@ -113,7 +123,7 @@ function overlayLines(lines: readonly string[]): string {
   return new TextDecoder().decode(marks);
 }
 
-/** Spreadsheets write ="0911" and '0911 so that a cell stays text. */
+/** Returns a cell's text without the marks in ="0911" and '0911, by which spreadsheets keep a figure as text. */
 const cellText = (cell: string): string =>
   visibleText(cell)
     .replace(/^="(.*)"$/s, '$1')

@@ -33,10 +33,12 @@ export function typedFigure(text: string, field: FigureField): TypedFigure {
   const figure = writtenFigure(text);
   if (!figure || !namesMeasure(figure.words, measure)) return { wrong: 'NOT_A_FIGURE' };
   if (figure.isNegative) return { wrong: 'NEGATIVE' };
+  // The unit guides the reading only if the field does not state its decimals. "1.250" bags are 1250 bags.
   const unit = field.decimals === undefined && measure && 'unit' in measure ? measure.unit : undefined;
   const value = intendedValue(figure, unit && isContainer(unit) ? 0 : decimals, language);
+  // "1.250" has two values: `grouped` is 1250, and `fraction` is 1.25.
   const [grouped, fraction] = figure.values;
-  // Few people write 2 kg as "2.000", and many write 2,000 kg so.
+  // The person is also asked if all three decimals are zeros. Few people mean 2 kg by "2.000", and many mean 2000 kg.
   const isWholeWithZeros = unit && value && value === fraction && countFigureDecimals(value) === 0;
   if (fraction && (!value || isWholeWithZeros)) return { either: [grouped.value, fraction.value] };
   // A figure that can be read in one way only has just the first value.

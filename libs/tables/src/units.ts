@@ -1,3 +1,4 @@
+// Recognises the units and currencies that people write beside figures, such as "kilos", "pcs" or "FCFA".
 import { plainLetters } from './cell';
 import { localCurrencyNames } from './local-currency-names';
 
@@ -16,7 +17,7 @@ const toNameSet = (names: string) => new Set(names.split(' ').map(plainLetters))
 const namesOfPieces = toNameSet(countedUnits);
 const namesOfUnits = [namesOfPieces, ...measuredUnits.map(toNameSet)];
 
-/** Gives the function that writes out these codes, wherever they are whole words. */
+/** Returns the function that replaces codes by words in a text. `codes` has pairs of both, as in "KGM kg, GRM g". */
 function spellingOut(codes: string) {
   const words = new Map(codes.split(', ').map((pair) => pair.split(' ') as [string, string]));
   return (text: string): string => text.replace(/\p{L}[\p{L}\d]*/gu, (code) => words.get(code) ?? code);
@@ -69,7 +70,7 @@ const currencyCodes = new Set(Intl.supportedValuesOf('currency'));
 
 export const isCurrencyCode = (text: string): boolean => currencyCodes.has(text);
 
-/** A sign with letters, such as "R$", is not the dollar's. */
+/** Removes the currency's own sign if it has letters, such as "R$", so that its "$" is not taken for the dollar. */
 const withoutOwnSign = (text: string, currency: string): string =>
   text.replace(/\p{Lu}{1,2}\p{Sc}/gu, (sign) => (namesMeasure(sign, { currency }) ? '' : sign));
 

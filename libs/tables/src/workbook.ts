@@ -1,3 +1,6 @@
+// Reads the sheets of a workbook (.xlsx, .xls or .ods) into rows of cells. An .xlsx or .ods file is a ZIP archive of
+// XML files, which are called "parts". The parts are unpacked and measured here first, since a small file can unpack to
+// gigabytes. Only then are they packed again for the library that reads them.
 import { strFromU8, strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
 import { visibleText, type Cell, type Merged } from './cell';
@@ -32,14 +35,14 @@ export async function readWorkbookSheets(
   bytes: Uint8Array,
   takesHiddenRows = false,
 ): Promise<{ sheets: Sheet[]; hidden: Hidden }> {
-  const read = isXls(bytes) ? readOtherWorkbook(bytes) : await readPacked(bytes);
+  const sheetsInFile = isXls(bytes) ? readOtherWorkbook(bytes) : await readPacked(bytes);
   // Several names can point to the same sheet, which is read once.
-  const seen = new Set<unknown>();
+  const seenData = new Set<unknown>();
   const sheets: Sheet[] = [];
   const hidden: Hidden[number][] = [];
-  for (const { sheet, data = [], isHidden = false, hiddenRows = [], merged, faded } of read) {
-    if (seen.has(data) || data.length === 0) continue;
-    seen.add(data);
+  for (const { sheet, data = [], isHidden = false, hiddenRows = [], merged, faded } of sheetsInFile) {
+    if (seenData.has(data) || data.length === 0) continue;
+    seenData.add(data);
     const rows = isHidden ? [] : data.map((row) => row.map(toCell));
     const filledHiddenRows = hiddenRows.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
     if (!takesHiddenRows) emptyRows(rows, new Set(filledHiddenRows));
@@ -76,11 +79,14 @@ function readXlsx(parts: Parts): Promise<SheetValues[]> {
   });
 }
 
-/** The reader knows that days count from 1904 only by `date1904="1"`, and takes a failed formula for an empty cell. */
+/**
+ * Rewrites two things in the XML that the library misreads. It knows that days count from 1904 only by `date1904="1"`.
+ * It takes a failed formula (type "e") for an empty cell, so such a cell becomes text (type "str").
+ */
 const adaptToReader = (xml: string): string =>
   xml.replace(/\bdate1904\s*=\s*["']true["']/, 'date1904="1"').replace(/\st=["']e["'](?=[\s>])/g, ' t="str"');
 
-/** A reader gets only the parts that were measured. It would unpack any file, whatever size that claims to have. */
+/** Packs the measured parts into a new archive. The library would unpack the original without any limit on its size. */
 const repack = (parts: Parts, adapt = (xml: string) => xml) =>
   zipSync(Object.fromEntries([...parts].map(([name, xml]) => [name, strToU8(adapt(xml))])), { level: 0 });
 
@@ -93,7 +99,10 @@ function requireFewCells(parts: Parts): void {
   }
 }
 
-/** A part is measured before it is unpacked, and is never unpacked beyond that size. @throws UnreadableTable */
+/**
+ * Unpacks the XML files of an archive. Their sizes are checked first, and no file is unpacked beyond its stated size.
+ * @throws UnreadableTable
+ */
 function unpackParts(bytes: Uint8Array): Parts {
   let total = 0;
   const filter = ({ name, size, originalSize }: UnzipFileInfo): boolean => {
@@ -115,6 +124,6 @@ function toCell(value: unknown): Cell {
   return value === null ? '' : visibleText(`${value as string | boolean}`);
 }
 
-/** A number that is too large for the format of a day is shown as spreadsheets show it. */
+/** Writes a date as "2027-01-18", with its time if it has one. A date after 9999 becomes "###", as in a spreadsheet. */
 const formatDay = (date: Date): string =>
   date.getUTCFullYear() <= 9999 ? date.toISOString().slice(0, 19).replace('T00:00:00', '').replace('T', ' ') : '###';

@@ -50,22 +50,22 @@ export class GraphQLClient {
 
   /** @throws Failure when the server can't be reached or answers with an error */
   async query<Data>(document: string, variables: Variables = {}): Promise<Data> {
-    // These two make up the message for the case that all attempts fail.
-    let state = 'is too busy to answer';
+    // `serverState` and `advice` make up the message for the case that all attempts fail.
+    let serverState = 'is too busy to answer';
     let advice = 'Try again later.';
-    for (const wait of pauses) {
+    for (const pauseMs of pauses) {
       const { data, errors } = await this.post(document, variables);
       if (!errors) return data as Data;
       const { message, extensions } = errors[0] ?? { message: 'No reason was given.' };
       const code = extensions?.code ?? 'UNKNOWN';
       if (code === 'UNAUTHENTICATED') throw new Failure(`${this.url} does not take the token. ${message} (${code})`);
       if (code !== 'OVERLOADED' && code !== 'PROJECTION_BEHIND') throw new Failure(`${message} (${code})`);
-      if (extensions?.percent !== undefined) state = `is still preparing its data (${extensions.percent}% done)`;
+      if (extensions?.percent !== undefined) serverState = `is still preparing its data (${extensions.percent}% done)`;
       // Something was recorded, and the message says what.
       if (extensions?.consistencyToken) advice = message;
-      await pause(wait);
+      await pause(pauseMs);
     }
-    throw new Failure(`${this.url} ${state}. ${advice}`);
+    throw new Failure(`${this.url} ${serverState}. ${advice}`);
   }
 
   /**

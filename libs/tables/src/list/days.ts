@@ -10,16 +10,20 @@ import type { Report } from './report';
 export function dayReader(cells: readonly Cell[], title: string, report: Report) {
   const datesInText = [...cells.map(String), ...(title.match(/\b\d{1,2}[-/]\d{1,2}[-/]\d{2,4}\b/g) ?? [])];
   const orders = new Set(datesInText.map((text) => writtenDay(text)?.order).filter(Boolean));
-  const answered = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find((option) => option === report.answerTo('DAY_ORDER'));
-  const order = answered ?? (orders.size === 1 ? [...orders][0] : undefined);
-  const answeredYear = answered === 'YEAR_FIRST' ? 'FIRST' : 'LAST';
-  const yearPlace = answered ? answeredYear : placeOfYear(cells.map(String));
+  const answeredOrder = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find(
+    (option) => option === report.answerTo('DAY_ORDER'),
+  );
+  const order = answeredOrder ?? (orders.size === 1 ? [...orders][0] : undefined);
+  const answeredYear = answeredOrder === 'YEAR_FIRST' ? 'FIRST' : 'LAST';
+  const yearPlace = answeredOrder ? answeredYear : placeOfYear(cells.map(String));
   return (cell: Cell): string | undefined => {
     const text = String(withDayForNumber(cell));
     // The possible readings of the text. `day` has the day first, or is the only one.
     const { day, monthFirst, yearFirst } = writtenDay(yearPlace === 'FIRST' ? withCentury(text) : text) ?? {};
     const readings = { DAY_FIRST: day, MONTH_FIRST: monthFirst, YEAR_FIRST: yearFirst };
     const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((option) => readings[option]);
+    // If the column does not settle the order, the person is asked. Without an answer, `require` throws and the row
+    // waits.
     if ((yearFirst && yearPlace === 'UNCLEAR') || (day && monthFirst && !order))
       return readings[report.require('DAY_ORDER', options, { text })];
     return order === 'MONTH_FIRST' ? (monthFirst ?? day) : (day ?? monthFirst);
@@ -29,8 +33,9 @@ export function dayReader(cells: readonly Cell[], title: string, report: Report)
 const withCentury = (text: string): string => `20${text.trim()}`;
 
 /**
- * Finds out where a year of two digits is, since it can be first or last in "26-01-18". The right reading is the one by
- * which the list covers fewer months. If they do not decide it, it is unclear.
+ * Finds out whether the two-digit years of a column are first or last, since "26-01-18" can be read both ways. The
+ * reading wins by which the list covers fewer months. "26-01-18" and "26-01-25" lie within one month if the year is
+ * first, and seven years apart if the year is last.
  */
 function placeOfYear(cells: readonly string[]): 'FIRST' | 'LAST' | 'UNCLEAR' {
   const days = cells.filter((text) => writtenDay(text));
@@ -40,11 +45,11 @@ function placeOfYear(cells: readonly string[]): 'FIRST' | 'LAST' | 'UNCLEAR' {
     return isPossible ? [{ first: Number(first), month: Number(month), last: Number(last) }] : [];
   });
   if (shortDates.length === 0 || shortDates.length < days.length) return 'LAST';
-  const monthsWith = (year: 'first' | 'last'): number => {
+  const countMonthsSpanned = (year: 'first' | 'last'): number => {
     const months = new Set(shortDates.map((day) => day[year] * 12 + day.month));
     return Math.max(...months) - Math.min(...months);
   };
-  const extraMonthsIfLast = monthsWith('last') - monthsWith('first');
+  const extraMonthsIfLast = countMonthsSpanned('last') - countMonthsSpanned('first');
   if (extraMonthsIfLast > 0) return 'FIRST';
   // The year counts as last only if the list then covers at least a year less.
   return extraMonthsIfLast > -12 ? 'UNCLEAR' : 'LAST';

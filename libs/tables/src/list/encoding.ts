@@ -1,4 +1,5 @@
-// A text file that is not in Unicode does not say which encoding it has. The person can, by an answer to `ENCODING`.
+// A text file that is not in Unicode does not say which encoding it has. The encoding is guessed, and the person can
+// choose another one by answering the question `ENCODING`.
 import { decode } from 'iconv-lite';
 import type { Rows } from '../cell';
 import { findChosenEncoding } from '../choices';
@@ -18,7 +19,10 @@ const bytesSearched = 20_000;
 
 const longestSample = 40;
 
-/** Undefined for a list that leaves no choice, such as a workbook or pasted text. */
+/**
+ * Returns the guessed encoding, the chosen one, and a sample of the file in each encoding that is offered. Returns
+ * undefined for a list that leaves no choice, such as a workbook, a Unicode file or pasted text.
+ */
 export function describeEncoding(list: ListToRead<unknown>, reshape: Reshape): Encoding | undefined {
   const { content, choices = {} } = list;
   if (typeof content === 'string' || content.length > limits.bytes || isWorkbook(content)) return undefined;
@@ -37,7 +41,10 @@ export function askAgainForEncoding({ choices = {} }: ListToRead<unknown>): Ques
   return report.questions;
 }
 
-/** What was chosen for the latest list whose headings this one has in that encoding. */
+/**
+ * Returns the encoding that was chosen for the latest earlier list with the same headings. To compare the headings, the
+ * file is decoded with the encoding of each earlier list.
+ */
 function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unknown>, reshape: Reshape) {
   const start = bytes.subarray(0, bytesSearched);
   for (const earlier of remembered) {
@@ -50,7 +57,10 @@ function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unkno
   return undefined;
 }
 
-/** Words with other than English letters, since only these differ between the encodings. Each adds a new letter. */
+/**
+ * Returns a few words of the file in this encoding. It takes words with letters outside ASCII, since only these differ
+ * between encodings. Each word adds a letter that the sample does not have yet.
+ */
 function extractSample(bytes: Uint8Array, encoding: EncodingName): string {
   const firstOther = bytes.findIndex((byte) => byte > 0x7f);
   const start = Math.max(0, firstOther - 20);

@@ -18,12 +18,13 @@ const marks: Readonly<Record<string, string>> = { DOT: '.', COMMA: ',' };
  * @param decimals the usual number of decimals in the currency
  */
 export function figureReader(cells: readonly Cell[], decimals: number, language: Language, report: Report) {
-  const written = cells.flatMap((cell) => (typeof cell === 'string' ? (writtenFigure(cell) ?? []) : []));
-  const mark = marks[report.answerTo('DECIMAL_MARK') ?? ''] ?? findDecimalMark(written, decimals);
-  // A figure can be a part of a cell, such as a weight in a list whose prices have the other mark.
+  const writtenFigures = cells.flatMap((cell) => (typeof cell === 'string' ? (writtenFigure(cell) ?? []) : []));
+  const mark = marks[report.answerTo('DECIMAL_MARK') ?? ''] ?? findDecimalMark(writtenFigures, decimals);
+  // The question shows the first ambiguous figure with its whole cell, since the figure may be only a part of the cell.
+  // An example is a weight within a text, in a list whose prices have the other decimal mark.
   const describeFirstAmbiguity = once((text: string) => {
-    const whole = cells.find((cell) => typeof cell === 'string' && cell.includes(text)) ?? text;
-    return { text, cell: textIn(whole).slice(0, 80) };
+    const wholeCell = cells.find((cell) => typeof cell === 'string' && cell.includes(text)) ?? text;
+    return { text, cell: textIn(wholeCell).slice(0, 80) };
   });
   return (cell: Cell): Figure | undefined => {
     if (typeof cell === 'number') return { isNegative: cell < 0, value: decimalText(Math.abs(cell)), words: '' };
@@ -32,6 +33,7 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
     // "1.250" has two possible values: 1250 and 1.25.
     const [first, second] = figure.values;
     const valueBy = (decimalMark?: string) => (second && second.mark === decimalMark ? second : first);
+    // Until the person has answered, `require` throws and the row waits.
     const askForMark = () => marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], describeFirstAmbiguity(cell))];
     const clearValue = decimals > 0 && mark ? valueBy(mark) : intendedValue(figure, decimals, language);
     const { value } = clearValue ?? valueBy(askForMark());
@@ -60,7 +62,8 @@ function findDecimalMark(figures: readonly WrittenFigure[], decimals: number): M
   const provenMarks = new Set(figures.flatMap((figure) => inferDecimalMark(figure, decimals) ?? []));
   if (provenMarks.size > 0) return provenMarks.size === 1 ? [...provenMarks][0] : undefined;
   // Somebody who writes 250 without decimals does not write 1.25 as 1.250.
-  const isPlain = decimals < 3 && figures.some(({ values }) => values.length === 1 && Number(values[0].value) > 0);
+  const hasUnambiguousFigure =
+    decimals < 3 && figures.some(({ values }) => values.length === 1 && Number(values[0].value) > 0);
   const ambiguousMark = figures.find(({ values }) => values.length === 2)?.values[1]?.mark;
-  return isPlain && ambiguousMark ? oppositeMarks[ambiguousMark] : undefined;
+  return hasUnambiguousFigure && ambiguousMark ? oppositeMarks[ambiguousMark] : undefined;
 }

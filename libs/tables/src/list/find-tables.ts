@@ -14,7 +14,10 @@ import type { FoundTable } from './table';
 
 type MatchRow = (cells: readonly Cell[]) => readonly (Match | undefined)[];
 
-/** `headingRow` is the person's word on the first table of the sheet: the number of its headings' row, or 0 for none. */
+/**
+ * Finds the tables in one sheet. `headingRow` is the number of the row that the person chose as the headings of the
+ * sheet's first table. It is 0 if the person said that this table has no headings.
+ */
 export type TableFinder<Meaning extends string> = (
   sheet: string,
   rows: Rows,
@@ -41,6 +44,7 @@ export function tableFinder<Meaning extends string>(kind: string): TableFinder<M
       const lines = tableLines.slice(headingIndex + 1).filter((line) => hasOwnContent(line, heading));
       const matches = matchRow(heading.cells);
       const title = titles.slice(0, 200).join(' \n ');
+      // A heading is "whole" if it has no unknown words. Other matches only propose a meaning.
       const columns = groupColumnsByMeaning<Meaning>(
         matches.map((cellMatch) => (cellMatch?.isWhole ? cellMatch : undefined)),
       );
@@ -66,12 +70,15 @@ export function tableFinder<Meaning extends string>(kind: string): TableFinder<M
 const hasOwnContent = ({ cells }: Line, heading: Line): boolean =>
   cells.some((cell, column) => cell !== (heading.cells[column] ?? '')) && cells.some(isFilled);
 
-/** A row with a telephone number, a day or another long number has no headings. */
+/** Whether a cell has a workbook's number, a date, or seven digits or more. A row with such a cell has no headings. */
 const isNumberOrDay = (cell: Cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell) || writtenDay(cell);
 
 const countFilled = (cells: readonly Cell[]): number => cells.filter(isFilled).length;
 
-/** Where the tables begin, such as one for each month. A row with other headings than before begins a new one. */
+/**
+ * Returns the index of each table's first row. A sheet can have several tables, such as one for each month. A row with
+ * other headings than the previous table's begins a new table.
+ */
 function findStarts(rows: Rows, matchRow: MatchRow, headingRow: number | undefined): number[] {
   const firstSearched = countChosenRows(rows, headingRow);
   let lastHeadings = rows[firstSearched - 1]?.join('|') ?? '';
@@ -81,7 +88,8 @@ function findStarts(rows: Rows, matchRow: MatchRow, headingRow: number | undefin
     const text = cells.join('|');
     // A heading neither begins with a digit or a sign, nor has three digits in a row.
     if (text === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(text)) continue;
-    // Below the first headings, and in a row with digits, it takes two exact ones to begin a table.
+    // A row of headings needs two known meanings. Below the first headings, and in a row with digits, only cells that
+    // exactly equal a known heading count.
     const count = lastHeadings !== '' || /\d/.test(text) ? countExactMeanings : countMeanings;
     if (count(matchRow(cells)) < 2) continue;
     lastHeadings = text;
@@ -113,11 +121,14 @@ function findKnownHeadings(lines: readonly Line[], matchRow: MatchRow): number |
   return maxBy(candidates, ({ score }) => score)?.index;
 }
 
-/** The index of the first row that is about as wide as the table, since a letterhead is narrower. -1 if it has figures. */
+/**
+ * Guesses the row of headings if no heading is known. Returns the index of the first row that is about as wide as the
+ * table, since a letterhead is narrower. Returns -1 if that row has figures, or if no row has several cells.
+ */
 function findOtherHeadings(lines: readonly Line[]): number {
   const widths = lines.slice(0, 200).map(({ cells }) => countFilled(cells));
-  const wide = widths.filter((width) => width > 1).sort((left, right) => left - right);
-  const medianWidth = wide[Math.floor(wide.length / 2)];
+  const widthsOfWideRows = widths.filter((width) => width > 1).sort((left, right) => left - right);
+  const medianWidth = widthsOfWideRows[Math.floor(widthsOfWideRows.length / 2)];
   if (medianWidth === undefined) return -1;
   const first = widths.findIndex((width) => width >= Math.max(2, medianWidth * 0.7));
   return lines[first]?.cells.some((cell) => isNumberOrDay(cell) || /^[\d.,\s-]+$/.test(`${cell}`)) ? -1 : first;

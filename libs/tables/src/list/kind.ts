@@ -11,26 +11,33 @@ import type { ListLine, ListTable } from './table';
  * as the currency. `Summary`: what follows from all rows, such as a closing balance.
  */
 export interface ListKind<Meaning extends string, Value, Known, Summary = undefined> {
-  /** The name of its file in libs/languages/headings, and of its export in `file`. */
+  /**
+   * The name of the kind's file in libs/languages/headings. It is also the name under which `file` exports the kind.
+   */
   readonly name: string;
-  /** The built file that exports it. The worker loads it. */
+  /** The path of the built module that exports the kind. The worker thread loads the kind from there. */
   readonly file: string;
   /** What a person can say that a column contains. */
   readonly meanings: readonly Meaning[];
   /** The meanings that several columns can have. Otherwise a chosen column replaces the one that the headings propose. */
   readonly several?: readonly Meaning[];
-  /** The meanings that one value can stand for in all rows. It is the answer to `ALL:<meaning>`, and a column comes first. */
+  /**
+   * The meanings for which the person can give one value for all rows, such as the rate of tax. That value is the
+   * answer to the question `ALL:<meaning>`. It is ignored if the table has a column with the meaning.
+   */
   readonly constants?: readonly Meaning[];
   /**
-   * The meanings for which a column is taken although its heading only proposes it, since they change no figure. Other
-   * such columns are taken only for a group of `needs` that has no whole heading, or by `decide` from `table.proposed`.
+   * A heading with a known word among unknown ones only "proposes" a meaning. For the meanings in this list, such a
+   * column is accepted, since they change no figure. For other meanings, it is accepted only if `needs` is not met
+   * otherwise, or if `decide` takes it from `table.proposed`.
    */
   readonly takesProposed?: readonly Meaning[];
   /** A table needs a column or a constant for one meaning of each group. */
   readonly needs: readonly (readonly Meaning[])[];
   /**
-   * A cell that is merged over several rows counts for each, except with these meanings, such as an amount that was paid.
-   * A row that has none of them continues the row above.
+   * The meanings whose cells count only once if they are merged over several rows, such as an amount that was paid.
+   * Other merged cells count for each of their rows. A row without a value for any of these meanings only continues the
+   * row above.
    */
   readonly countsOnce?: readonly Meaning[];
   /** Whether the tables of all sheets are read. Otherwise the other sheets are only named. */
@@ -39,14 +46,24 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   ownFormat?(text: string, known: Known, report: Report): Pick<Reading<Value, Summary>, 'rows' | 'summary'> | undefined;
   /** Changes the rows of a sheet before tables are looked for. Cells keep their places. */
   reshape?(rows: Rows): Rows;
-  /** Corrects by the cells what the headings propose in `table.columns`. Columns that a person chose keep their meaning. */
+  /**
+   * Checks the meanings in `table.columns` against the cells, and returns the corrected columns. Columns that a person
+   * chose keep their meaning.
+   */
   decide?(table: ListTable<Meaning>, known: Known): Columns<Meaning>;
-  /** Looks at a whole table, and gives the function that reads its lines in order. That gives undefined for a line that is no row. */
+  /**
+   * Examines a whole table, and returns the function that reads its lines in order. That function returns undefined for
+   * a line that is no entry and need not be reported, such as the heading of a section.
+   */
   rowReader(table: ListTable<Meaning>, known: Known): (line: ListLine<Meaning, Value>) => Value | undefined;
-  /** Lines with the same shape are read in the same way. Without it, the pattern of the used cells is the shape. */
+  /**
+   * Returns a key that is equal for lines that are written and read alike, so that a person can check one line of each
+   * "shape". By default, the shape is the pattern of the cells that are read.
+   */
   shapeOf?(line: TakenLine<Meaning, Value>): string;
   /** Looks at the taken lines of all tables. It may doubt or refuse a line, or change its value. */
   check?(lines: readonly TakenLine<Meaning, Value>[], known: Known, report: Report): Summary;
 }
 
+/** A line that was read successfully, and so has a value. */
 export type TakenLine<Meaning extends string, Value> = ListLine<Meaning, Value> & { value: Value };

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { Cell } from '../cell';
 import type { FoundTable } from './table';
 
+/** Returns the "layout" of a row of headings: a hash of their texts and positions. It is undefined for no cells. */
 export const layoutOfCells = (cells: readonly Cell[]): string | undefined =>
   cells.length > 0 ? hash('sha256', cells.join('\t').trimEnd()).slice(0, 16) : undefined;
 

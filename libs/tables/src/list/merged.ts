@@ -10,25 +10,31 @@ type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'm
 
 const isFigure = (cell: Cell): boolean => /^\P{L}?\s?[\d.,]+\s?\D{0,4}$/u.test(textIn(cell));
 
-/** Fills the rows below merged cells. A row without a used cell of its own only continues the one above. */
+/**
+ * Copies each cell that is merged over several rows into the lower ones of those rows. It leaves out the columns that
+ * count only once, such as an amount that was paid. It also leaves out totals, and rows that have no entry of their own
+ * and only continue the row above.
+ * @param merged has the last row of each merged cell, by its first row and its column's index
+ */
 export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>, merged: Merged) {
   const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((meaning) => table.columns[meaning] ?? []);
-  const used = listUsedColumns(kind, table);
-  const countedOnce = columnsFor(kind.countsOnce);
-  const needed = columnsFor(kind.needs.flat());
+  const usedColumns = listUsedColumns(kind, table);
+  const columnsCountedOnce = columnsFor(kind.countsOnce);
+  const neededColumns = columnsFor(kind.needs.flat());
   const isEntry = (line: ListLine<Meaning>) =>
-    !line.isTotal && (countedOnce.length > 0 ? countedOnce : used).some((index) => line.text(index) !== '');
+    !line.isTotal &&
+    (columnsCountedOnce.length > 0 ? columnsCountedOnce : usedColumns).some((index) => line.text(index) !== '');
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const entries = new Set(lines.filter(isEntry));
-  for (const index of used.filter((column) => !countedOnce.includes(column))) {
-    let above: { readonly cell: Cell; readonly lastRow: number } = { cell: '', lastRow: 0 };
+  for (const index of usedColumns.filter((column) => !columnsCountedOnce.includes(column))) {
+    let mergedAbove: { readonly cell: Cell; readonly lastRow: number } = { cell: '', lastRow: 0 };
     for (const line of lines) {
       const lastRow = merged.get(`${line.row} ${index}`);
-      if (lastRow) above = { cell: line.cell(index), lastRow };
-      else if (line.row <= above.lastRow && entries.has(line) && line.text(index) === '') {
-        line.cells = withCell(line.cells, index, above.cell);
+      if (lastRow) mergedAbove = { cell: line.cell(index), lastRow };
+      else if (line.row <= mergedAbove.lastRow && entries.has(line) && line.text(index) === '') {
+        line.cells = withCell(line.cells, index, mergedAbove.cell);
         // One price may be for both rows together, such as for a name with its description below.
-        if (needed.includes(index) && isFigure(above.cell)) line.doubt('MERGED_FIGURE', index);
+        if (neededColumns.includes(index) && isFigure(mergedAbove.cell)) line.doubt('MERGED_FIGURE', index);
       }
     }
   }

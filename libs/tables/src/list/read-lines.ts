@@ -8,25 +8,32 @@ import { endOfLine, type ListLine, type ListTable } from './table';
 /** What spreadsheets show for a formula that failed, in any language: #DIV/0!, #NAME?, #N/A, Err:502. */
 const failedFormula = /^(?:#[¡¿]?[\p{Lu}\d/_.]+[!?]|#N[/.]?[ABDV]\.?|Err:\d{3})$/u;
 
+/**
+ * Reads each line, and stores the result in the line. The reading of a line ends early by a throw. `Unanswered` means
+ * that the line waits for the person's answer to a question. `endOfLine` comes from `line.refuse` and `line.skip`,
+ * which have set the line's status already.
+ */
 export function readLines<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
   known: Known,
 ): void {
-  const read = unlessUnanswered(() => kind.rowReader(table, known));
+  // `readLine` is undefined if a question about the whole table is open.
+  const readLine = unlessUnanswered(() => kind.rowReader(table, known));
   // A fault, such as two tables side by side, says more than a question about their columns.
-  if ((table.report.faults.length === 0 && askAboutUnclearColumns(kind, table)) || !read) {
+  const hasColumnQuestion = table.report.faults.length === 0 && askAboutUnclearColumns(kind, table);
+  if (hasColumnQuestion || !readLine) {
     for (const line of table.lines) line.wait();
     return;
   }
-  const used = listUsedColumns(kind, table);
-  const checkWidth = widthChecker(table, used);
+  const usedColumns = listUsedColumns(kind, table);
+  const checkWidth = widthChecker(table, usedColumns);
   for (const line of table.lines as ListLine<Meaning, Value>[])
     try {
-      const failed = used.find((index) => failedFormula.test(line.text(index)));
-      if (failed !== undefined && !line.isTotal) throw line.refuse('FAILED_FORMULA', failed);
+      const failedColumn = usedColumns.find((index) => failedFormula.test(line.text(index)));
+      if (failedColumn !== undefined && !line.isTotal) throw line.refuse('FAILED_FORMULA', failedColumn);
       if (!line.isTotal) checkWidth(line);
-      line.value = read(line);
+      line.value = readLine(line);
     } catch (error) {
       if (error instanceof Unanswered) line.wait(error.remark);
       else if (error !== endOfLine) throw error;
@@ -34,28 +41,29 @@ export function readLines<Meaning extends string, Value, Known>(
 }
 
 /**
- * A separator within a cell, as in 1,280.06, makes a cell too many. The row is then longer than the headings. If a
- * spreadsheet has saved the list since, all rows are as long, and only a few have something behind the last heading.
+ * Returns the function that checks a line for a cell behind the last heading. Such a cell can come from a separator
+ * within a value, as in 1,280.06. The row is then longer than the headings. If a spreadsheet has saved the list since,
+ * all rows are equally long, and the sign is that only a few rows have such a cell.
  */
-function widthChecker<Meaning extends string>(table: ListTable<Meaning>, used: readonly number[]) {
+function widthChecker<Meaning extends string>(table: ListTable<Meaning>, usedColumns: readonly number[]) {
   const { heading, lines, chosen } = table;
   const lengths = lines.map(({ cells }) => cells.length).sort((left, right) => left - right);
   // Without headings, the table is as wide as its median line. It may have no lines either.
   const width = heading.cells.length || (lengths[Math.floor((lengths.length - 1) / 2)] ?? 0);
   const lastColumn = Math.max(
     heading.row > 0 ? heading.cells.findLastIndex(textIn) : width - 1,
-    ...used,
+    ...usedColumns,
     ...chosen.keys(),
   );
   const findExtraCell = ({ cells }: ListLine<Meaning>) =>
     cells.findIndex((cell, index) => index > lastColumn && cell !== '');
-  const isRare = lines.filter((line) => findExtraCell(line) >= 0).length * 2 <= lines.length;
+  const areExtraCellsRare = lines.filter((line) => findExtraCell(line) >= 0).length * 2 <= lines.length;
   return (line: ListLine<Meaning>): void => {
-    const extra = findExtraCell(line);
-    if (extra < 0) return;
-    const mayBeSplit = line.cells.length > width || (isRare && /^[\d.,]+$/.test(line.text(extra)));
-    if (mayBeSplit && line.ask('EXTRA_CELL', ['IGNORE', 'CORRECT'], extra) !== 'IGNORE')
-      throw line.refuse('EXTRA_CELL', extra);
-    if (isRare || line.cells.length > width) line.doubt('UNUSED_CELL', extra);
+    const extraColumn = findExtraCell(line);
+    if (extraColumn < 0) return;
+    const mayBeSplit = line.cells.length > width || (areExtraCellsRare && /^[\d.,]+$/.test(line.text(extraColumn)));
+    if (mayBeSplit && line.ask('EXTRA_CELL', ['IGNORE', 'CORRECT'], extraColumn) !== 'IGNORE')
+      throw line.refuse('EXTRA_CELL', extraColumn);
+    if (areExtraCellsRare || line.cells.length > width) line.doubt('UNUSED_CELL', extraColumn);
   };
 }

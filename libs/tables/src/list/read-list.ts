@@ -1,5 +1,6 @@
 // Reads a list of any kind, such as a price list or a bank's list. The headings propose what each column means, and the
-// cells decide. Whatever is not read is reported. A row's "shape" says how it is written: see shapes.ts.
+// cells decide. Whatever is not read is reported. Each row that is read gets a "shape": a key that is equal for rows
+// that are written and read alike. A person then needs to check only one row of each shape.
 import { range, sortBy } from 'es-toolkit';
 import { textIn } from '../cell';
 import { describeColumns } from '../choices';
@@ -36,11 +37,12 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
 ): Promise<Reading<Value, Summary>> {
   const { content, known, choices = {} } = list;
   const report = new Report(choices.answers);
-  const inOwnFormat = (text: string) => {
+  // A kind can have formats of its own that are no tables. If reading one raises a question, the list has no rows yet.
+  const readOwnFormat = (text: string) => {
     const ownReading = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
     return ownReading ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
   };
-  const sheets = await readSheets(content, inOwnFormat, {
+  const sheets = await readSheets(content, readOwnFormat, {
     keepsTabs: report.answerTo('TABS') === 'SEPARATOR',
     takesHiddenRows: report.answerTo('HIDDEN_ROWS') === 'TAKE',
     encoding,
@@ -48,6 +50,7 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   if ('sheets' in sheets) return readTables(kind, list, sheets);
   // The list is in one of the kind's own formats, so its rows are read already.
   const leftOut = new Set(choices.leftOut);
+  // The list is in one of the kind's own formats, so its rows are read already.
   const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
   const shapes = calculateShapes(lines, range(10));
   const rows = sheets.rows.map((row, index) => ({
@@ -57,6 +60,7 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   return { ...report.told, rows, summary: sheets.summary, columns: [] };
 }
 
+/** Appends the codes of a row's remarks to its shape, so that rows with different remarks have different shapes. */
 const withRemarks = (shape: string | undefined, { remarks }: Pick<ListRow<unknown>, 'remarks'>): string =>
   [shape, ...remarks.map(({ code }) => code)].join(' ');
 
@@ -87,8 +91,8 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   }
   const tables = lacksChosenSource ? [] : tablesToRead(kind, foundTables, main, source);
   for (const table of tables) readTable(kind, table, workbook, list.known);
-  const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
-  const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], list.known, report);
+  const takenLines = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
+  const summary = kind.check?.(takenLines as TakenLine<Meaning, Value>[], list.known, report);
   if (report.faults.length === 0) noteUnusedColumns(kind, tables);
   const rows = tables.flatMap((table) => toListRows(kind, table));
   return {
@@ -118,7 +122,10 @@ function readTable<Meaning extends string, Value, Known>(
   if (faded) doubtFaded(table, listUsedColumns(kind, table), faded);
 }
 
-/** A correction may be in a title or a heading, or may empty a row. Such a row is listed too, so that nobody misses it. */
+/**
+ * Adds the original cells to each corrected row. A correction may also be in a title or a heading, or may empty a row.
+ * Such a row is appended as skipped, so that nobody misses the correction.
+ */
 function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Corrections): ListRow<Value>[] {
   const places = new Set(rows.map(({ place }) => place));
   const unlistedRows = [...corrections].flatMap<ListRow<Value>>(([place, { cells }]) =>
@@ -127,16 +134,21 @@ function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Co
   return [...rows, ...unlistedRows].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
 }
 
-/** The shape of each taken line. Lines with other remarks or questions, or below other headings, have another. */
+/**
+ * Returns the shape of each line that has a value, by its row number. Lines differ in shape also if they have different
+ * remarks, depend on different questions, or stand below different headings.
+ */
 function findShapesByRow<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
 ): Map<number, string> {
-  const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
-  const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : calculateShapes(taken, listUsedColumns(kind, table));
+  const takenLines = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
+  const shapes = kind.shapeOf
+    ? takenLines.map(kind.shapeOf)
+    : calculateShapes(takenLines, listUsedColumns(kind, table));
   const layout = hashLayout(table);
   return new Map(
-    taken.map((line, index) => [line.row, withRemarks([layout, shapes[index], ...line.asked].join(' '), line)]),
+    takenLines.map((line, index) => [line.row, withRemarks([layout, shapes[index], ...line.asked].join(' '), line)]),
   );
 }
 

@@ -1,3 +1,5 @@
+// The worker thread that reads large lists. A message names the kind of list and the module that exports it, since
+// functions can't be sent to a thread. The thread answers with what it has read.
 import { createRequire } from 'node:module';
 import { parentPort } from 'node:worker_threads';
 import type { ListKind } from './kind';

@@ -1,4 +1,5 @@
-// What is read from a list of any kind.
+// The input and the result of reading a list of any kind, such as a price list or a bank statement. "The person" is
+// whoever imports the list. The person can answer questions and correct cells, and the list is then read again.
 import type { Cell } from '../cell';
 import type { ListChoices, ListColumn } from '../choices';
 import type { EncodingName } from '../decoded';
@@ -7,6 +8,7 @@ import type { Hidden } from '../workbook';
 export interface ListToRead<Known> {
   /** A file, or pasted text. */
   readonly content: Uint8Array | string;
+  /** What the caller knows beforehand, such as the currency. */
   readonly known: Known;
   readonly choices?: ListChoices;
   /** The choices for earlier lists. Those for the same headings apply where `choices` says nothing. */
@@ -20,7 +22,7 @@ export interface Remark {
   readonly values: Readonly<Record<string, string | number>>;
 }
 
-/** The list can be read in several ways. Without options, the answer is typed. */
+/** A question to the person, because the list can be read in several ways. Without options, the answer is typed. */
 export interface Question extends Remark {
   readonly options: readonly string[];
   readonly answer: string | undefined;
@@ -36,7 +38,7 @@ export interface ListRow<Value> {
   readonly status: 'TAKEN' | 'WRONG' | 'WAITING' | 'SKIPPED' | 'LEFT_OUT';
   /** Only a taken row has one. */
   readonly value?: Value | undefined;
-  /** Taken rows with the same shape are written and read alike. */
+  /** A key that is equal for taken rows that are written and read alike. A person checks one row of each shape. */
   readonly shape?: string | undefined;
   /** Why it is not taken, or else what is doubtful. */
   readonly remarks: readonly Remark[];
@@ -92,9 +94,9 @@ export interface Reading<Value, Summary = undefined> {
   /** Why no row can be read. */
   readonly faults: readonly Remark[];
   readonly notes: readonly Remark[];
-  /** Also those that are answered. */
+  /** All questions, including those that are answered. */
   readonly questions: readonly Question[];
-  /** Absent if the list has no headings. */
+  /** A hash that identifies the list's headings. Absent if the list has no headings. */
   readonly layout?: string | undefined;
   /** The choices for an earlier list with these headings, if they were used. */
   readonly remembered?: Remembered | undefined;

@@ -10,7 +10,7 @@ export class Unanswered extends Error {
   }
 }
 
-/** Undefined if the reading needs an answer first. */
+/** Returns the result of `read`, or undefined if `read` stops at a question that has no answer yet. */
 export function unlessUnanswered<Result>(read: () => Result): Result | undefined {
   try {
     return read();
@@ -30,10 +30,10 @@ export class Report {
 
   private readonly answers;
 
-  /** @param usual the answers for an earlier list */
+  /** @param earlierAnswers the answers for an earlier list with the same headings */
   constructor(
     answers: Answers = [],
-    private usual: Answers = [],
+    private earlierAnswers: Answers = [],
   ) {
     // Of two answers to one question, the first counts.
     this.answers = new Map(answers.toReversed().map(({ question, answer }) => [question, answer]));
@@ -48,7 +48,7 @@ export class Report {
     this.faults.push({ code, values });
   }
 
-  /** What the person said about this very list. It counts before what the cells suggest. */
+  /** Returns the person's answer for this very list. Callers prefer it to what the cells suggest. */
   answerTo(code: string): string | undefined {
     return this.answers.get(code);
   }
@@ -60,12 +60,12 @@ export class Report {
 
   /** What the person said about an earlier list. */
   earlier(code: string): string | undefined {
-    return this.usual.find(({ question }) => question === code)?.answer;
+    return this.earlierAnswers.find(({ question }) => question === code)?.answer;
   }
 
-  /** The answer for an earlier list does not fit this one. */
+  /** Discards the answer for an earlier list, if that answer does not fit this list. */
   forget(code: string): void {
-    this.usual = this.usual.filter(({ question }) => question !== code);
+    this.earlierAnswers = this.earlierAnswers.filter(({ question }) => question !== code);
   }
 
   /** Asks a question even if it was answered, since that answer did not settle it. */
@@ -75,8 +75,10 @@ export class Report {
   }
 
   /**
-   * The answer, now or for an earlier list. While there is none, the list can't be imported. A question is asked once.
-   * @param code for several questions of one kind, followed by their subject: "TAX_KEY:2"
+   * Adds a question to the report, unless it is there already. Returns the answer for this list, or else that for an
+   * earlier list, or else undefined. While a question has no answer, the list can't be imported.
+   * @param code names the question. Several questions of one kind add their subject, as in "TAX_KEY:2".
+   * @param options are the valid answers. If there are none, the person types the answer.
    * @param proposed is shown as the answer, and counts until the person gives another
    */
   ask<Option extends string>(
@@ -93,7 +95,10 @@ export class Report {
     return answer;
   }
 
-  /** As `ask`, but without an answer the row waits. Outside a row's reader, all rows of the table wait. */
+  /**
+   * Asks as `ask` does, but throws `Unanswered` if there is no answer. The row that is being read then waits for the
+   * answer. If no row is being read yet, all rows of the table wait.
+   */
   require<Option extends string>(
     code: string,
     options: readonly Option[],

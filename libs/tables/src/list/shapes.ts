@@ -1,4 +1,6 @@
-// Rows that are written alike are read alike, so a person who checks one row of each shape has checked the list.
+// Calculates the "shape" of each row of a list: the patterns of its cells, such as "a|9x9g|9" for "Oats", "6 x 500 g"
+// and "2.50". Rows that are written alike are read alike, so a person who checks one row of each shape has checked the
+// list. A fine pattern keeps the words of a cell, and a rough pattern only tells figures from words.
 import { maxBy } from 'es-toolkit';
 
 /** About as many shapes as a person looks at. */
@@ -25,23 +27,32 @@ interface Patterns {
   readonly count: number;
 }
 
-/** The words of a column count if they repeat, as units do. Those of names and of long texts don't. */
+/**
+ * Returns the patterns of a column's cells. The fine patterns are used if most cells begin with a figure, or if the
+ * words repeat, as units do. Other columns, such as those of names, use the rough patterns.
+ */
 function findColumnPatterns(texts: readonly string[]): Patterns {
   const fine = texts.map((text) => (text.length > 30 ? 'a' : finePattern(text)));
   const rough = texts.map(roughPattern);
   const count = new Set(fine).size;
   const hasFigures = texts.filter((text) => /^\W*\d/.test(text)).length * 2 > texts.filter(Boolean).length;
-  const repeats = hasFigures || (count * 2 <= texts.length && count <= 12);
-  return repeats ? { patterns: fine, rough, count } : { patterns: rough, rough, count: 0 };
+  const usesFinePatterns = hasFigures || (count * 2 <= texts.length && count <= 12);
+  return usesFinePatterns ? { patterns: fine, rough, count } : { patterns: rough, rough, count: 0 };
 }
 
-/** The shape of each line, by the patterns of its cells. While there are too many, the most varied column loses its words. */
+/**
+ * Returns the shape of each line. While there are too many different shapes, the column with the most fine patterns
+ * switches to its rough patterns.
+ * @param used the indexes of the columns that are read
+ */
 export function calculateShapes(lines: readonly { text(index: number): string }[], used: readonly number[]): string[] {
   let columns = used.slice(0, 60).map((index) => findColumnPatterns(lines.map((line) => line.text(index))));
   for (;;) {
     const shapes = lines.map((_, index) => columns.map(({ patterns }) => patterns[index]).join('|'));
-    const varied = maxBy(columns, ({ count }) => count);
-    if (!varied || varied.count < 2 || new Set(shapes).size <= wantedShapes) return shapes;
-    columns = columns.map((column) => (column === varied ? { ...column, patterns: column.rough, count: 0 } : column));
+    const mostVariedColumn = maxBy(columns, ({ count }) => count);
+    if (!mostVariedColumn || mostVariedColumn.count < 2 || new Set(shapes).size <= wantedShapes) return shapes;
+    columns = columns.map((column) =>
+      column === mostVariedColumn ? { ...column, patterns: column.rough, count: 0 } : column,
+    );
   }
 }

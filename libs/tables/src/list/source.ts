@@ -28,7 +28,10 @@ export function readChosenStart({ answers = [] }: ListChoices): Start {
 
 const mostRowsSearched = 200;
 
-/** The numbers of the first rows, by the layout that each would have as headings. */
+/**
+ * Returns the numbers of a sheet's first rows, by their "layout": the hash by which headings are recognised. Of rows
+ * with the same layout, the topmost is kept.
+ */
 export const rowsByLayout = ({ rows }: NamedRows): Map<string | undefined, number> =>
   new Map(
     rows
@@ -38,25 +41,27 @@ export const rowsByLayout = ({ rows }: NamedRows): Map<string | undefined, numbe
   );
 
 /**
- * Adds what was said about the latest list whose headings this one has. They may stand in another row now.
- * @param usualSheet gives the sheet that is read if none is chosen
+ * Completes the person's answers with the sheet and the row that were chosen for the latest earlier list with the same
+ * headings. The headings are searched for, since they may stand in another row in this list.
+ * @param usualSheet returns the sheet that is read if none is chosen
  */
 export function withRecalled(
-  answered: Start,
+  answeredStart: Start,
   remembered: readonly Remembered[],
   sheets: readonly NamedRows[],
   usualSheet: () => NamedRows,
 ): Start {
-  if (answered.row || !remembered.map(readChosenStart).some(({ sheet, row }) => sheet ?? row)) return answered;
+  if (answeredStart.row || !remembered.map(readChosenStart).some(({ sheet, row }) => sheet ?? row))
+    return answeredStart;
   const indexRows = memoize(rowsByLayout);
   for (const earlier of remembered) {
     const earlierStart = readChosenStart(earlier);
-    const key = answered.sheet ?? earlierStart.sheet;
+    const key = answeredStart.sheet ?? earlierStart.sheet;
     const sheet = key ? findSheet(sheets, key) : usualSheet();
     const row = sheet && indexRows(sheet).get(earlier.layout);
     if (row) return { sheet: key, row: earlierStart.row && `${row}` };
   }
-  return answered;
+  return answeredStart;
 }
 
 /** The number of the chosen row, or 0 for a table without headings. Undefined if the sheet has no such filled row. */
@@ -67,14 +72,14 @@ export function findChosenRow({ rows }: NamedRows, { row = '' }: Start): number 
 const mostSheetsOffered = 200;
 const mostRowsOffered = 40;
 
-/** What the person can choose from. */
+/** Describes where the main table is, and lists the sheets and rows that the person can choose instead. */
 export function describeSource(
   sheets: readonly NamedRows[],
   main: NamedRows,
   headingRow: number,
   chosen: Start,
 ): Source {
-  const filled = main.rows.flatMap((cells, index) => (cells.some(isFilled) ? { row: index + 1, cells } : []));
+  const filledRows = main.rows.flatMap((cells, index) => (cells.some(isFilled) ? { row: index + 1, cells } : []));
   return {
     chosen,
     sheet: main.name,
@@ -82,7 +87,7 @@ export function describeSource(
     sheets: sheets
       .slice(0, mostSheetsOffered)
       .map((sheet, index) => ({ key: toSheetKey(sheet, index), name: sheet.name })),
-    rows: filled
+    rows: filledRows
       .filter(({ row }, index) => index < mostRowsOffered || row === headingRow)
       .map(({ row, cells }) => ({ row, text: rowText(cells).slice(0, 60) })),
   };

@@ -1,4 +1,5 @@
-// A table of a list and its lines, while they are read.
+// A table of an imported list and its lines, while they are read. A column has a "meaning", such as "price". The reader
+// of a line gets its cells by their meanings, and can ask a question, add a warning, skip the line or refuse it.
 import { intersection, mapValues, partition, pickBy, union } from 'es-toolkit';
 import { isFilled, textIn, type Cell, type Line } from '../cell';
 import { columnIndex, columnName, type ColumnChoice } from '../choices';
@@ -20,11 +21,11 @@ export interface FoundTable<Meaning extends string> {
   readonly language: Language;
   /** Row 0, without cells, if the table has no headings. */
   readonly heading: Line;
-  /** Whether the person said which row that is. */
+  /** Whether the person chose the row of the headings. */
   readonly isChosen?: boolean;
-  /** By whole headings. */
+  /** The columns whose headings have no unknown words, by their meanings. */
   readonly columns: Columns<Meaning>;
-  /** By headings that have a known word among unknown ones. */
+  /** The columns whose headings have a known word among unknown ones. Their meanings are only guesses. */
   readonly proposed: Columns<Meaning>;
   /** The rows below the headings, without empty ones. */
   readonly lines: readonly Line[];
@@ -39,7 +40,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   readonly heading;
   columns;
   readonly proposed;
-  /** What the person said for all rows. It counts for a meaning without a column. */
+  /** The values that the person gave for all rows, by their meanings. They count only for meanings without a column. */
   constants: Readonly<Partial<Record<string, string>>> = {};
   readonly lines: ListLine<Meaning>[];
   /** The lines that the person left out. They are not read, but a running balance still counts them. */
@@ -91,7 +92,10 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     return texts.filter(test).length * 2 > texts.length;
   }
 
-  /** Takes these columns, except where the person chose otherwise. */
+  /**
+   * Sets the table's columns to the proposed ones, except where the person chose otherwise.
+   * @param several the meanings for which proposed columns stay beside the chosen ones
+   */
   use(proposed: Columns<Meaning>, several: readonly Meaning[] = []): void {
     const chosen: Record<string, number[]> = {};
     for (const [index, meaning] of this.chosen) {
@@ -111,7 +115,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   }
 }
 
-/** Ends the reading of one line. */
+/** A line's reader throws this to stop reading the line. `refuse` and `skip` set the line's status and return it. */
 export const endOfLine = new Error('The line is not taken.');
 
 /** A meaning, or the index of a column. */
@@ -122,9 +126,11 @@ export class ListLine<Meaning extends string, Value = unknown> {
   status: ListRow<Value>['status'] = 'TAKEN';
   value: Value | undefined;
   remarks: Remark[] = [];
-  /** The codes of the questions whose answers it was read by. */
+  /** The codes of the questions on whose answers the reading of this line depends. */
   readonly asked = new Set<string>();
-  /** It may still be an entry, such as "Total Energy". The kind decides. */
+  /**
+   * Whether the line looks like a total. It may still be an entry, such as "Total Energy". The kind of list decides.
+   */
   readonly isTotal: boolean;
 
   constructor(
@@ -139,7 +145,7 @@ export class ListLine<Meaning extends string, Value = unknown> {
     return this.table.prefix + this.row;
   }
 
-  /** For a meaning, the first of its cells that is filled, or its constant if it has no column. */
+  /** Returns a cell. For a meaning, that is its first filled cell, or the value for all rows if it has no column. */
   cell(at: At<Meaning>): Cell {
     const index = this.indexOf(at);
     if (index !== undefined) return this.cells[index] ?? '';
@@ -150,32 +156,35 @@ export class ListLine<Meaning extends string, Value = unknown> {
     return textIn(this.cell(at));
   }
 
-  /** The row is taken, and shown before the others. */
+  /** Adds a warning about a cell. The row is still imported, and is shown before the rows without warnings. */
   doubt(code: string, at?: At<Meaning>, values: Remark['values'] = {}): void {
     this.remarks.push({ code, values: { ...this.describe(at), ...values } });
   }
 
-  /** The row has to be corrected or left out. A row's reader throws the result. */
+  /** Marks the row as wrong, so that the person has to correct it or leave it out. A row's reader throws the result. */
   refuse(code: string, at?: At<Meaning>, values?: Remark['values']): Error {
     this.skip(code, at, values);
     this.status = 'WRONG';
     return endOfLine;
   }
 
-  /** The row can't be read until a question about the whole list is answered. */
+  /** Marks the row as waiting: it can't be read until a question about the whole list is answered. */
   wait(question?: Remark): void {
     this.drop('WAITING');
     if (question) this.doubt(question.code, undefined, question.values);
   }
 
-  /** The row is no entry, and is listed with this reason. A row's reader throws the result. */
+  /** Marks the row as no entry, and lists it with this reason. A row's reader throws the result. */
   skip(code: string, at?: At<Meaning>, values?: Remark['values']): Error {
     this.drop('SKIPPED');
     this.doubt(code, at, values);
     return endOfLine;
   }
 
-  /** The answer to a question about the whole list, with this cell as the example. Without one, the row waits. */
+  /**
+   * Asks a question about the whole list, with this row's cell as the example, and returns the answer. Without an
+   * answer or a proposed one, it throws `Unanswered`, and the row waits.
+   */
   ask<Option extends string>(
     code: string,
     options: readonly Option[],
@@ -193,7 +202,9 @@ export class ListLine<Meaning extends string, Value = unknown> {
     this.remarks = [];
   }
 
-  /** The answer to `ROW:<meaning>:<place>` is one row's exception from the value for all rows. */
+  /**
+   * Returns the value that the person gave for all rows. An answer to `ROW:<meaning>:<place>` replaces it in one row.
+   */
   private constantFor(meaning: Meaning): string | undefined {
     const { constants, report } = this.table;
     return constants[meaning] && (report.answerTo(`ROW:${meaning}:${this.place}`)?.trim() || constants[meaning]);

@@ -1,4 +1,6 @@
-// Prepares the tables of a list for reading, with the person's corrections and choices.
+// Prepares the tables of a list for reading: it finds them in the sheets, applies the person's corrections, and settles
+// what their columns mean. The "main" table is the one that the person's choices refer to. Choices that were made for
+// an earlier list with the same headings are used again.
 import { once } from 'es-toolkit';
 import { corrected } from '../choices';
 import type { Sheets } from '../sheets';
@@ -33,13 +35,18 @@ export const findMissingMeaning = <Meaning extends string>(
   table: ListTable<Meaning>,
 ): Meaning | undefined => needs.find((group) => !group.some((meaning) => table.has(meaning)))?.[0];
 
-/** A list always has a sheet, and a sheet always has a table, even if they are empty. */
+/**
+ * Returns the first sheet or table. A list always has a sheet, and a sheet always has a table, even if they are empty.
+ */
 function requireFirst<Item>([first]: readonly Item[]): Item {
   if (first === undefined) throw new Error('The list has no sheet, or a sheet has no table.');
   return first;
 }
 
-/** The sheet and the row at which the list begins, by what the person says now or said earlier. */
+/**
+ * Finds the sheet and the row of the main table's headings, by the person's answers for this list or an earlier one. It
+ * also returns the sheets with their rows as the kind of list has rearranged them (`reshape`).
+ */
 function findStart<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   { known, choices = {}, remembered = [] }: ListToRead<Known>,
@@ -56,10 +63,10 @@ function findStart<Meaning extends string, Known>(
   const sheet = findSheet(sheets, chosen.sheet) ?? usualSheet();
   const asInFile = { name: sheet.name, rows: sheet.asInFile };
   const row = findChosenRow(asInFile, chosen);
-  // The kind may have joined the chosen row to another.
+  // Rearranging may have emptied the chosen row, by joining it to another. The rows of the file are used then.
   if (row !== undefined && findChosenRow(sheet, chosen) === undefined) sheet.rows = sheet.asInFile;
   const layout = row ? layoutOfCells(sheet.rows[row - 1] ?? []) : undefined;
-  /** In other sheets, a row with the same cells has the headings. */
+  /** Returns the chosen row in the main sheet. In another sheet, it returns the row that has the same cells. */
   const findHeadingRow = (anySheet: NamedRows) => {
     if (anySheet === sheet) return row;
     return layout ? rowsByLayout(anySheet).get(layout) : undefined;
@@ -80,10 +87,10 @@ export function prepareTables<Meaning extends string, Known>(
   const corrections: Corrections = new Map();
   const foundTables = sheets.flatMap((sheet) => {
     const { name, rows } = sheet;
-    const edited = corrected(rows, choices, choosePrefix(name));
-    for (const [index, cells] of edited.entries())
+    const correctedRows = corrected(rows, choices, choosePrefix(name));
+    for (const [index, cells] of correctedRows.entries())
       if (cells !== rows[index]) corrections.set(choosePrefix(name) + (index + 1), { cells, original: rows[index] });
-    return findTables(name, edited, findHeadingRow(sheet));
+    return findTables(name, correctedRows, findHeadingRow(sheet));
   });
   const tablesOfMainSheet = foundTables.filter(({ sheet }) => sheet === mainSheet);
   const main = tablesOfMainSheet.find(({ isChosen }) => isChosen) ?? findMain(kind, known, tablesOfMainSheet);
@@ -102,18 +109,20 @@ export function prepareTables<Meaning extends string, Known>(
   return { tables, main: mainTable, corrections, layout, remembered, source: describe(main.heading.row) };
 }
 
-/** The first table whose headings are known, or else the first that has several rows. */
+/** Returns the first table that has rows and all needed columns, or else the first that has several rows. */
 function findMain<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   known: Known,
   foundTables: readonly FoundTable<Meaning>[],
 ) {
-  const isKnown = (table: FoundTable<Meaning>) =>
+  const hasNeededColumns = (table: FoundTable<Meaning>) =>
     table.heading.row > 0 &&
     table.lines.length > 0 &&
     !findMissingMeaning(kind, settleColumns(kind, known, new ListTable(table, '', new Report())));
   if (foundTables.length <= 1) return requireFirst(foundTables);
-  return foundTables.find(isKnown) ?? foundTables.find(({ lines }) => lines.length > 1) ?? requireFirst(foundTables);
+  return (
+    foundTables.find(hasNeededColumns) ?? foundTables.find(({ lines }) => lines.length > 1) ?? requireFirst(foundTables)
+  );
 }
 
 /** Sets the constants and the columns of a table by its headings, its cells and the person's choices, and returns it. */

@@ -15,7 +15,10 @@ const shortText = 20_000;
 /** A thread that takes longer is stopped. */
 const maxMs = 30_000;
 
-/** People answer the questions about a list one by one, and a new thread takes a second to load its code. */
+/**
+ * A thread is kept this long after its task, since a new thread takes a second to load its code. People answer the
+ * questions about a list one by one, and each answer makes a new task.
+ */
 const idleMs = 20_000;
 
 export interface Task {
@@ -24,10 +27,12 @@ export interface Task {
   readonly list: ListToRead<unknown>;
 }
 
-/** Ends with the last task that was begun. Tasks are done one after another, so that they use one core only. */
+/** Settles when the latest task has ended. Each task waits for the one before, so that they use one core only. */
 let lastTask: Promise<unknown> = Promise.resolve();
 
-/** One preview asks for the same reading several times, and again for each page of its rows. */
+/**
+ * The latest results, by the hash of their task. A preview asks for one reading several times, and again for each page.
+ */
 const readings = new LRUCache<string, Promise<unknown>>({ max: 2, ttl: 120_000, ttlAutopurge: true });
 
 /** @throws UnreadableTable */
@@ -39,12 +44,13 @@ export function readListInThread<Meaning extends string, Value, Known, Summary>(
   const task = { name: kind.name, file: kind.file, list };
   const key = hash('sha256', serialize(task));
   const reading = readings.get(key) ?? lastTask.then(() => runThread(task));
+  // A reading that fails is removed from the cache, so that it can be tried again.
   if (!readings.has(key)) lastTask = reading.catch(() => readings.delete(key));
   readings.set(key, reading);
   return reading as Promise<Reading<Value, Summary>>;
 }
 
-/** The thread of the last task, until its time without a further one is over. */
+/** The thread that waits for another task, with the timer that ends it if none comes. */
 let idle: { readonly worker: Worker; readonly timer: NodeJS.Timeout } | undefined;
 
 function startThread(): Worker {
@@ -55,6 +61,7 @@ function startThread(): Worker {
   });
 }
 
+/** Returns the idle thread, which then stops being idle, or else starts a new thread. */
 function takeThread(): Worker {
   const worker = idle?.worker ?? startThread();
   clearTimeout(idle?.timer);
@@ -63,12 +70,13 @@ function takeThread(): Worker {
   return worker;
 }
 
+/** Keeps a thread for the next task. An idle thread does not keep the process alive. */
 function keepThread(worker: Worker): void {
   worker.unref();
   idle = { worker, timer: setTimeout(() => void takeThread().terminate(), idleMs).unref() };
 }
 
-/** If the thread takes too much time or memory, the list is refused as too large. */
+/** Runs a task in a thread. If the thread takes too much time or memory, the list is refused as too large. */
 async function runThread(task: Task): Promise<unknown> {
   const worker = takeThread();
   try {

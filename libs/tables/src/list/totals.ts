@@ -10,11 +10,11 @@ const totalWords =
  * because "Total Repairs" is then an enterprise.
  */
 export function looksLikeTotal(cells: readonly Cell[]): boolean {
-  const [text, another] = cells
+  const [text, secondText] = cells
     .map(String)
     .filter((cell) => /\p{L}/u.test(cell))
     .slice(0, 2)
     .map(wordsOf);
-  if (!text || another || !totalWords.test(text)) return false;
+  if (!text || secondText || !totalWords.test(text)) return false;
   return text.replace(totalWords, '') === '' || !cells.some((cell) => typeof cell === 'string' && writtenDay(cell));
 }

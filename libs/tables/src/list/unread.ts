@@ -10,7 +10,10 @@ import type { Report } from './report';
 import type { ListTable } from './table';
 import { findMissingMeaning } from './tables';
 
-/** @returns what stays hidden after the person's answer */
+/**
+ * Tells the person which sheets and rows a workbook hides, and asks whether the hidden rows should be read. Returns
+ * what stays hidden after the answer. An entry without rows stands for a whole hidden sheet.
+ */
 export function noteHidden(hiddenInFile: Hidden, report: Report): Hidden {
   const count = sumBy(hiddenInFile, ({ rows }) => rows.length);
   if (count > 0) report.ask('HIDDEN_ROWS', ['LEAVE_OUT', 'TAKE'], { count }, 'LEAVE_OUT');
@@ -23,12 +26,15 @@ export function noteHidden(hiddenInFile: Hidden, report: Report): Hidden {
 
 const shortened = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length)}…` : text);
 
-/** Shows what stands above the headings. If that is too long, its rows with figures are named, since they may be a table. */
+/**
+ * Shows the person the text above the headings. If that text has to be shortened, its rows with figures are listed too,
+ * since they may be a table that was missed.
+ */
 export function noteTitle<Meaning extends string>({ title, above, report }: ListTable<Meaning>): void {
-  const whole = title.replaceAll(' \n ', ' · ');
-  const text = shortened(whole, 300);
+  const wholeTitle = title.replaceAll(' \n ', ' · ');
+  const text = shortened(wholeTitle, 300);
   if (text) report.note('TITLE', { text });
-  if (text === whole) return;
+  if (text === wholeTitle) return;
   const rows = above.flatMap(({ row, cells }) => {
     const texts = cells.filter(isFilled).map(textIn);
     const hasFigure = texts.length > 1 && texts.some((cellText) => /\d/.test(cellText) && !/\p{L}{4}/u.test(cellText));
@@ -48,7 +54,11 @@ export function askAboutMissingSource({ chosen, sheets, rows, headingRow }: Sour
   return lacksSheet || lacksRow;
 }
 
-/** The tables that are read. The others are named. */
+/**
+ * Returns the tables that are read, and tells the person about the others. A table is read if it has all needed columns
+ * and leaves no question that the person can't answer. Tables in other sheets are read only if the kind of list reads
+ * all sheets. If the person chose a sheet, the person also has to agree to that.
+ */
 export function tablesToRead<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   tables: readonly ListTable<Meaning>[],
@@ -59,18 +69,18 @@ export function tablesToRead<Meaning extends string, Value, Known>(
   // Columns are chosen only for the headings of the main table, so a question about others could not be answered.
   const isClear = (table: ListTable<Meaning>) =>
     haveSameHeadings(table, main) || findUnclearMeanings(kind, table).length === 0;
-  const readable = findMissingMeaning(kind, main)
+  const readableTables = findMissingMeaning(kind, main)
     ? []
     : tables.filter((table) => isClear(table) && !findMissingMeaning(kind, table));
   // Only the tables outside the main sheet have a prefix.
-  const inOtherSheets = kind.readsAllSheets ? readable.filter(({ prefix }) => prefix !== '') : [];
+  const inOtherSheets = kind.readsAllSheets ? readableTables.filter(({ prefix }) => prefix !== '') : [];
   const otherSheets = uniq(inOtherSheets.map(({ sheet }) => sheet));
   const values = { count: otherSheets.length, text: otherSheets.join(', ').slice(0, 300) };
   const readsOthers =
     otherSheets.length > 0 &&
     (!chosen.sheet || report.ask('OTHER_SHEETS', ['LEAVE_OUT', 'TAKE'], values, 'LEAVE_OUT') === 'TAKE');
-  const read = new Set(readable.filter(({ prefix }) => prefix === '' || readsOthers));
-  for (const { prefix, sheet, heading } of tables.filter((table) => table !== main && !read.has(table)))
+  const selectedTables = new Set(readableTables.filter(({ prefix }) => prefix === '' || readsOthers));
+  for (const { prefix, sheet, heading } of tables.filter((table) => table !== main && !selectedTables.has(table)))
     report.note(prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet, row: heading.row });
-  return [...read];
+  return [...selectedTables];
 }
