@@ -65,12 +65,12 @@ describe('Bad input to the API', () => {
     expect(userErrors.map(({ path }) => path).sort()).toEqual(wrong);
   });
 
-  it('is refused in over-long texts', async () => {
+  it('is refused if a text is too long', async () => {
     const { userErrors } = await village.by.coordinator.say('registerSupplier', { name: 'x'.repeat(201) });
     expect(userErrors).toEqual([expect.objectContaining({ code: 'INVALID_INPUT', path: 'name' })]);
   });
 
-  it('is refused before the first of several steps, naming every field by its path', async () => {
+  it('is refused before a mutation with several steps runs its first, naming every wrong field by its path', async () => {
     const person = { name: 'Almaz', phone: '09112', email: 'almaz@home', login: { subject: ' ' } };
     const { userErrors } = await village.by.coordinator.say('registerPerson', { person });
     expect(userErrors.map(({ code, path }) => [code, path]).sort()).toEqual([
@@ -101,7 +101,7 @@ describe('Bad input to the API', () => {
     expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
   });
 
-  it('is refused if it reuses the idempotency key of other input, and the first command stays', async () => {
+  it('is refused if it reuses the idempotency key of different input, and the first command stays in effect', async () => {
     const { by } = village.members[1]!;
     const mine = demand({ enterpriseId: village.members[1]!.enterpriseId, idempotencyKey: 'once' });
     const first = await by.does('registerDemand', mine);
@@ -186,7 +186,7 @@ describe('Bad input to the API', () => {
     );
   });
 
-  it('is refused in a joint sale: a share above one, an unknown grade, a weight entered by its owner', async () => {
+  it('is refused in a joint sale, such as a share above one, an unknown grade, or a member weighing its own delivery', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const terms = { target: kg(100), grades: ['sweet', 'bitter'], priceAlone: 'Two traders.' };
@@ -216,7 +216,7 @@ describe('The server refuses to start', () => {
     expect(await startFails({ JOINTLY_DATA_DIR: server.directory })).toMatch(message);
   });
 
-  it('with the wall clock if its log was made with a controlled clock', async () => {
+  it('on the real clock if its log was written with a controlled test clock', async () => {
     const stopped = await SpawnedServer.here();
     await stopped.stop();
     const wall = { JOINTLY_DATA_DIR: stopped.directory, JOINTLY_CLOCK: 'wall' };

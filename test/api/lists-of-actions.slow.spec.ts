@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-it('Officers find the purchases and rounds of one supplier, and members may not ask', async () => {
+it('Officers can filter purchases and order rounds by supplier, and members are refused that filter', async () => {
   const { coordinator } = village.by;
   await opened(village, (await agreed(village)).agreementId, 1);
   await coordinator.does('openBulkPurchase', opening(village));

@@ -5,7 +5,7 @@ import { afterTest, step } from '../support/harness/story';
 import { demanded } from '../support/scenes/tender';
 import { birr, evidence, found, kg, opening } from '../support/scenes/village';
 
-test('a client pages, sorts and filters lists', async () => {
+test('An API client can page through lists, sort them and filter them', async () => {
   /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */
   async function billed(): Promise<void> {
     const { by, members, supplierId } = village;

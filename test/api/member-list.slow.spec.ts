@@ -127,7 +127,7 @@ describe('Importing a list of members', () => {
     expect((await by.treasurer.send(query, { members: [mill] })).body.data).toEqual({ memberListChanges: null });
   });
 
-  it('completes an import that was cut off before the mandates, and enters no person twice', async () => {
+  it('completes an earlier import that was cut off before it granted the mandates, and enters no person twice', async () => {
     const { coordinator } = (await found(server, 'sebeta', 0)).by;
     const namesake = await coordinator.does('registerPerson', { person: { name: 'Sara' } }, 'personId');
     const list = { members: ['Mill', 'Bakery'].map((name) => ({ name, person: 'Sara' })), evidence };

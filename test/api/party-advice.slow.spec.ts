@@ -81,8 +81,8 @@ async function payBackShare(consortiumId: string, leaverId: string): Promise<voi
   await village.by.treasurer.doesApproved('enterPayments', { payments: [payment] });
 }
 
-describe('Following the advice in the refusals to merge two entries', () => {
-  it('succeeds after swapping the entries and withdrawing the duplicate’s payment and dues', async () => {
+describe('Following the advice in the refusals to merge two member entries', () => {
+  it('leads to a merge after the entries are swapped and the duplicate’s payment and dues are withdrawn', async () => {
     await paysInFull(village, member(2));
     const codes = await followAdvice('joinEntries', pair(0, 2), {
       ENTRY_HAS_HISTORY: () => ({ input: pair(2, 0) }),
@@ -96,7 +96,7 @@ describe('Following the advice in the refusals to merge two entries', () => {
     expect(enterprise.original.id).toBe(member(0).enterpriseId);
   });
 
-  it('succeeds although the chosen original is at first a duplicate, and then a former member', async () => {
+  it('leads to a merge even if the entry chosen as the original is itself a duplicate of a former member', async () => {
     await endMembership(4);
     const { coordinator } = village.by;
     const codes = await followAdvice('joinEntries', pair(3, 2), {
@@ -107,7 +107,7 @@ describe('Following the advice in the refusals to merge two entries', () => {
     expect(codes).toEqual(['ENTRY_IS_DUPLICATE', 'ORIGINAL_IS_NO_MEMBER', 'DUPLICATE_HAS_ITEMS']);
   });
 
-  it('does not go in circles if both entries have a history, and leaves one of them in use', async () => {
+  it('ends with one entry in use and the other’s membership ended, if both entries have a history', async () => {
     const { coordinator } = village.by;
     for (const input of [pair(0, 1), pair(1, 0)])
       expect(await coordinator.isRefused('joinEntries', input)).toBe('BOTH_HAVE_HISTORY');
@@ -118,7 +118,7 @@ describe('Following the advice in the refusals to merge two entries', () => {
   });
 });
 
-describe('Following the advice in the refusals to erase or to leave', () => {
+describe('Following the advice in the refusals to erase a party or to leave office', () => {
   const erasure = (id: string) => ({ id, reason: 'OBJECTION' });
 
   it('leads to the erasure of a supplier and of an officer', async () => {

@@ -15,7 +15,7 @@ async function begin() {
   return { server, village: await found(server, 'village', 3) };
 }
 
-test('Somebody who may see only totals gets those of a joint action only if it has at least three participants', async () => {
+test('Somebody who may see only totals gets a joint action’s totals only if it has at least three participants', async () => {
   const { server, village } = await begin();
   const { agreementId } = await agreed(village);
   async function totalsOfRound(number: number, quantities: readonly string[]) {
@@ -46,7 +46,7 @@ async function askResults(by: Client, args: string, selection: string) {
   return body.data?.results?.total ?? body.errors?.[0].extensions.code ?? body.extensions.withheld[0].reason;
 }
 
-test('A consortium’s officer gets the results of its book, and of no other', async () => {
+test('A consortium’s officer gets the results of the consortium’s book, and of no other book', async () => {
   const { server, village } = await begin();
   const [chair, owner] = village.members as [Member, Member];
   const company = { title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z', rulePackId: 'ethiopia_plc' };

@@ -2,7 +2,7 @@ import { moveClock, proposals, verdict, type Client } from '../support/harness/c
 import { SpawnedServer } from '../support/harness/spawned-server';
 import { birr, evidence, found, giveRole, type Village } from '../support/scenes/village';
 
-describe('The query results', () => {
+describe('The GraphQL query `results`', () => {
   let server: SpawnedServer;
   let village: Village;
   let ownFair: string;
@@ -85,7 +85,7 @@ describe('The query results', () => {
     ['actionId: "campaign_none"', 'NOT_FOUND'],
     ['book: "consortium_none"', 'NOT_FOUND'],
     ['enterpriseId: "enterprise_none"', 'NOT_FOUND'],
-  ])('answers %s with %s', async (args, answer) => {
+  ])('answers the arguments %s with the saving or error code %s', async (args, answer) => {
     expect(await saved(args)).toBe(answer);
   });
 
@@ -105,7 +105,7 @@ describe('The query results', () => {
       }
   });
 
-  it('gives the coordinator of a cluster nothing of another one', async () => {
+  it('gives the coordinator of one cluster no figures of another cluster', async () => {
     const limited = await giveRole(server, village, 'limited', {
       role: 'COORDINATOR',
       clusterIds: [village.clusterId],
@@ -116,7 +116,7 @@ describe('The query results', () => {
     expect(await saved('', limited)).toBe('FORBIDDEN');
   });
 
-  it('gives an auditor the period of the permit only', async () => {
+  it('gives an auditor figures only for the period of the permit', async () => {
     const permit = {
       role: 'AUDITOR',
       scope: { purpose: 'January', end: '2026-02-01T00:00:00Z' },

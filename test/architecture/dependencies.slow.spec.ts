@@ -165,7 +165,7 @@ const rooms = Object.fromEntries(
   ]),
 );
 
-describe('The import rules', () => {
+describe('Among the import rules of dependency-cruiser', () => {
   let tree: Tree;
   let violations: readonly Violation[];
 
@@ -186,15 +186,15 @@ describe('The import rules', () => {
   const rulesBrokenBy = (file: string) =>
     violations.filter(({ from }) => from === file || from === dirname(file)).map(({ rule }) => rule.name);
 
-  it.each(forbidden)('%s is broken by %s', (rule, file) => {
+  it.each(forbidden)('the rule %s reports the sample file %s', (rule, file) => {
     expect(rulesBrokenBy(file)).toContain(rule);
   });
 
-  it.each(Object.keys(allowed))('no rule is broken by %s', (file) => {
+  it.each(Object.keys(allowed))('no rule reports the allowed sample file %s', (file) => {
     expect(rulesBrokenBy(file)).toEqual([]);
   });
 
-  it('each have a case that breaks them', () => {
+  it('every rule has a sample file that breaks it', () => {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- the tool's configuration is CommonJS
     const { forbidden: rules } = require('../../.dependency-cruiser.cjs') as { forbidden: { name: string }[] };
     expect([...new Set(forbidden.map(([rule]) => rule))].sort()).toEqual(rules.map(({ name }) => name).sort());

@@ -15,7 +15,7 @@ const runJest = (...args: string[]): Promise<{ failed: boolean; stdout: string; 
 const freshFolder = (): string => mkdtempSync(join(tmpdir(), 'jointly-jest-'));
 
 describe('Jest', () => {
-  it('has each spec in exactly one project', async () => {
+  it('assigns each spec file to exactly one of its projects', async () => {
     const specsOf = async (...args: string[]): Promise<string[]> =>
       JSON.parse((await runJest('--listTests', '--json', ...args)).stdout);
     const quick = await specsOf('--ignoreProjects=slow');

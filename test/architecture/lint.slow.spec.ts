@@ -197,15 +197,15 @@ describe('The linter', () => {
   const complaints = (file: string) =>
     report.diagnostics.filter(({ filename }) => filename === file).map(({ code }) => code);
 
-  it('reads every file', () => {
+  it('checks every sample file', () => {
     expect(report.number_of_files).toBe(Object.keys(files).length);
   });
 
-  it.each(forbidden)('refuses %s with %s', (_risk, rule, file) => {
+  it.each(forbidden)('refuses %s by the rule %s', (_risk, rule, file) => {
     expect(complaints(file)).toContain(rule);
   });
 
-  it.each(Object.keys(allowed))('accepts %s', (file) => {
+  it.each(Object.keys(allowed))('accepts the sample file %s', (file) => {
     expect(complaints(file)).toEqual([]);
   });
 });

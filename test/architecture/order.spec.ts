@@ -43,7 +43,7 @@ describe('The check of the folder layout', () => {
     ]);
   });
 
-  it('finds nothing in the product', () => {
+  it('finds no violation in this repository', () => {
     expect(disorder(root)).toEqual([]);
   });
 });

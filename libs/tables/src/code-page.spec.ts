@@ -21,6 +21,9 @@ it.each([
   ['Mąka żytnia', 1250, 238],
   ['Ελιές', 1253, 161],
   ['Crème', 1252, 0],
-])('An old .xls file without a code page gives "%s" by the character set of its font', async (text, ...numbers) => {
-  expect((await readWorkbookSheets(oldFile(text, ...numbers))).sheets).toMatchObject([{ rows: [[text]] }]);
-});
+])(
+  'An old .xls file without a code page is decoded as "%s" by the character set of its font',
+  async (text, ...numbers) => {
+    expect((await readWorkbookSheets(oldFile(text, ...numbers))).sheets).toMatchObject([{ rows: [[text]] }]);
+  },
+);

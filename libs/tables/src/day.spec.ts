@@ -39,10 +39,10 @@ describe('writtenDay: a typed date', () => {
     '9 March to 12 March 2027',
     '45127788',
     '',
-  ])('is refused: %j', (text) => expect(writtenDay(text)).toBeUndefined());
+  ])('is refused if it is no valid date: %j', (text) => expect(writtenDay(text)).toBeUndefined());
 });
 
-it('withDayForNumber gives the day for a spreadsheet’s number, and leaves other cells as they are', () => {
+it('withDayForNumber converts a spreadsheet’s serial number to a date, and leaves other cells as they are', () => {
   expect([46090, '46090', '46090,75', 460, '9.3.27'].map(withDayForNumber)).toEqual([
     ...['2026-03-09', '2026-03-09', '2026-03-09'],
     ...[460, '9.3.27'],

@@ -16,6 +16,9 @@ it.each([
   ['ETB', '28 000 ብር'],
   ['CNY', '28 000元'],
   ['EUR', "'€ 28 000"],
-])('An amount in %s can be written "%s", and is none in another currency', (currency, text) => {
-  expect([read(text, currency), read(text, 'KES')]).toEqual([{ value: '28000' }, { wrong: 'NOT_A_FIGURE' }]);
-});
+])(
+  'An amount in %s is read when written as "%s", and that spelling is refused for another currency',
+  (currency, text) => {
+    expect([read(text, currency), read(text, 'KES')]).toEqual([{ value: '28000' }, { wrong: 'NOT_A_FIGURE' }]);
+  },
+);

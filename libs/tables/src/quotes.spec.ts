@@ -1,6 +1,6 @@
 import { rowsOfText } from './text';
 
-describe.each([',', ';', '\t'])('Quotes within quotes, between cells separated by %j', (separator) => {
+describe.each([',', ';', '\t'])('Unescaped quotes inside quoted cells that are separated by %j', (separator) => {
   const line = (cells: readonly string[]) => cells.map((cell) => `"${cell}"`).join(separator);
   const names = [
     'Inn "Three Oaks"',
@@ -11,7 +11,7 @@ describe.each([',', ';', '\t'])('Quotes within quotes, between cells separated b
     '2" x 4" beam',
   ];
 
-  it.each(names)('stay in %s, and the other cells lose theirs', (name) => {
+  it.each(names)('are kept in the cell %s, while the enclosing quotes of all cells are removed', (name) => {
     const rows = [
       ['Day', 'Name', 'Amount'],
       ['5', name, '62.50'],
@@ -21,7 +21,7 @@ describe.each([',', ';', '\t'])('Quotes within quotes, between cells separated b
     expect(rowsOfText(rows.map(line).join('\n'))).toEqual(rows);
   });
 
-  it('are read beside cells without quotes', () => {
+  it('are read correctly beside cells without quotes', () => {
     const text = ['Day|Name|Amount', '5|"12" pipe"|4', '6|"Old" Works|"5"'].join('\n').replaceAll('|', separator);
     expect(rowsOfText(text).slice(1)).toEqual([
       ['5', '12" pipe', '4'],
@@ -29,7 +29,7 @@ describe.each([',', ';', '\t'])('Quotes within quotes, between cells separated b
     ]);
   });
 
-  it('are read where each whole line stands in quotes', () => {
+  it('are read correctly if each whole line is enclosed in quotes', () => {
     const rows = [
       ['Name', 'Amount'],
       ['Ada, Ltd', '5'],

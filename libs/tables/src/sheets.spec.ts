@@ -19,7 +19,7 @@ describe('An uploaded text table', () => {
     ['UTF-16 with a mark', Buffer.from(`\uFEFF${text}`, 'utf16le')],
     ['UTF-16 without a mark', Buffer.from(text, 'utf16le')],
     ['UTF-16, high bytes first', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-  ])('may be in %s', async (_, bytes) => {
+  ])('is read correctly if it is encoded in %s', async (_, bytes) => {
     expect(await rowsIn(bytes)).toEqual(rows);
   });
 
@@ -32,11 +32,11 @@ describe('An uploaded text table', () => {
     ['German, saved under DOS', [0x4d, 0x94, 0x68, 0x72, 0x65, 0x20, 0x73, 0x81, 0xe1], 'Möhre süß'],
     ['Turkish', [0xc7, 0xfd, 0x6e, 0x61, 0x72], 'Çınar'],
     ['UTF-8 with a damaged character', [0xc3, 0x87, 0xc4, 0xb1, 0x6e, 0xff], 'Çın\uFFFD'],
-  ])('may be %s', async (_, word, text) => {
+  ])('has its encoding detected if its text is %s', async (_, word, text) => {
     expect(await rowsIn(Uint8Array.from([...word, 0x3b, 0x31]))).toEqual([[text, '1']]);
   });
 
-  it.each(['\t', ';', '|', ','])('may separate its cells with %j', async (separator) => {
+  it.each(['\t', ';', '|', ','])('is split into cells at the separator %j', async (separator) => {
     const lines = [`Name${separator}Town`, `"Ada${separator} ""Ltd"""${separator}Wenchi`];
     for (const end of ['\n', '\r\n', '\r'])
       expect(await rowsIn(lines.join(end))).toEqual([
@@ -45,7 +45,7 @@ describe('An uploaded text table', () => {
       ]);
   });
 
-  it('may have commas in every figure, or columns that are aligned with spaces', async () => {
+  it('is split correctly if every figure has a decimal comma, or if its columns are aligned with spaces', async () => {
     expect(await rowsIn('Tag;Betrag\n1.2.2026;12,50\n2.2.2026;3,10')).toMatchObject([{}, ['1.2.2026', '12,50'], {}]);
     const spaced = 'Day       Out        In\n1 Feb                1,250.00\n2 Feb     10.00\n';
     expect(await rowsIn(spaced)).toEqual([
@@ -71,7 +71,7 @@ describe('An uploaded text table', () => {
     ]);
   });
 
-  it('may name its separator with "sep=", and mark figures as text', async () => {
+  it('is read with the separator that a "sep=" line names, and with figures that are marked as text', async () => {
     expect(await rowsIn('sep=,\nx,="0911"\ny,\'0922')).toEqual([
       ['x', '0911'],
       ['y', '0922'],
@@ -101,7 +101,7 @@ describe('A workbook', () => {
     expect(await rowsIn(workbook([sheet]))).toEqual([[1]]);
   });
 
-  it.each(['2000000000', '1e9'])('is damaged if it has a row number %s', async (row) => {
+  it.each(['2000000000', '1e9'])('is refused as damaged if it has a row number %s', async (row) => {
     await expect(readTable(workbook([`<row r="${row}"/>`]))).rejects.toMatchObject({ reason: 'DAMAGED' });
   });
 
@@ -134,7 +134,7 @@ describe('A workbook', () => {
     expect(await rowsIn(workbook([sheet]))).toEqual([['###']]);
   });
 
-  it('is refused where it is damaged, or no workbook', async () => {
+  it('is refused as DAMAGED if it is cut off, and as OTHER_FORMAT if it is another kind of document', async () => {
     const whole = workbook(['<row r="1"/>']);
     await expect(readTable(whole.subarray(0, -30))).rejects.toMatchObject({ reason: 'DAMAGED' });
     const letter = zipSync({ 'content.xml': strToU8('<office:text/>') });

@@ -57,7 +57,7 @@ describe('The command line as a client of the server', () => {
     );
   });
 
-  it('asks again when the server is overloaded, and gives up on any other error', async () => {
+  it('retries when the server is overloaded, and gives up on any other error', async () => {
     answers.push({ errors: [{ message: 'Wait.', extensions: { code: 'OVERLOADED' } }] }, { data: { now: 2 } });
     await expect(client.query('{ now }')).resolves.toEqual({ now: 2 });
     answers.push({ errors: [{ message: 'Not yours.', extensions: { code: 'FORBIDDEN' } }] });

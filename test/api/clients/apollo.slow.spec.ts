@@ -75,7 +75,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     await staysRight('Purchase', asked, 'withdrawFromPurchase', { ...part, reason: 'COST' });
   });
 
-  it('keeps the basket on a member’s home when another query or a mutation reads other fields of it', async () => {
+  it('keeps the basket on a member’s home screen when another query or a mutation reads other fields of that basket', async () => {
     const { agreementId } = await agreed(village);
     const roundId = await opened(village, agreementId, 1);
     await opened(village, agreementId, 2);
@@ -100,7 +100,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     expect(client.readQuery({ query: gql(print(queryOf('Home'))) })).toEqual(shown);
   });
 
-  it('orders from a price list, and reports a payment with a clock that is ahead, as the manual does', async () => {
+  it('runs the manual’s operations to order from a price list and to report a payment, even if the client’s clock is ahead', async () => {
     const town = await found(server, 'town', 1);
     const { by, enterpriseId } = town.members[0]!;
     const run = (screen: Screen, variables = {}) => by.ask(print(queryOf(screen)), variables);
@@ -117,7 +117,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     expect(reportPayment.query.me.enterprises[0].bills).toMatchObject([{ paymentNotice: { status: 'OPEN' } }]);
   });
 
-  it('shows a machine’s week and the member’s home with a booking that was made or given back on it', async () => {
+  it('updates a machine’s week and the member’s home screen when a booking is made or given back', async () => {
     const assetId = await pressInService(village);
     const { start: bookFrom, end: bookUntil } = slot(8, '09:00', '11:00');
     const week = { assetId, date: '2026-01-07', bookerId: enterpriseId, bookFrom, bookUntil };

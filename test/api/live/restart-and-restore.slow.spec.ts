@@ -37,7 +37,7 @@ describe('With the embedded log', () => {
     rmSync(backups, { recursive: true });
   });
 
-  it('a program follows the feed through a restart and a restore, and ends with the totals of the API', async () => {
+  it('a program that follows the event feed through a restart and a restore ends with the same totals as the API', async () => {
     server = await SpawnedServer.here();
     const { directory } = server;
     let village = await found(server, 'village', 0, ['coordinator', 'treasurer']);

@@ -88,7 +88,7 @@ it('A subscription ends when its subscriber loses their role', async () => {
   expect(await heard.ending()).toMatchObject({ code: 'ASSOCIATION_UNKNOWN' });
 });
 
-it('A subscription ends when a role ends by its date', async () => {
+it('A subscription ends when its subscriber’s role expires', async () => {
   await giveRole(server, village, 'inspector', { role: 'INSPECTOR', end: '2026-01-06T00:00:00Z' });
   const heard = (await connect('inspector')).subscribe(purchase, { id: purchaseId });
   await heard.message();
@@ -103,7 +103,7 @@ it('A connection is closed when its person signs out everywhere', async () => {
   expect(await heard.ending()).toEqual({ code: 4403, reason: expect.stringContaining('signed out') });
 });
 
-it('A connection is closed when its token expires, and a wrong token gets none', async () => {
+it('A WebSocket connection is closed when its token expires, and is refused for a wrong token', async () => {
   const heard = (await connect('delegate0@village', 4)).subscribe(tasks);
   expect(await heard.ending()).toEqual({ code: 4403, reason: 'The bearer token has expired. Get a new one.' });
   const stranger = new Listener(server.url, 'no-token');
@@ -153,7 +153,7 @@ it('A subscription that is sent over HTTP gets an error that says to use a WebSo
   expect(body.errors[0].message).toMatch(/over a WebSocket/);
 });
 
-it('Only pages of the listed origins get a WebSocket', async () => {
+it('Only web pages from the configured origins can open a WebSocket', async () => {
   const open = async (origin: string) => {
     const socket = new WebSocket(`${server.url.replace('http', 'ws')}/graphql`, 'graphql-transport-ws', { origin });
     return once(socket, 'open').then(() => socket.terminate(), String);

@@ -43,7 +43,7 @@ const placesQuery = `query ($id: ID!) {
   orderRound(id: $id) { places { placeId name details } baskets(first: 10) { nodes { place { name } } } basket { place { name } } }
 }`;
 
-test('Members are told where to collect their own goods, and never where other members do', async () => {
+test('Members are told where to collect their own goods, and never where other members collect theirs', async () => {
   const { coordinator, inspector } = village.by;
   const [hawi, abebe] = village.members as [Village['members'][number], Village['members'][number]];
   const { agreementId } = await agreed(village);

@@ -32,7 +32,7 @@ describe('Sign-in codes by message', () => {
   const then = '/village/purchases?for=firm';
   const ask = (to: string): Promise<Response> => send('/enter', { to, then });
 
-  it('are sent separately for each person on a shared telephone, and lead back to the page', async () => {
+  it('are sent separately for each person on a shared telephone, and lead back to the page that was asked for', async () => {
     expect(await (await ask('0911 00 00 01')).text()).toContain('a code is on its way');
     await receivers.have(2);
     expect(new Set(receivers.posts.map(({ type, to }) => `${type} ${to}`))).toEqual(

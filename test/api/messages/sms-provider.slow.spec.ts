@@ -10,7 +10,7 @@ import { phoneOf } from './crowd';
 import { isReachedBy } from './receivers';
 import { startSmsProvider } from './sms-stand-in';
 
-test('A text message is resent only if the provider surely did not take it, and confirms a phone order only if it surely did', async () => {
+test('An SMS is resent only if the provider surely did not accept it, and a phone order counts as told only if the provider did', async () => {
   const sms = await startSmsProvider();
   const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
   afterTest(() => server.discard().finally(sms.stop));
@@ -55,7 +55,7 @@ test('A text message is resent only if the provider surely did not take it, and 
   expect([reached, unanswered, invalid, unpaid].map(countOf)).toEqual([1, 1, 1, 2]);
 });
 
-test('A supplier whose text message may have been lost gets no second one, and officers are asked to tell it', async () => {
+test('A supplier whose text message may have been lost gets no second one, and officers are asked to tell the supplier themselves', async () => {
   const sms = await startSmsProvider();
   const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
   afterTest(() => server.discard().finally(sms.stop));

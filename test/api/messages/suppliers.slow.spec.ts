@@ -7,7 +7,7 @@ import { demanded } from '../../support/scenes/tender';
 import { found } from '../../support/scenes/village';
 import { Receivers } from './receivers';
 
-it('Invited suppliers are reminded on the day before the deadline for bids, and officers remind the others', async () => {
+it('Invited suppliers get a reminder on the day before the deadline for bids, and officers remind those that no message reaches', async () => {
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
   try {

@@ -73,7 +73,7 @@ test('A wrong key for the SMS provider is reported from the start, and sign-in c
   expect(await codeOn(server)).toEqual({ isSent: true, hasFailed: false });
 });
 
-test('The health report mentions a sign-in code whose delivery is being retried, and a restart sends a new one', async () => {
+test('The health report mentions a sign-in code whose delivery is being retried, and a new code is sent after a restart', async () => {
   const receivers = await Receivers.start();
   // In a process of its own, so that its tries end with it.
   let server = await SpawnedServer.start(undefined, receivers.settings);

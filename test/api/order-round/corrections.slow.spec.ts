@@ -98,7 +98,7 @@ const auditedStep = (title: string, run: () => Promise<void>): Promise<void> =>
   });
 
 // Amounts are those of Ama, Bekele, Chaltu and Dawit.
-test('a group orders in December, corrects what went wrong, and goes on in January', async () => {
+test('A buying group’s December order rounds are billed with their corrections, and ordering continues in January', async () => {
   afterTest(repeatLater(() => server));
   await auditedStep('bills a shortage and a replacement, also to a member that left after the deadline', async () => {
     await openRound(1, '2026-12-05T00:00:00Z');

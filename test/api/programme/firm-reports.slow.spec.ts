@@ -24,7 +24,7 @@ const tasksOf = async (by: Client, command: string): Promise<object[]> => {
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-test('A cluster reports on its firms and its plan (Turkey)', async () => {
+test('A cluster collects its firms’ figures, publishes only their totals, and reports on its plan (Turkey)', async () => {
   afterTest(repeatLater(() => server));
   const village = await found(server, 'turkey', 3, few);
   const { clusterId } = village;

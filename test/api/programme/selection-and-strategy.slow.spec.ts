@@ -110,7 +110,7 @@ test('A programme ranks clusters, and adds up their diagnostics in one strategy 
   });
 });
 
-it('A cluster records a partner cluster, a club of 43 and 3 joint ventures (Samara and Slovenia)', async () => {
+it('A cluster records a partner cluster, a club of 43 members and 3 joint ventures (Samara and Slovenia)', async () => {
   const { clusterId, by } = await found(server, 'samara', 0, few);
   const { twinId } = await by.coordinator.does(
     'twinCluster',

@@ -31,7 +31,7 @@ describe('Established clusters', () => {
     expect((await agent.ask('{ me { roles } }')).me.roles).toEqual([]);
   });
 
-  it('are linked more closely when two more members buy together, also without the agent (Turkey)', async () => {
+  it('show more ties between members after two more members buy together, and count purchases without the agent (Turkey)', async () => {
     const village = await found(server, 'adiyaman', 5);
     const { coordinator, agent, approver, inspector, treasurer } = village.by;
     const { clusterId, supplierId, members } = village;
@@ -85,7 +85,7 @@ describe('Established clusters', () => {
     });
   });
 
-  it('show a programme their consortia, and the members of a quarter (Samara)', async () => {
+  it('show a programme officer their consortia and their number of members in a quarter (Samara)', async () => {
     const village = await found(server, 'samara', 3);
     const { coordinator } = village.by;
     const day = '2026-06-01T00:00:00Z';

@@ -123,7 +123,7 @@ describe('An app', () => {
     expect(await askWith({ prefer: 'handling=strict' })).toEqual([401, 'Bearer error="invalid_token"']);
   });
 
-  it('can’t get or read sign-in codes with its access token', async () => {
+  it('can’t request or read sign-in codes with its access token', async () => {
     const tokens = await signIn(0);
     await ownCode(member(0).by);
     const asked = 'mutation { giveOwnSignInCode(input: { idempotencyKey: "more" }) { userErrors { code } } }';
@@ -131,7 +131,7 @@ describe('An app', () => {
     expect((await ask(server, tokens, '{ signInSheets { codes { half } } }')).data.signInSheets).toEqual([]);
   });
 
-  it('can’t use the access token and the refresh token in place of each other, nor a changed token', async () => {
+  it('is refused if it uses the access token as the refresh token or the reverse, or sends an altered token', async () => {
     const { access_token, refresh_token } = await signIn(0);
     expect(await whoHas(server, { access_token: refresh_token })).toBe('UNAUTHENTICATED');
     for (const sent of [access_token, refresh_token.replace('.1.', '.2.'), refresh_token.slice(0, -1), '.'])
@@ -171,8 +171,8 @@ describe('The token endpoint', () => {
   });
 });
 
-describe('A person', () => {
-  it('lists their own browsers and apps, and ends one', async () => {
+describe('A signed-in person', () => {
+  it('can list the sessions of their own browsers and apps, and end one of them', async () => {
     const browser = await withCode(server, await ownCode(member(1).by));
     const app = await signIn(1, { client_id: 'Pressers’ app' }, { 'user-agent': android });
     const { data } = await ask(server, app, '{ sessions { id kind appName browser system startedAt isCurrent } }');
@@ -203,13 +203,13 @@ describe('A person', () => {
     expect(await whoHas(server, app)).toBe('UNAUTHENTICATED');
   });
 
-  it('signs out of the pages, and a copy of the cookie opens nothing', async () => {
+  it('signs out of the web pages, after which a copy of the session cookie is refused', async () => {
     const browser = await withCode(server, await ownCode(member(2).by));
     expect((await browser('/village/leave', new URLSearchParams())).status).toBe(303);
     expect((await browser('/village')).status).toBe(401);
   });
 
-  it('signs out everywhere, which ends browsers and apps', async () => {
+  it('signs out everywhere, which ends the sessions of all their browsers and apps', async () => {
     const browser = await withCode(server, await ownCode(member(3).by));
     const app = await signIn(3);
     await member(3).by.does('signOutEverywhere', { personId: member(3).personId });
@@ -217,7 +217,7 @@ describe('A person', () => {
     expect(await refresh(server, app)).toMatchObject(ended);
   });
 
-  it('keeps the cookie of an earlier version, finds its session in the list, and ends it', async () => {
+  it('stays signed in with a cookie from an earlier release, and can list and end its session', async () => {
     const { by } = member(5);
     const [sent] = (await enterWith(server, await ownCode(by))).headers.getSetCookie();
     const keys = openKeys(join(server.directory, 'keys'));
@@ -262,6 +262,6 @@ describe('A person', () => {
   });
 });
 
-it('An auditor verifies a log in which people and the server ended sessions', async () => {
+it('An auditor’s verification passes for a log in which people and the server ended sessions', async () => {
   expect(await jointly(server.directory, ['audit', 'verify', server.directory])).toMatchObject({ code: 0, err: '' });
 });

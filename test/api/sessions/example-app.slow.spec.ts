@@ -82,7 +82,7 @@ describeInBrowser('A member who uses the example app on another origin', () => {
     await approver.does('decide', verdict(award));
   }
 
-  it('orders after its token has expired, is told if the order does not count, fills a basket and reports a payment', async () => {
+  it('can order after the access token has expired, is told if the order does not count, and can fill a basket and report a payment', async () => {
     const phone = await signedIn();
     await phone.getByText('Nothing to do.').waitFor();
     await purchaseWithOffer();

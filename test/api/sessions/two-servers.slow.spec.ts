@@ -35,7 +35,7 @@ describe('With two servers on one log', () => {
 
   const newCode = (n = 0) => ownCode(village.members[n]!.by);
 
-  it('parallel refreshes all get the same new token, and write nothing to the log', async () => {
+  it('parallel refreshes of one session all get the same new token, and write nothing to the log', async () => {
     let tokens = await exchange(here, await newCode());
     const before = standIn.log.records.length;
     for (let round = 0; round < 3; round++) {
@@ -56,7 +56,7 @@ describe('With two servers on one log', () => {
     expect(await whoHas(here, third)).toBe('UNAUTHENTICATED');
   });
 
-  it('a code works once, for the pages or for an app', async () => {
+  it('a sign-in code that was used at one server, by a browser or an app, is refused at the other', async () => {
     const forPages = await newCode();
     const forApp = await newCode();
     expect((await enterWith(here, forPages)).status).toBe(303);
@@ -76,7 +76,7 @@ describe('With two servers on one log', () => {
     expect(await exchange(there, code, key)).toMatchObject({ reason: 'CODE_USED' });
   });
 
-  it('a repeated sign-in brings no ended session back', async () => {
+  it('repeating a sign-in with the same idempotency key does not revive a session that has ended', async () => {
     const { by, personId } = village.members[1]!;
     const revoked = await newCode(1);
     const signedOut = await newCode(1);
@@ -92,14 +92,17 @@ describe('With two servers on one log', () => {
   it.each([
     [9, 200],
     [10, 400],
-  ])('after %i wrong tries on pages and in apps together, the right code gets %i', async (count, status) => {
-    const [known, other] = (await codesFor(village, [village.members[0]!.personId]))[0]!;
-    for (let tries = 0; tries < count; tries++)
-      await (tries % 2 ? enterWith(here, `${known}0000${tries}`) : exchange(there, `${known}0000${tries}`));
-    expect((await exchange(here, known + other)).status).toBe(status);
-  });
+  ])(
+    'after %i wrong sign-in codes from browsers and apps together, the right code gets the HTTP status %i',
+    async (count, status) => {
+      const [known, other] = (await codesFor(village, [village.members[0]!.personId]))[0]!;
+      for (let tries = 0; tries < count; tries++)
+        await (tries % 2 ? enterWith(here, `${known}0000${tries}`) : exchange(there, `${known}0000${tries}`));
+      expect((await exchange(here, known + other)).status).toBe(status);
+    },
+  );
 
-  it('an app is told if no codes can be sent', async () => {
+  it('an app is told if no sign-in codes can be sent', async () => {
     expect(await post(here, 'code', { to: '+251911000001' })).toMatchObject({ status: 400, reason: 'NO_MESSAGES' });
   });
 });

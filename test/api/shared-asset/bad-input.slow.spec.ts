@@ -13,7 +13,7 @@ import {
 
 const noHint = /node_modules|\n +at |SQLITE|TypeError|undefined|\[object/;
 
-describe('bad input about shared assets', () => {
+describe('Bad input about shared assets', () => {
   let server: SpawnedServer;
   let village: Village;
   let other: Village;
@@ -137,7 +137,7 @@ describe('bad input about shared assets', () => {
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
   });
 
-  it('is refused if it reuses the idempotency key of another slot, and the first booking stays', async () => {
+  it('is refused if it reuses the idempotency key of a booking for another slot, and the first booking stays', async () => {
     const { by } = village.members[0]!;
     const mine = wish({ ...slot(7, '14:00', '15:00'), idempotencyKey: 'one-hour' });
     const first = await by.does('requestBooking', mine, 'bookingId');
@@ -147,7 +147,7 @@ describe('bad input about shared assets', () => {
     );
   });
 
-  it('is refused if it names a withdrawn pledge, or shares out a surplus where nothing was earned', async () => {
+  it('is refused if it withdraws a pledge twice, or shares out a surplus where nothing was earned', async () => {
     const { coordinator, treasurer } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });

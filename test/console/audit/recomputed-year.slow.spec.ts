@@ -72,7 +72,7 @@ beforeAll(async () => {
 afterAll(() => server?.discard());
 
 describe('An auditor with a permit for only the second of three years', () => {
-  it('finds the recomputed year from the first page, beside the server’s figures', async () => {
+  it('reaches the recomputed year from the audit page, and sees its figures beside the server’s', async () => {
     await page.goto(`${server.url}/village/audit`);
     await follow('Recompute the year');
     const shown = await text();
@@ -88,7 +88,7 @@ describe('An auditor with a permit for only the second of three years', () => {
   it.each([
     ['books', /525\.18.*Rent and utilities.*40\.00/],
     ['indicators', /40\.00/],
-  ])('steps through the %s of that year, and not beyond it', async (of, figures) => {
+  ])('can replay the %s within that year, and sees nothing of other years', async (of, figures) => {
     await page.goto(`${server.url}/village/audit/replay?of=${of}&day=2028-01-31`);
     expect(await text()).toMatch(/before 1 January 2027 is taken as given.*as of 31 December 2027/);
     expect(await text()).toMatch(figures);
@@ -97,13 +97,16 @@ describe('An auditor with a permit for only the second of three years', () => {
     expect(await replayed()).toMatch(/figures Nothing was recorded until/);
   });
 
-  it.each(['replay', 'history', 'savings'])('is offered only joint actions of that year under %s', async (tab) => {
-    await page.goto(`${server.url}/village/audit/${tab}`);
-    expect(await text()).toMatch(/Sugar.*Flour.*Oil/);
-    expect(await text()).not.toMatch(/Early salt|Late tea/);
-  });
+  it.each(['replay', 'history', 'savings'])(
+    'is offered only the joint actions of that year on the audit tab %s',
+    async (tab) => {
+      await page.goto(`${server.url}/village/audit/${tab}`);
+      expect(await text()).toMatch(/Sugar.*Flour.*Oil/);
+      expect(await text()).not.toMatch(/Early salt|Late tea/);
+    },
+  );
 
-  it('steps through a purchase of the year before from the first day of the permit', async () => {
+  it('can replay a purchase that began the year before, but only from the first day of the permit', async () => {
     const { auditSubjects } = await auditor.ask('{ auditSubjects(search: "Oil") { actions { id } } }');
     await page.goto(`${server.url}/village/audit/replay?of=${auditSubjects.actions[0].id}&day=2027-01-02`);
     expect(await text()).toMatch(/Oil, as of 2 January 2027.*recorded before the period of your permit/);
@@ -114,7 +117,7 @@ describe('An auditor with a permit for only the second of three years', () => {
   });
 
   it.each(['auditor', 'treasurer'])(
-    'sees the same changes for an event whichever later day is replayed, when the %s asks',
+    'sees the same changes for an event whether the replay is asked for by a later day or by sequence, as does the %s',
     async (who) => {
       const client = who === 'auditor' ? auditor : village.by.treasurer;
       const fields = 'lastEntry { sequence } changes { field before { text } after { text } }';
@@ -136,7 +139,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     expect(await text()).toContain('also what happened outside your period');
   });
 
-  it('gets no other period by asking for it', async () => {
+  it('gets no data of another period by asking for that period', async () => {
     const query = '{ replayPeriod(start: "2020-01-01T00:00:00Z", end: "2030-01-01T00:00:00Z") { startsAt asOf } }';
     const replayPeriod = { startsAt: middleYear.start, asOf: '2027-12-31T20:59:59.999Z' };
     expect(await auditor.ask(query)).toEqual({ replayPeriod });
@@ -171,13 +174,16 @@ describe('An auditor with a permit for only the second of three years', () => {
     ['participation', /part taken, \S+: 3\. The server agrees/],
     ['reliability', /with a result, \S+: 3\. The server agrees/],
     ['balance', /60\.00 ETB \(opening 30\.00 ETB\)\. The server agrees[^]*2027-01-20/],
-  ])('has a member’s %s explained', async (figure, expected) => {
-    const { code, out, err } = await audit('explain', exported, lateMember, '--figure', figure);
-    expect({ code, out, err }).toEqual({ code: 0, out: expect.stringMatching(expected), err: '' });
-    expect(out).toContain('taken as given');
-  });
+  ])(
+    'gets a member’s %s explained by `jointly audit explain`, in agreement with the server',
+    async (figure, expected) => {
+      const { code, out, err } = await audit('explain', exported, lateMember, '--figure', figure);
+      expect({ code, out, err }).toEqual({ code: 0, out: expect.stringMatching(expected), err: '' });
+      expect(out).toContain('taken as given');
+    },
+  );
 
-  it('learns no entry, title or paper of the other years', () => {
+  it('sees no entry, title or document of the other years', () => {
     const { value } = JSON.parse(periodLine());
     const titles = ['Early salt', 'Late tea'];
     const papers = [...titles, 'Early salt invoice', 'Oil invoice', 'Rice invoice', 'Rent 777.77', 'Rent 555.55'];
@@ -189,7 +195,7 @@ describe('An auditor with a permit for only the second of three years', () => {
   });
 });
 
-describe('`jointly audit verify` on the export of that year', () => {
+describe('`jointly audit verify` on the export of a single year', () => {
   const billsIn = ({ streams }: Shown['opening']) =>
     streams.flatMap(({ state }) => state.items?.$map ?? []).map(([, item]) => item);
   const moveToBank = ({ balances }: Shown['opening']) =>
@@ -216,11 +222,11 @@ describe('`jointly audit verify` on the export of that year', () => {
       ({ opening }) => (opening.start = '2027-06-01T00:00:00.000Z'),
       'another period',
     ],
-  ])('finds %s', async (_what, change, says) => {
+  ])('fails on an export that was altered to contain %s', async (_what, change, says) => {
     expect(await audit('verify', tampered(change))).toMatchObject({ code: 2, out: expect.stringContaining(says) });
   });
 
-  it('finds a value that was edited by hand', async () => {
+  it('fails on a value that was edited by hand', async () => {
     const edited = exported.replace('\\"saved\\":4000', '\\"saved\\":4100');
     expect(await audit('verify', edited)).toMatchObject({ code: 2, out: expect.stringContaining('another hash') });
   });

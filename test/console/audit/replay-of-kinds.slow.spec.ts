@@ -93,11 +93,11 @@ describe.each(kinds)('The replay of a %s', (category, address) => {
     return replay;
   }
 
-  it('has the figures of its own page, under the same labels', async () => {
+  it('shows the same figures under the same labels as the joint action’s own page', async () => {
     await expectFiguresOfOwnPage(today);
   });
 
-  it('shows at a past event what a server showed then', async () => {
+  it('shows at a past event the figures that the server showed at that time', async () => {
     const sequence = sequences[Math.floor(sequences.length * 0.75)];
     const then = await serverWith(sequence);
     try {

@@ -40,7 +40,7 @@ describe('The list of purchases', () => {
     });
   });
 
-  it('counts commitments, and follows their withdrawal', async () => {
+  it('counts the members’ commitments, and stops counting one that is withdrawn', async () => {
     const story = demanded().commit();
     const action = () => lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(story.id));
     const gap = { quantity: kg(0), members: 0 };

@@ -11,7 +11,7 @@ describe('The open proposal of a campaign', () => {
     expect(await open(story)).toMatchObject([{ kind: 'BUDGET', amount: etb(20) }]);
   });
 
-  it('gets a new id with each reported sales figure, so that a verifier approves only the one they saw', async () => {
+  it('gets a new id with each reported sales figure, so that a verifier approves only the figure they saw', async () => {
     const story = new CampaignStory();
     const reported = async (birr: number) => {
       story.sells(1, birr);

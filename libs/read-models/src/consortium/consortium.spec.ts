@@ -70,7 +70,7 @@ describe('The read model of a consortium', () => {
     expect(waiting.entries).toMatchObject([{ kind: 'VOTE_COUNT' }]);
   });
 
-  it('closes the vote on a candidate when its count is confirmed, and shows results only when all are counted', async () => {
+  it('closes the vote on a candidate when its count is confirmed, and shows results only when all candidates’ votes are counted', async () => {
     const story = new ConsortiumStory().knows(treasurer).knows(secondTreasurer);
     story.grant(secondTreasurer, 'COORDINATOR');
     const stands = (personId: PersonId) => ({ subject: 'ELECT', personId, office: 'CHAIR' }) as const;
@@ -115,7 +115,7 @@ describe('The read model of a consortium', () => {
   });
 });
 
-it('Laws are listed with article, source and validity beside each number', async () => {
+it('The list of consortium laws gives the article, source and validity beside each legal figure', async () => {
   const story = new ConsortiumStory({ until: 'PROPOSED' });
   const packs = await lookAt(story, ({ consortia }) => consortia.rulePacks());
   const rules = packs.flatMap((pack) => pack.rules);

@@ -32,12 +32,12 @@ async function countInvited(story: PurchaseStory): Promise<number[]> {
   return counts;
 }
 
-describe('A duplicate that was invited', () => {
-  it('is in no funnel once it is joined', async () => {
+describe('A duplicate entry of a member that was invited to a joint action', () => {
+  it('is left out of the participation funnel once it is merged with the original entry', async () => {
     expect(await countInvited(joined())).toEqual([2, 2, 2, 2]);
   });
 
-  it('counts again once it is separated', async () => {
+  it('counts in the participation funnel again once the merge is undone', async () => {
     const story = joined();
     story.does(SeparateEntries, { duplicateId });
     expect(await countInvited(story)).toEqual([3, 3, 3, 3]);

@@ -32,8 +32,8 @@ async function factsIn(indicators: IndicatorQueries, scope: Scope = {}) {
   return pages.flat();
 }
 
-describe('The stored facts', () => {
-  it('are declared for every event type, even if there are none', () => {
+describe('The facts from which indicators are computed', () => {
+  it('are declared in factTable for every event type, even for a type that yields no facts', () => {
     expect(Object.keys(factTable).sort()).toEqual([...allEvents, LogRestored].map(({ type }) => type).sort());
   });
 

@@ -41,7 +41,7 @@ describe('A sale of 100 kg at 20 with a cost of 100, while the gate price rises 
 });
 
 describe('A bill that a guarantor pays before it is due', () => {
-  it('counts as not met at once, in the present figure as in that of a later month', async () => {
+  it('counts at once as an obligation that the member did not meet, both today and in a later month’s figure', async () => {
     const story = new PurchaseStory().charge();
     const enterprise = memberId(1);
     const amount = money(-story.owes(enterprise), story.currency);

@@ -43,13 +43,13 @@ describe('The results of a period', () => {
     });
   }
 
-  it('read the same number of documents however many earlier years there are, and fold no facts', async () => {
+  it('are computed from the same number of stored documents however many earlier years there are, without folding facts', async () => {
     const first = await workAfter(0);
     expect(first).toEqual({ invited: 2, documents: 5, folds: 0 });
     expect(await workAfter(2)).toEqual(first);
   });
 
-  it('stay as they were at its end when a joint action goes on afterwards', async () => {
+  it('stay as they were at the period’s end when a joint action goes on afterwards', async () => {
     const story = charged();
     story.wait(30).pay(members[0]!, 9_500_00);
     const from = later(story.world.now, -days(200));
@@ -63,7 +63,7 @@ describe('The results of a period', () => {
   });
 });
 
-describe('Figures over time', () => {
+describe('Indicators over time', () => {
   it('come from stored totals for all members, and from a single fold of the facts for one member', async () => {
     const story = paid(charged());
     const past = later(story.world.now, -days(5));

@@ -59,7 +59,7 @@ describe.each([
     return { story, billId: Object.keys(story.openOn(first))[0] ?? '' };
   }
 
-  it('counts on the day of the use, before it is paid', async () => {
+  it('counts in the results on the day of the use, before it is paid', async () => {
     const period = { from: january(7, '00:00'), until: january(8, '00:00') };
     expect(await resultsOf(billed().story, {}, { period })).toMatchObject({
       saved: etb(200),
@@ -67,7 +67,7 @@ describe.each([
     });
   });
 
-  it('saves nothing for the share that is written off, until that is paid after all', async () => {
+  it('counts no saving for the part of its bill that is written off, until that part is paid after all', async () => {
     const { story, billId } = billed();
     story.pay(first, 100_00);
     story.writeOff(first, billId);
@@ -80,7 +80,7 @@ describe.each([
     expect(await resultsOf(story)).toMatchObject({ membersSaved: etb(200), account: { writtenOff: etb(0) } });
   });
 
-  it('costs what a dispute has left of its bill', async () => {
+  it('counts with the lowered amount as its cost after a dispute has reduced its bill', async () => {
     const { story, billId } = billed();
     const disputes = new Disputes(story);
     const action = story.account(first).items.get(billId)?.action ?? { kind: '', id: '' };
@@ -89,14 +89,14 @@ describe.each([
   });
 });
 
-describe('Booked hours that nobody confirmed', () => {
+describe('Booked hours whose use nobody confirmed', () => {
   function booked() {
     const story = press({ rules: { isBilledAsBooked: true } });
     const bookingId = story.book(1, ...twoHoursOn(7));
     return { story: story.at(january(9, '00:00')), bookingId };
   }
 
-  it('are a soft saving until they are paid in full', async () => {
+  it('count only as a soft saving until they are paid in full', async () => {
     const { story } = booked();
     story.pay(first, 300_00);
     expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
@@ -104,14 +104,14 @@ describe('Booked hours that nobody confirmed', () => {
     expect(await resultsOf(story)).toMatchObject({ saved: etb(200), softSaved: etb(0) });
   });
 
-  it('count for nothing once they are excused', async () => {
+  it('are left out of the results once the booking is excused', async () => {
     const { story, bookingId } = booked();
     story.does(ExcuseBooking, { ...story.naming(bookingId), reason: 'Flood' }, custodian);
     expect(await resultsOf(story)).toMatchObject({ softSaved: etb(0), participants: { k: 0 } });
   });
 });
 
-it('The association bears a machine’s repair until fees cover it, and no voided cost', async () => {
+it('The results count a machine’s repair as borne by the association until fees cover it, and ignore a voided cost', async () => {
   const story = press();
   const repair = { category: 'MAINTENANCE', variable: false, amount: etb(500) } as const;
   story.does(RecordAssetCost, repair, treasurer);
@@ -123,7 +123,7 @@ it('The association bears a machine’s repair until fees cover it, and no voide
   expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(0), saved: etb(400) });
 });
 
-it('Dues that were written off cost a member nothing', async () => {
+it('Dues that were written off do not count as a cost in a member’s results', async () => {
   const story = new AssetStory();
   const period = {
     periodStartsAt: january(1, '08:00'),
@@ -144,7 +144,7 @@ it('Dues that were written off cost a member nothing', async () => {
   expect((await resultsOf(story)).account).toMatchObject({ dues: etb(20), writtenOff: etb(40) });
 });
 
-it('A member that funds a machine takes part without using it', async () => {
+it('A member that funds a machine counts as a participant even without using the machine', async () => {
   const story = new AssetStory({ until: 'REGISTERED' }).funds(1_500);
   expect(await resultsOf(story, { enterprise: first })).toMatchObject({
     actions: 1,
@@ -153,7 +153,7 @@ it('A member that funds a machine takes part without using it', async () => {
   });
 });
 
-it('A sale keeps its gain after a late cost, until the proceeds are shared again', async () => {
+it('A late cost lowers a joint sale’s gain only once the proceeds are shared out again', async () => {
   const story = new SaleStory().contracts(100);
   story.judges(story.sends(story.delivers(1, 100)), 100);
   story.buyerPays().ends().shares();
@@ -163,7 +163,7 @@ it('A sale keeps its gain after a late cost, until the proceeds are shared again
   expect(await resultsOf(story)).toMatchObject({ gained: etb(90) });
 });
 
-it('A campaign keeps a member’s money, grants and the association’s loss apart', async () => {
+it('A campaign’s results show a member’s own money, the subsidy and the association’s loss as separate figures', async () => {
   const story = new CampaignStory().budgets(2_400).raises(300, 1_200);
   story.spends(2_400);
   story.ends();

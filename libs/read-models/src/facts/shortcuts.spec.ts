@@ -45,30 +45,30 @@ async function foldedAt(asOf: Instant, indicators: IndicatorQueries) {
 describe.each([
   ['a purchase', purchase],
   ['a shared asset with corrections', () => assetLife(new Story({ rules }).world)],
-])('In %s', (_title, play) => {
+])('In the history of %s', (_title, play) => {
   const story = play();
   const moments = momentsIn(story.world);
 
-  it('the stored totals of every moment equal a fold of the facts', () =>
+  it('the stored indicator totals of every moment equal those recomputed from the facts', () =>
     lookAt(story, async ({ indicators }) => {
       for (const figures of await indicators.overTime({}, moments))
         expect(figures).toEqual(await foldedAt(figures.asOf, indicators));
     }));
 
-  it('the participants of every period equal those of all parts', () =>
+  it('the query for a period’s participants gives the same members as the full participation state', () =>
     lookAt(story, async ({ indicators }) => {
       const state = await indicators.state('participation', {});
       for (const period of moments.map((from) => ({ from, until: later(from, days(10)) })))
         expect(await indicators.participants(period)).toEqual(findPeriodParticipants(state, period));
     }));
 
-  it('the stored savings of the joint action equal those of its parts', () =>
+  it('the stored savings of the joint action equal the savings computed from its parts', () =>
     lookAt(story, async ({ indicators }) => {
       const stored = (await indicators.savingsByAction()).map(({ actionId, sums }) => [actionId, savingsFigures(sums)]);
       expect(stored).toEqual([[story.id, (await indicators.savings({ action: story.id })).figure]]);
     }));
 
-  it('the list of reliabilities has the figure of each member', () =>
+  it('the query for all members’ reliability gives the same figures as the full indicators', () =>
     lookAt(story, async ({ indicators }) => {
       const { reliability } = (await indicators.all()).figure;
       const figures = Object.fromEntries(reliability.map(({ enterpriseId, expected }) => [enterpriseId, expected]));

@@ -26,7 +26,7 @@ import {
 } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-it('The use of another member’s machine creates a tie, and the owner’s own use does not', async () => {
+it('The use of another member’s machine creates a tie between the two members, and the owner’s own use creates none', async () => {
   const story = new AssetStory({ owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } });
   const hires = () => lookAt(story, ({ ties }) => ties.all());
   const bookingId = story.book(1, monday('10:00'), monday('12:00'));
@@ -36,7 +36,7 @@ it('The use of another member’s machine creates a tie, and the owner’s own u
   expect(await hires()).toMatchObject([{ actionId: story.id, isHire: true, parties: [memberId(1), memberId(2)] }]);
 });
 
-describe('Correcting an order', () => {
+describe('Correcting a member’s order', () => {
   const first = memberId(1);
   const wrong = memberId(2);
   const right = memberId(3);
@@ -52,7 +52,7 @@ describe('Correcting an order', () => {
     });
   }
 
-  it('moves the tie to the right member in a billed purchase', async () => {
+  it('moves the cooperation tie from the wrong member to the right one in a billed purchase', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     const order = { ...move, termsVersion: 1, maximumLandedUnitPrice: price('99') };
     confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, order), story.named);
@@ -69,7 +69,7 @@ describe('Correcting an order', () => {
     ]);
   });
 
-  it('removes the tie of a member whose order is corrected to zero', async () => {
+  it('removes the cooperation tie of a member whose order is corrected to zero', async () => {
     const story = new PurchaseStory({ wants: ['100', '200', '100'] }).charge();
     const nothing = { enterpriseId: wrong, quantity: kg(0), evidence: paper };
     confirms(story, 'BulkPurchase', story.does(CorrectCommitment, nothing), story.named);
@@ -88,7 +88,7 @@ describe('Correcting an order', () => {
     expect(await corrects(300)).toEqual([[[first, wrong, right]], 3]);
   });
 
-  it('moves the tie and the response to the right member in a sale whose proceeds are shared out', async () => {
+  it('moves the cooperation tie and the response to the right member in a sale whose proceeds are shared out', async () => {
     const story = new SaleStory().contracts(100, 100);
     story.judges(story.sends(story.delivers(1, 100), story.delivers(2, 100)), 200);
     story.ends().buyerPays().shares();
@@ -101,7 +101,7 @@ describe('Correcting an order', () => {
     ]);
   });
 
-  it('moves the tie to the right member in a billed round', async () => {
+  it('moves the cooperation tie from the wrong member to the right one in a billed order round', async () => {
     const story = new RoundStory().agreed([article('MILK', '10')]).opened();
     story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed();
     confirms(story, 'OrderRound', story.does(MoveRoundBasket, move), { roundId: story.round.roundId });

@@ -27,7 +27,7 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await unbookedIn(used([[out, back]]))).toEqual(expected);
   });
 
-  it('adds up small gaps, and names the asset and both readings of each gap', async () => {
+  it('adds up small gaps between meter readings, and names the asset and both readings of each gap', async () => {
     const story = used([
       ['100', '104'],
       ['104.5', '108'],
@@ -37,7 +37,7 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await foundBy('UNBOOKED_USE', story)).toMatchObject([{ ...found, sequences: { length: 4 } }]);
   });
 
-  it('counts a reading between uses, and none during a use', async () => {
+  it('counts a rise of the meter that is read between two uses, and ignores a reading during a use', async () => {
     const story = new AssetStory({ meterUnit: 'h' });
     const bookingId = story.book(1, january(6, '08:00'), january(6, '12:00'));
     story.handsOver(bookingId, january(6, '08:00'), { reading: '100' }).wait(1);
@@ -47,7 +47,7 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await unbookedIn(story)).toEqual(['3 in 1']);
   });
 
-  it('follows corrections of both readings of a gap', async () => {
+  it('uses the corrected values when the meter readings before and after a gap are corrected', async () => {
     const story = used([
       ['100', '110'],
       ['119', '125'],
@@ -58,13 +58,13 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await unbookedIn(story)).toEqual(['6 in 1']);
   });
 
-  it('leaves out a machine that a member lends', async () => {
+  it('is not reported for a machine that a member lends', async () => {
     const owner = { kind: 'ENTERPRISE', enterpriseId: memberId(2) } as const;
     const story = new AssetStory({ meterUnit: 'h', owner, until: 'REGISTERED' }).acquire({}).commission();
     expect(await unbookedIn(used([['150', '154']], story))).toEqual([]);
   });
 
-  it('leaves out a gap with a joint run', async () => {
+  it('is not reported for a gap between meter readings in which a joint run took place', async () => {
     const story = used([['100', '104']]);
     const when = { start: january(8, '07:00'), end: january(8, '12:00'), joiningEndsAt: january(8, '01:00') };
     const quantity = { value: '100', unit: 'kg' };

@@ -31,7 +31,7 @@ describe('The finding LATE_PAYMENTS', () => {
     ]);
   });
 
-  it('does not report payments entered a day sooner, or rejected ones', async () => {
+  it('does not report payments entered 14 days late without evidence or 60 days late with it, or rejected ones', async () => {
     const story = new Story();
     wait(story, 100);
     story.pay(member, 5_000, paidDaysAgo(story, 14));
@@ -142,7 +142,7 @@ describe('The finding SAME_APPROVERS, after twenty approvals by the same two peo
     expect(found).toMatchObject([{ personIds: [treasurer, secondTreasurer], count: 20, outOf: 20 }]);
   });
 
-  it('stays with its note when others approve later', async () => {
+  it('stays listed with its note when other officers approve payments later', async () => {
     const story = withPayments(new Story());
     const { id } = (await foundBy('SAME_APPROVERS', story))[0]!;
     story.does(domain.AnswerFinding, { findingId: id, note: 'The others live far away.' }, treasurer);
@@ -151,7 +151,7 @@ describe('The finding SAME_APPROVERS, after twenty approvals by the same two peo
     expect(await foundBy('SAME_APPROVERS', story)).toMatchObject([kept]);
   });
 
-  it('is not reported if others approve too', async () => {
+  it('is not reported if other officers have approved payments as well', async () => {
     const story = withPayments(new Story());
     awarded(story);
     expect(await foundBy('SAME_APPROVERS', story)).toEqual([]);
@@ -165,7 +165,7 @@ describe('The finding SAME_APPROVERS, after twenty approvals by the same two peo
   });
 });
 
-it('Each new account for members’ payments is a finding, also if no payment follows', async () => {
+it('Each new account for members’ payments gives an audit finding, even if no payment follows', async () => {
   const story = new Story();
   for (const number of ['100', '100', '777', '100']) {
     const proposed = story.does(domain.ProposePaymentAccount, { provider: 'CBE', number, holder: 'REOP' }, treasurer);

@@ -26,7 +26,7 @@ describe('The finding SPLIT_PURCHASES', () => {
     expect(await foundBy('SPLIT_PURCHASES', story)).toEqual([]);
   });
 
-  it('also reports purchases that each stay below the limit for a single approval', async () => {
+  it('reports several purchases that each stay below the limit for approval by one person', async () => {
     const story = new Story({ rules: { awardApprovals: 2, directAwardLimit: etb(100_000) } });
     for (const _ of [1, 2]) awarded(story);
     expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ variant: 'APPROVALS', count: 2 }]);
@@ -40,7 +40,7 @@ describe('The finding SPLIT_PURCHASES', () => {
   };
   const order = (story: RoundStory) => story.opened().closedWith({ SOAP: 300 }, { SOAP: 300 }).ordered();
 
-  it('reports rounds of two agreements whose ceilings each stay below the limit', async () => {
+  it('reports the order rounds of two agreements whose ceilings each stay below the limit', async () => {
     const story = order(agreed(new RoundStory(withLimit), 99_000));
     order(agreed(Object.assign(story, { supplierId: newSupplier(story), code: 'SHOP', number: 0 }), 99_000));
     expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ subject: 'soap', amount: etb(120_000) }]);
@@ -53,7 +53,7 @@ describe('The finding SPLIT_PURCHASES', () => {
 });
 
 describe('The finding HIGH_BASELINE', () => {
-  it('reports each baseline that is three times the earlier one', async () => {
+  it('reports each baseline price that is three times the earlier baseline for the same goods', async () => {
     const story = new Story();
     for (const baseline of ['110', '330', '330']) prepared(story, { baseline });
     const found = { variant: 'ABOVE_BASELINES', price: { amount: '330' }, usualPrice: { amount: '110' } };
@@ -74,7 +74,7 @@ describe('The finding HIGH_BASELINE', () => {
   });
 });
 
-describe('Offers', () => {
+describe('The offers for a purchase', () => {
   const withPrices = (chosen: string, rivalPrice: string) => {
     const story = new Story();
     return awarded(story, {
@@ -85,7 +85,7 @@ describe('Offers', () => {
     });
   };
 
-  it('give the finding SINGLE_OFFER if they all come from one supplier, also if it made two', async () => {
+  it('give the finding SINGLE_OFFER if they all come from one supplier, even if that supplier made two', async () => {
     const story = awarded(new Story(), {
       offers: [
         [supplierId, '90'],
@@ -108,7 +108,7 @@ describe('Offers', () => {
   });
 
   it.each(['SINGLE_OFFER', 'NOT_CHEAPEST', 'CORRECTED_OFFER', 'IDENTICAL_PRICES'] as const)(
-    'give no %s if two suppliers compete and the chosen one costs one cent less',
+    'give no finding %s if two suppliers compete and the chosen one costs one cent less',
     async (rule) => expect(await foundBy(rule, withPrices('90', '90.01'))).toEqual([]),
   );
 
@@ -129,23 +129,29 @@ describe('Offers', () => {
 it.each([
   [71, [{ hours: 71 }]],
   [72, []],
-])('A time to bid of %i hours gives the findings %j', async (hours, expected) => {
-  const story = prepared(new Story());
-  const closesAt = later(story.world.now, hours * 3_600_000);
-  story.does(domain.InviteSuppliers, { supplierIds: [supplierId], closesAt, delivery: 'Our store' });
-  story.does(domain.ApproveInvitation, {}, committee);
-  expect(await foundBy('SHORT_BIDDING', story)).toMatchObject(expected);
-});
+])(
+  'The check SHORT_BIDDING of an invitation that leaves suppliers %i hours to bid gives the findings %j',
+  async (hours, expected) => {
+    const story = prepared(new Story());
+    const closesAt = later(story.world.now, hours * 3_600_000);
+    story.does(domain.InviteSuppliers, { supplierIds: [supplierId], closesAt, delivery: 'Our store' });
+    story.does(domain.ApproveInvitation, {}, committee);
+    expect(await foundBy('SHORT_BIDDING', story)).toMatchObject(expected);
+  },
+);
 
 it.each([
   [1, [{ supplierId, count: 5, outOf: 6 }]],
   [2, []],
-])('A supplier that wins five purchases beside %i of another gives the findings %j', async (others, expected) => {
-  const story = new Story();
-  for (let count = 0; count < 5; count++) awarded(story);
-  for (let count = 0; count < others; count++) awarded(story, { offers: [[newSupplier(story), '99']] });
-  expect(await foundBy('DOMINANT_SUPPLIER', story)).toMatchObject(expected);
-});
+])(
+  'The check DOMINANT_SUPPLIER of a supplier that wins five purchases while others win %i gives the findings %j',
+  async (others, expected) => {
+    const story = new Story();
+    for (let count = 0; count < 5; count++) awarded(story);
+    for (let count = 0; count < others; count++) awarded(story, { offers: [[newSupplier(story), '99']] });
+    expect(await foundBy('DOMINANT_SUPPLIER', story)).toMatchObject(expected);
+  },
+);
 
 describe('The finding PAPER_REUSED', () => {
   it('reports one document used for the offers of two suppliers, or for the invoices of two purchases', async () => {
@@ -167,7 +173,7 @@ describe('The finding PAPER_REUSED', () => {
 });
 
 describe('An auditor’s limited permit', () => {
-  it('shows findings within its joint actions and its period, and none with other joint actions', async () => {
+  it('shows only findings within the permit’s period that involve no joint action outside the permit', async () => {
     const story = new Story(withLimit);
     const first = awarded(story).id;
     const start = wait(story, 1);
@@ -181,7 +187,7 @@ describe('An auditor’s limited permit', () => {
   });
 });
 
-it('A finding keeps its note when a further purchase joins it, and needs an answer again', async () => {
+it('An answered audit finding keeps its note but needs a new answer when a further purchase is added to it', async () => {
   const story = new Story(withLimit);
   for (const _ of [1, 2]) awarded(story);
   const { id } = (await foundBy('SPLIT_PURCHASES', story))[0]!;
@@ -192,7 +198,7 @@ it('A finding keeps its note when a further purchase joins it, and needs an answ
   expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ id, notes, isAnswered: false }]);
 });
 
-it('A finding with a note stays after its purchase is cancelled, for those who may see that purchase', async () => {
+it('An audit finding with a note stays listed after its purchase is cancelled, for those who may see that purchase', async () => {
   const story = awarded(new Story());
   const { id } = (await foundBy('SINGLE_OFFER', story))[0]!;
   story.does(domain.AnswerFinding, { findingId: id, note: 'The only mill.' }, treasurer);
@@ -203,7 +209,7 @@ it('A finding with a note stays after its purchase is cancelled, for those who m
     expect(await foundBy('SINGLE_OFFER', story, limits)).toEqual([]);
 });
 
-it('Single offers are one finding for each supplier, with the notes that named one of its awards', async () => {
+it('Awards on a single offer are grouped into one finding for each supplier, which keeps the notes written on any of them', async () => {
   const story = new Story();
   const otherSupplierId = newSupplier(story);
   for (const supplier of [otherSupplierId, supplierId, supplierId]) awarded(story, { offers: [[supplier, '99']] });

@@ -19,7 +19,7 @@ const opened = () => new AssetStory({ until: 'REGISTERED' }).opensFunding(900, c
 const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.ofAction(story.id));
 
 describe('The funding of a joint action', () => {
-  it('shows how much of a grant was used, also if nothing is refunded', async () => {
+  it('shows how much of a grant was used, even if nothing is refunded', async () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.spends(2_100);
     story.ends();

@@ -58,8 +58,8 @@ function listVariants(event: RecordedEvent): RecordedEvent[] {
 /** A missing value or text, an id, a code or the name of a field. */
 const unreadable = /\bnone\b|…|NaN|undefined|\[object|[{}<>]|[a-z]_\w|[a-z][A-Z]|\b(?!ETB|REOP)[A-Z]{3,}(?![\w-])/;
 
-describe.each(['en', 'fr', 'es'])('In the language "%s", a sentence', (language) => {
-  it('has no missing value, id, code or field name for any type of event, also without its optional fields', () => {
+describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence that describes an event', (language) => {
+  it('shows no gap, raw id, code or field name for any type of event, even if the optional fields are missing', () => {
     const wrong = [...golden.values()]
       .flatMap(listVariants)
       .flatMap((event) => [opened, named].map((around) => [event.type, translate(language, event, around)]))
@@ -73,7 +73,7 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", a sentence', (language)
   });
 });
 
-describe('The texts of events', () => {
+describe('The text templates for events', () => {
   const texts = pickBy(readLanguageFile('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
   const derived = /^(actor|item|isDebit|isReplaced|total|(income|expense)Category|former_\w+|said_\w+)$/;
 
@@ -95,7 +95,7 @@ describe('The texts of events', () => {
         { properties: eventSchemas.get(type) } as never,
       ) !== undefined;
 
-  it('name only fields of the event, or of another event of its stream, which may be its proposal', () => {
+  it('have placeholders only for fields of the event itself, or of another event of the same kind of stream', () => {
     const categoryOf = (type: string) => golden.get(type)!.stream.split('-')[0];
     const types = [...golden.keys()];
     const unknown = types.flatMap((type) =>
@@ -109,7 +109,7 @@ describe('The texts of events', () => {
     expect(unknown).toEqual([]);
   });
 
-  it('exist for no unknown type of event', () => {
+  it('include none for an unknown type of event', () => {
     expect(Object.keys(texts).filter((key) => /^event\.[A-Z]/.test(key) && !golden.has(key.slice(6)))).toEqual([]);
   });
 
@@ -120,7 +120,7 @@ describe('The texts of events', () => {
   });
 });
 
-describe('The sentence', () => {
+describe('The sentence that describes an event in the history', () => {
   const amount = { minor: 30_000, currency: 'ETB' };
   const { reference: reason } = golden.get('ItemEntered')!.data;
   const party = { kind: 'BOOK', id: 'association' };
@@ -139,7 +139,7 @@ describe('The sentence', () => {
     );
   });
 
-  it('says what was rejected', () => {
+  it('says what was rejected, if the event is a rejection', () => {
     expect(inEnglish(golden.get('ItemRejected')!, { proposal: expense })).toBe(
       'Grace rejected an expense of 300.00 ETB (Rent and utilities), in cash. Reason: “As agreed”',
     );
@@ -169,7 +169,7 @@ describe('The sentence', () => {
     );
   });
 
-  it('tells a commitment that was replaced from one that was withdrawn', () => {
+  it('distinguishes a commitment that was replaced from one that was withdrawn', () => {
     const withdrawn = golden.get('CommitmentWithdrawn')!;
     const made = golden.get('CommitmentMade')!;
     const madeBy = (commandId: unknown) => () => ({ ...made, metadata: { commandId } }) as RecordedEvent;
@@ -182,7 +182,7 @@ describe('The sentence', () => {
   });
 });
 
-it('A posting is bookkeeping, unless it reverses an entry that another one replaces', () => {
+it('isBookkeeping is true for an ItemPosted event, unless it reverses an entry that another entry replaces', () => {
   const posted = (itemId: string) => isBookkeeping(withData('ItemPosted', { itemId }));
   expect(['item_ab', 'item_ab_diff', 'item_ab_0_diff', 'item_ab_0'].map(posted)).toEqual([true, true, true, false]);
 });

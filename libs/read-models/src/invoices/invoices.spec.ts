@@ -13,7 +13,7 @@ import { Reader } from '../reader';
 import { lookAt } from '../testing/look-at';
 
 describe('The read model of members’ invoices', () => {
-  it('shows a credit note after a restore in a new series, with the number of the invoice from before', async () => {
+  it('numbers a credit note in a new series after the log was restored, and names the earlier invoice that it corrects', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     story.world.tell(logStream(testAssociation), { type: 'LogRestored', data: { epoch: 47 } });
     story.does(VoidInvoice, { invoiceId: story.purchase.invoices.keySeq().first()!, reason: 'Wrong.' }, treasurer);
@@ -26,7 +26,7 @@ describe('The read model of members’ invoices', () => {
     ]);
   });
 
-  it('states the due dates of the account on an invoice that replaces a voided one', async () => {
+  it('gives an invoice that replaces a voided one the original due date, and a later due date for the increase', async () => {
     const story = new PurchaseStory().order().deliver('600');
     const invoiceId = story.invoice([{ kind: 'GOODS', minor: 48_000_00 }]);
     story.wait(130).does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
@@ -38,7 +38,7 @@ describe('The read model of members’ invoices', () => {
     expect(entries).toMatchObject([{ total: story.money(9_000_00), dueAt: daysAfter(morning, 30), increase }]);
   });
 
-  it('finds the numbers of any number of items with two queries', async () => {
+  it('finds the invoice numbers of any number of account items with two queries', async () => {
     await lookAt(new PurchaseStory({ wants: ['100', '200'] }).charge(), async ({ accounts, memberInvoices }) => {
       const { entries } = await accounts.items({ first: 9 }, { kinds: ['CHARGE'] });
       const ids = entries.map(({ id }) => id);

@@ -58,7 +58,7 @@ function enters(story: Story, enterpriseId: EnterpriseId): void {
   story.does(AdmitMember, { enterpriseId });
 }
 
-describe('The directory', () => {
+describe('The directory of parties', () => {
   it('returns the association with its current rules and who holds which role', async () => {
     const { story } = registered();
     story.does(CorrectEntry, { id: testAssociation, name: 'Oil Pressers of Adama' });
@@ -117,7 +117,7 @@ describe('The directory', () => {
   });
 });
 
-describe('In the directory', () => {
+describe('In the directory of parties', () => {
   it('a membership that ended and was taken up again keeps its history', async () => {
     const { story } = registered();
     const [april, may, june] = [30, 60, 90].map((count) => later(morning, days(count)));
@@ -149,7 +149,7 @@ describe('In the directory', () => {
     expect(person).toMatchObject({ name: null, phone: null, email: null, erasedAt: morning });
   });
 
-  it('an erased enterprise and an erased supplier are nameless, and all else of them stays', async () => {
+  it('an erased enterprise and an erased supplier lose their names and keep all their other data', async () => {
     const { story, adama } = registered();
     const reason = 'LEGAL_OBLIGATION';
     story.does(EndMembership, { enterpriseId: tolosa, reason: 'Moved.' });

@@ -69,7 +69,7 @@ it('A changed proposal gets a new id, so that nobody approves a price that they 
   expect(await lookAt(story, ({ proposals }) => proposals.byIds([now!.id]))).toEqual([now]);
 });
 
-it('The proposal of a payment shows if the money goes out', async () => {
+it('The proposal of a payment shows the direction OUT for an outgoing payment, and no direction for an incoming one', async () => {
   const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
   story.pay(memberId(1), 9_600_00);
   story.enter(memberId(1), 100_00, { direction: 'OUT' });
@@ -110,7 +110,7 @@ it('A payment account that is proposed again replaces the earlier proposal', asy
   expect(await waiting()).toEqual([]);
 });
 
-it('The proposal for a run’s cost is closed if the cost is corrected to the estimate', async () => {
+it('The proposal for a joint run’s cost is closed if the cost is corrected to the estimate', async () => {
   const story = new AssetStory();
   const when = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
   const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
@@ -161,7 +161,7 @@ describe('The proposal for a network’s signed list of members', () => {
     return { story, networkId, joins, elects, confirms, waiting };
   }
 
-  it('is closed once it is confirmed, together with an election or after one', async () => {
+  it('is closed once the list is confirmed, whether together with a leader’s election or after it', async () => {
     const { joins, elects, confirms, waiting } = formed();
     joins(1);
     elects();

@@ -77,7 +77,7 @@ describe('A booking in the read model', () => {
     expect(await bookingIn(story, other)).toMatchObject({ status: 'BILLED', overdueAt: january(8, '13:00') });
   });
 
-  it('shows its bill as it is after a reading was corrected, and what it was before', async () => {
+  it('shows both the corrected and the earlier amount of its bill after a meter reading was corrected', async () => {
     const { story, id } = booked({ tariff: { basis: 'METER', member: price('1') } });
     story.handsOver(id, morning.start, { reading: '100' }).takesBack(id, morning.end, { reading: '350' });
     const readingId = story.booking(id)!.usage!.inReadingId!;

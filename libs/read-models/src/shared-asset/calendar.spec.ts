@@ -35,7 +35,7 @@ function booked() {
   return { story, id: story.book(1, wednesday('07:00'), wednesday('09:00')) };
 }
 
-describe('A calendar', () => {
+describe('The calendar of a shared asset', () => {
   it('has every entry that overlaps the period, in order of start, and no adjacent ones', async () => {
     const { story, id: into } = booked();
     const books = (from: string, until: string) => story.book(1, wednesday(from), wednesday(until));
@@ -102,8 +102,8 @@ describe('A calendar', () => {
   });
 });
 
-describe('Maintenance', () => {
-  it('blocks no time if it is cancelled, and frees the rest if it is done early', async () => {
+describe('Scheduled maintenance of a shared asset', () => {
+  it('blocks no time if it is cancelled, and frees the remaining time if it is done early', async () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     const [cancelled, early, before] = [7, 8, 12].map((day) => {
       const planned = { title: 'Oil change', ...on(day, '07:00', '09:00') };
@@ -165,7 +165,7 @@ describe('A joint run', () => {
     });
   });
 
-  it('gives its time back if it is cancelled', async () => {
+  it('frees its time in the calendar if it is cancelled', async () => {
     const { story, runId } = schedules({ minimum: kg(100) });
     const day = [january(8, '00:00'), january(9, '00:00')] as const;
     expect(await calendarOf(story, ...day)).toEqual([[runId, pressing.start, pressing.end]]);

@@ -20,7 +20,7 @@ const free = (story: AssetStory, now = story.world.now) =>
 
 const open = () => new AssetStory({ rules: { openingHours: [...workdays] } });
 
-describe('Free slots', () => {
+describe('The free slots of a shared asset', () => {
   it('are the opening hours less bookings, holds and maintenance', async () => {
     const story = open();
     const booked = story.book(1, january(7, '07:00'), january(7, '10:00'));

@@ -79,7 +79,7 @@ describe('With a hundred thousand bookings', () => {
     ['A page of an enterprise’s bookings', () => bookings.bookings(page, { enterprise: memberId(1) }), onwards],
     ['The waitlist', () => bookings.waitlist(filterPressId), waiting],
     ['A series', () => bookings.bookingsOfSeries('series_1'), /series=\?/],
-  ])('%s is found by an index', async (_, ask, by) => {
+  ])('the query for %s uses an index', async (_, ask, by) => {
     await ask();
     const found = plans();
     expect(found.some((step) => by.test(step))).toBe(true);
@@ -89,7 +89,7 @@ describe('With a hundred thousand bookings', () => {
     ).toEqual([]);
   });
 
-  it('the calendar of a week long ago is complete', async () => {
+  it('the calendar of a week long ago has all its entries', async () => {
     const from = instant('2016-06-06');
     const until = instant('2016-06-13');
     const found = await assets.calendar(filterPressId, { from, until }, week.from);

@@ -122,7 +122,7 @@ describe('The records of an asset', () => {
 });
 
 describe('The shareholders of an asset', () => {
-  it('follow each issue and transfer of shares', async () => {
+  it('are updated with each issue and transfer of shares', async () => {
     const story = new AssetStory({ shareCapital: { shares: 100, capPercent: 60 } });
     story.does(commands.IssueShare, { enterpriseId: first, shares: 30 });
     for (const shares of [10, 20])

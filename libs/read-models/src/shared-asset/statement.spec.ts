@@ -116,7 +116,7 @@ describe('The statement of an asset', () => {
     expect(costs[0]! + costs[1]!).toBe(costs[2]);
   });
 
-  it('is as of the asset’s last event if that is newer than the position it is given', async () => {
+  it('is dated as of the asset’s last event if the caller passes an older log position', async () => {
     const { story } = weekOfUse();
     await lookAt(story, async ({ sharedAssets }) => {
       const { sequence, asOf } = (await sharedAssets.asset(story.id))!;
@@ -129,7 +129,7 @@ describe('The statement of an asset', () => {
     });
   });
 
-  it('counts a use under way until now, however long ago it began', async () => {
+  it('counts a use that is still under way up to the present, however long ago it began', async () => {
     const story = press();
     const id = story.book(1, january(12, '06:00'), january(12, '09:00'));
     story.handsOver(id, january(12, '06:00'), { reading: '100' });
@@ -196,7 +196,7 @@ describe('The statement of an asset', () => {
     expect(costRecovery).toMatchObject(back);
   });
 
-  it('counts open hours by the rules of their time, from commissioning to retirement', async () => {
+  it('counts open hours by the opening hours that applied at each time, from commissioning to retirement', async () => {
     const story = press();
     const { rules, rulesVersion } = story.asset;
     const openingHours = [...workdays.slice(2, 3), { weekday: 'TH', start: '09:00', end: '12:00' } as const];
@@ -214,7 +214,7 @@ describe('The statement of an asset', () => {
   it.each([
     ['23 hours on the Sunday that summer time begins', '2026-03-26', '2026-04-01', '23.000000'],
     ['25 hours on the Sunday that it ends', '2026-10-22', '2026-10-28', '25.000000'],
-  ])('counts the open hours of %s', async (_, from, until, openHours) => {
+  ])('counts as open hours %s', async (_, from, until, openHours) => {
     const openingHours = [{ weekday: 'SU', start: '00:00', end: '24:00' } as const];
     const story = press({ timeZone: 'Europe/Berlin', rules: { openingHours } });
     expect((await stated(story, instant(from), instant(until))).utilisation.openHours).toBe(openHours);

@@ -9,8 +9,8 @@ const selectBlocks = ({ calendar }: Asset): Block[] => [
   ...new Map([...calendar.byDay.values()].flatMap((day) => [...day]).map((block) => [block.id, block])).values(),
 ];
 
-describe('A history of an asset with every event type', () => {
-  it('has an event of each type', () => {
+describe('The sample history of a shared asset', () => {
+  it('contains an event of every event type of the asset', () => {
     const eventTypes = assetLife().events.flatMap((event) => (isAboutChange(event) ? [] : event.type));
     expect([...new Set(eventTypes)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });

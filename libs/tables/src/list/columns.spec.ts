@@ -26,68 +26,68 @@ const read = async (...list: Parameters<typeof reading>) => {
   ];
 };
 
-describe('Two columns whose headings have the same meaning', () => {
+describe('Two columns of an imported list whose headings have the same meaning', () => {
   const list = 'Name;Opening balance;Closing balance\nAda;300;45';
 
   it.each([list, 'Name;Balance 2025;Balance 2026\nAda;300;45', 'Name;Balance;Outstanding\nAda;300;45'])(
-    'give a question, for which the rows wait: %j',
+    'raise the question which one to use, and the rows wait for the answer: %j',
     async (some) => expect(await read(some)).toEqual(['WAITING', 'COLUMN:balance BC']),
   );
 
   it.each<ListChoices>([
     { answers: [{ question: 'COLUMN:balance', answer: 'C' }] },
     { columns: [{ column: 'C', meaning: 'balance' }] },
-  ])('are settled by %j', async (choices) =>
+  ])('are reduced to the chosen column by the choice %j', async (choices) =>
     expect(await read(list, choices)).toEqual(['Ada 45', 'UNUSED_COLUMNS Opening balance']),
   );
 
-  it('give their question also while another column is missing', async () => {
+  it('raise the question which one to use even while a required column is missing', async () => {
     const { faults, questions } = await reading('Nani;Opening balance;Closing balance\nAda;300;45');
     expect([...faults, ...questions].map(({ code }) => code)).toEqual(['NO_COLUMN', 'COLUMN:balance']);
   });
 
-  it('need no question if one is empty, or both say the same', async () => {
+  it('raise no question if one is empty, or both have the same values', async () => {
     expect(await read('Name;Balance;Outstanding\nAda;;45')).toEqual(['Ada 45']);
     expect(await read('Name;Balance;Outstanding\nAda;45;45')).toEqual(['Ada 45', 'UNUSED_COLUMNS Outstanding']);
   });
 });
 
-describe('A heading', () => {
+describe('A column heading in an imported list', () => {
   it.each(['Paid', 'Paid in EUR', 'Paid 2026 (€)'])(
     'decides the meaning of its column if all its words are known, as in "%s"',
     async (heading) => expect(await read(`Name;Balance;${heading}\nAda;45;5`)).toEqual(['Ada 45 5']),
   );
 
-  it('does not make its column a figure if it has one known word among unknown ones', async () =>
+  it('does not make its column count as a figure if only one of its words is known', async () =>
     expect(await read('Name;Balance;Times paid late\nAda;45;5')).toEqual(['Ada 45', 'UNUSED_COLUMNS Times paid late']));
 
-  it('is taken for its known word if a needed field has no other candidate', async () =>
+  it('is matched by its one known word, as in "Final balance", if a required field has no other column', async () =>
     expect(await read('Name;Final balance\nAda;45')).toEqual(['Ada 45']));
 });
 
-describe('A value that the person gives for all rows', () => {
+describe('A value that the importing person gives for all rows', () => {
   const answers = [{ question: 'ALL:currency', answer: 'EUR' }];
 
-  it('stands for a meaning without a column', async () =>
+  it('fills a field for which the list has no column', async () =>
     expect(await read('Name;Balance\nAda;45', { answers })).toEqual(['Ada 45 EUR']));
 
-  it('never replaces a column', async () =>
+  it('is ignored if the list has a column for that field', async () =>
     expect(await read('Name;Balance;Currency\nAda;45;USD', { answers })).toEqual(['Ada 45 USD']));
 });
 
-describe('Unused columns', () => {
-  it('are named if they are filled, also without a heading and where the person left them out', async () => {
+describe('The unused columns of an imported list', () => {
+  it('are named in a note if they have values, even if they have no heading or the person left them out', async () => {
     const list = 'Name;;Balance;Paid;Note;Empty\nAda;x;45;5;late;';
     const columns = [{ column: 'D', meaning: 'none' }];
     expect(await read(list, { columns })).toEqual(['Ada 45', 'UNUSED_COLUMNS B, Paid, Note']);
   });
 
-  it('are named without a heading while the rows wait for an answer', async () =>
+  it('are named by their letter if they have no heading, even while the rows wait for an answer', async () =>
     expect(await read('Name;;Opening balance;Closing balance\nAda;x;300;45')).toContain('UNUSED_COLUMNS B'));
 });
 
-describe('The columns that a person is shown', () => {
-  it('include a used one far to the right, and the cells of one that is filled only far below', async () => {
+describe('The columns that the preview of a very wide list shows', () => {
+  it('include a used column far to the right, and example cells for a column that is filled only far below', async () => {
     const gap = ';x'.repeat(170);
     const rows = Array.from({ length: 300 }, () => 'Ada;');
     const { columns } = await reading(
@@ -98,15 +98,15 @@ describe('The columns that a person is shown', () => {
   });
 });
 
-describe('A further table with other headings', () => {
-  it('is named and not read if two of its columns have one meaning, since no answer would reach it', async () => {
+describe('A second table with other headings in an imported list', () => {
+  it('is skipped with the note OTHER_TABLE, and raises no question, if two of its columns have the same meaning', async () => {
     const { rows, notes, questions } = await reading('Name;Balance\nAda;5\nName;Open;Arrears\nBo;6;7');
     expect([rows.length, notes.map(({ code }) => code), questions]).toEqual([1, ['OTHER_TABLE'], []]);
   });
 });
 
-describe('The shape of a row', () => {
-  it('follows from how its cells are written, and not from names or digits', async () => {
+describe('The shape by which rows of an imported list are grouped', () => {
+  it('is the same for rows that differ only in names and digits, and differs for a minus sign or a suffix such as CR', async () => {
     const { rows } = await reading('Name;Balance\nAda;45.00\nBo Mill;1,200.50\nCy;-3.00\nDi;4.00 CR\nEd;7.10 CR');
     const shapes = rows.map(({ shape }) => shape);
     expect(shapes.map((shape) => shapes.indexOf(shape))).toEqual([0, 0, 2, 3, 3]);

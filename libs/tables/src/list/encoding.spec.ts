@@ -44,14 +44,17 @@ const read = (content: Uint8Array | string, choices = {}, remembered: Remembered
   readList(debts, { content, known: null, choices, remembered });
 
 describe('The encoding of a text file', () => {
-  it.each(Object.keys(names) as OlderEncoding[])('is offered with a sample, and can be chosen: %s', async (name) => {
-    const { encoding } = await read(fileIn(name));
-    expect(encoding?.options).toContainEqual({ name, sample: names[name] });
-    const { rows, questions } = await read(fileIn(name), answering(name));
-    expect([rows.map(({ value }) => value), questions]).toEqual([[names[name]], []]);
-  });
+  it.each(Object.keys(names) as OlderEncoding[])(
+    'is offered with a sample of the decoded text, and can be chosen: %s',
+    async (name) => {
+      const { encoding } = await read(fileIn(name));
+      expect(encoding?.options).toContainEqual({ name, sample: names[name] });
+      const { rows, questions } = await read(fileIn(name), answering(name));
+      expect([rows.map(({ value }) => value), questions]).toEqual([[names[name]], []]);
+    },
+  );
 
-  it('has a sample with the letters that tell similar encodings apart', async () => {
+  it('is offered with a sample that contains the letters in which similar encodings differ', async () => {
     const lines = ['Müsli', 'Nüsse', 'Kürbis', 'Rüben', 'Gewürze', 'Früchte', 'Mąka'].map((name) => `${name};5`);
     const { encoding } = await read(encode(['Name;Amount', ...lines].join('\n'), 'windows-1250'));
     expect(encoding?.options).toContainEqual({ name: 'windows-1252', sample: 'Müsli M¹ka' });
@@ -63,7 +66,7 @@ describe('The encoding of a text file', () => {
     expect((await read(file, answering('gb18030'))).rows[0]?.value).toBe('谢伟');
   });
 
-  it('is taken from an earlier price list whose tables stand side by side', async () => {
+  it('is remembered from an earlier price list, even if its tables stand side by side', async () => {
     const headings = 'Name;Unit;Price;VAT';
     const content = encode(`${headings};${headings}\nMasło;jar;2.00;5%;Ser;jar;3.00;5%`, 'windows-1250');
     const list = { content, known: { currency: 'EUR' } };
@@ -72,7 +75,7 @@ describe('The encoding of a text file', () => {
     expect(rows.map(({ value }) => value?.name)).toEqual(['Masło', 'Ser']);
   });
 
-  it('is taken from an earlier list only if the headings are the same', async () => {
+  it('is remembered from an earlier list only if the headings are the same', async () => {
     const { layout = '' } = await read(fileIn('gb18030', '名称;Amount'), answering('gb18030'));
     const remembered = [{ layout, ...answering('gb18030') }];
     const chosenFor = async (file: Uint8Array) => (await read(file, {}, remembered)).encoding?.chosen;
@@ -81,19 +84,19 @@ describe('The encoding of a text file', () => {
   });
 
   it.each(['utf8', 'utf16le'] as const)(
-    'is not offered for a file in %s, and an answer is ignored',
+    'is not asked about for a file in %s, and a chosen encoding is ignored',
     async (unicode) => {
       const { encoding, rows } = await read(Buffer.from('Name;Amount\nŁukasz;5', unicode), answering('gb18030'));
       expect([encoding, rows[0]?.value]).toEqual([undefined, 'Łukasz']);
     },
   );
 
-  it('is UTF-8 for a valid file in which an earlier program has replaced a letter', async () => {
+  it('is UTF-8 for a valid UTF-8 file that contains the replacement character U+FFFD', async () => {
     const { encoding, rows } = await read(Buffer.from('Name;Amount\nM\uFFFDller;5'));
     expect([encoding, rows[0]?.value]).toEqual([undefined, 'M\uFFFDller']);
   });
 
-  it('is asked for again if the answer names an unknown one', async () => {
+  it('is asked for again if the answer names an unknown encoding', async () => {
     const { questions } = await read(fileIn('big5'), answering('chinese'));
     expect(questions).toEqual([{ code: 'ENCODING', options: encodings, values: { text: 'chinese' } }]);
   });

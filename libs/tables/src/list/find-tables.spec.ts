@@ -14,17 +14,17 @@ describe('The headings of a list', () => {
     });
   });
 
-  it('are matched by the longest known name in them, and only propose a meaning if other words are unknown', () => {
+  it('are matched by the longest known name that they contain, and the match is only a proposal if other words are unknown', () => {
     const rows = [['Name of the responsible person', 'Short name', 'Name', 'Phone 1', 'Phone 2']];
     expect(tableIn(rows).columns).toEqual({ person: [0], name: [2], phone: [3, 4] });
     expect(tableIn(rows).proposed).toEqual({ name: [1] });
   });
 
-  it('need at least two known names, since one word may be part of a title', () => {
+  it('are recognised only if a row has at least two known names, since one word may be part of a title', () => {
     expect(tableIn([['Name'], ['Élan']]).heading.row).toBe(0);
   });
 
-  it('may be repeated on every page', () => {
+  it('are recognised when they are repeated on every page', () => {
     const heading = ['Name', 'Phone'];
     expect(tableIn([heading, ['Mill', 'Ada'], heading, ['Summit', '3']]).lines.map(({ row }) => row)).toEqual([2, 4]);
   });

@@ -29,13 +29,13 @@ function saved(bookType: 'xlsx' | 'xls' | 'ods' | 'html'): Uint8Array {
   return write(utils.book_new(sheet, 'Debts'), { bookType, type: 'buffer' }) as Uint8Array;
 }
 
-describe.each(['xlsx', 'xls', 'ods', 'html'] as const)('A cell that is merged in an .%s file', (type) => {
+describe.each(['xlsx', 'xls', 'ods', 'html'] as const)('A cell that is merged across rows in an .%s file', (type) => {
   const read = async (kind: typeof each) =>
     (await readList(kind, { content: saved(type), known: null })).rows.map(({ value, remarks }) =>
       [value, ...remarks.map(({ code }) => code)].join(' '),
     );
 
-  it('counts for each row that has a used cell of its own, and a title stays a title', async () =>
+  it('is repeated in each of those rows that has other data, while a merged title is not repeated', async () =>
     expect(await read(each)).toEqual([
       'Ada|A-1|5',
       'Ada|A-2|6',
@@ -46,6 +46,6 @@ describe.each(['xlsx', 'xls', 'ods', 'html'] as const)('A cell that is merged in
       '|C-1|8',
     ]));
 
-  it('counts once if it is an amount of money', async () =>
+  it('is read only in its first row if it is an amount of money', async () =>
     expect((await read(once)).slice(0, 4)).toEqual(['Ada|A-1|5', 'Ada|A-2|6', 'Bo|B-1|7', '|B-2|']));
 });

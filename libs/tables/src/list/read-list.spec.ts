@@ -29,14 +29,14 @@ const read = async (...list: Parameters<typeof reading>) =>
     [place, value ?? status, ...remarks.map(({ code, values }) => `${code} ${values['column']}`.trim())].join(' '),
   );
 
-describe('A list of any kind', () => {
+describe('Reading an imported list of any kind', () => {
   it('gives each row a status, and reports the title above the table', async () => {
     const list = 'Debts in dollars\nName;Amount\nAda;5\nBo;many\n\nTotal;5';
     expect(await read(list)).toEqual(['3 Ada 5', '4 WRONG NO_AMOUNT B', '6 SKIPPED TOTAL']);
     expect((await reading(list)).notes).toEqual([{ code: 'TITLE', values: { text: 'Debts in dollars' } }]);
   });
 
-  it('names the rows with figures that a long title would hide', async () => {
+  it('reports rows with figures above the table in a note of their own, even after a very long title', async () => {
     const { notes } = await reading(`${'Our terms. '.repeat(30)}\nOld debts;Sum\nCy;7.50\nName;Amount\nAda;5`);
     expect(notes).toEqual([
       { code: 'TITLE', values: { text: expect.stringMatching(/^Our terms.*…$/) } },
@@ -52,13 +52,13 @@ describe('A list of any kind', () => {
   it.each([
     ['as it was written', 'Name,Amount\nAda,1,280.06\nBo,2.00\nCy,3.00'],
     ['after a spreadsheet saved it', 'Name,Amount,\nAda,1,280.06\nBo,2.00,\nCy,3.00,'],
-  ])('asks about a cell too many, %s', async (_, list) => {
+  ])('asks about a row that has more cells than there are headings, in the file %s', async (_, list) => {
     expect(await read(list)).toEqual(['2 WAITING EXTRA_CELL C', '3 Bo 2', '4 Cy 3']);
     const answers = [{ question: 'EXTRA_CELL', answer: 'IGNORE' }];
     expect(await read(list, { answers })).toContain('2 Ada 1 UNUSED_CELL C');
   });
 
-  it('is read with the columns, corrections and omissions of a person', async () => {
+  it('applies the columns that a person chose, the cells they corrected and the rows they left out', async () => {
     const list = 'Name;Amount;Agreed\nAda;5;3\nBo;6;?\nCy;7;?';
     const choices = {
       columns: [{ column: 'C', meaning: 'amount' }],
@@ -82,30 +82,30 @@ describe('A list of any kind', () => {
     ]);
   });
 
-  it('shows of a wide row only its longest text, and each corrected cell with its heading', async () => {
+  it('shortens a corrected wide row for the approver to its longest text and the corrected cells with their headings', async () => {
     const list = 'Name;Amount;A;B;C;D;E\nAda Mill;5;0;0;0;0;0';
     const { rows } = await reading(list, { cells: [{ cell: 'B2', text: '4' }] });
     expect(editedRows(rows)).toEqual([{ row: '2', inFile: 'Ada Mill · Amount: 5', corrected: 'Ada Mill · Amount: 4' }]);
   });
 
-  it('tells totals from names that begin like one', async () => {
+  it('skips total rows, and keeps names that only begin like a total, such as "Total Repairs"', async () => {
     const list = 'Name;Amount;Day\nGrand total;2\nSomme;2\nSummit;3\nTotal Repairs;4;2026-01-19';
     expect(await read(list)).toEqual(['2 SKIPPED TOTAL', '3 SKIPPED TOTAL', '4 Summit 3', '5 Total Repairs 4']);
   });
 
-  it('names a missing column, below a letterhead too', async () => {
+  it('names a missing column, even if the table stands below a letterhead', async () => {
     const { faults, columns } = await reading('Mill Ltd;Main Street;\nWho;What;Much\nAda;Oil;5\nBo;Oil;6');
     expect(faults).toEqual([{ code: 'NO_COLUMN', values: { meaning: 'name' } }]);
     expect(columns.map(({ heading }) => heading)).toEqual(['Who', 'What', 'Much']);
   });
 
-  it('reads each of its tables, and names one that it cannot use', async () => {
+  it('reads each table in the file, and names a table that it cannot use', async () => {
     const list = 'Name;Amount 1;Due\nAda;5;\nSuppliers\nAmount;Name\n6;Bo\nName;Invoice\nCy;A';
     expect(await read(list)).toEqual(['2 Ada 5', '5 Bo 6']);
     expect((await reading(list)).notes).toMatchObject([{ code: 'OTHER_TABLE', values: { row: 6 } }]);
   });
 
-  it('takes the choices for an earlier list with its headings, unless the cells decide', async () => {
+  it('reuses the choices made for an earlier list with the same headings, unless the cells contradict them', async () => {
     const { layout, questions } = await reading('Name;Amount;Agreed\nAda;1.250;1.250');
     expect(questions).toMatchObject([{ code: 'DECIMAL_MARK', answer: undefined }]);
     const columns = [{ column: 'C', meaning: 'amount' }];

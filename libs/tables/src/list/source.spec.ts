@@ -44,20 +44,20 @@ async function read(content: Uint8Array | string, said = {}, remembered?: Rememb
   };
 }
 
-describe('The sheet of a workbook', () => {
+describe('A sheet of an imported workbook', () => {
   const file = saved({ Old: 'Name;Amount\nAda;1', New: 'Nani;Kiasi\nBo;2', More: 'Rest\nNani;Kiasi\nCy;3' });
 
-  it('is chosen by its name, and the others are named', async () => {
+  it('can be chosen by its name, and the sheets that are not read are reported', async () => {
     const { values, unread } = await read(file, { SHEET: 'New' });
     expect([values, unread]).toEqual([['2 Bo 2'], ['OTHER_SHEET Old', 'OTHER_SHEET More']]);
   });
 
-  it('is read with the others if the person says so', async () => {
+  it('is read together with the other sheets if the person says so', async () => {
     const { values } = await read(file, { SHEET: 'New', OTHER_SHEETS: 'TAKE' });
     expect(values).toEqual(['Old!2 Ada 1', '2 Bo 2', 'More!3 Cy 3']);
   });
 
-  it('is chosen by its place if its name is too long for an answer', async () => {
+  it('can be chosen by its position, such as "#2", if its name is too long for an answer', async () => {
     const long = saved({ Old: 'Name;Amount\nAda;1', ['x'.repeat(31)]: 'Name;Amount\nBo;2' });
     expect((await read(long, { SHEET: '#2' })).values).toEqual(['2 Bo 2']);
   });
@@ -66,26 +66,26 @@ describe('The sheet of a workbook', () => {
     [{ SHEET: 'Gone' }, 'SHEET', ['Old', 'New', 'More']],
     [{ HEADING_ROW: '9' }, 'HEADING_ROW', ['0', '1', '2']],
     [{ HEADING_ROW: 'top' }, 'HEADING_ROW', ['0', '1', '2']],
-  ])('is not read after the answer %j, which is asked again', async (said, code, options) => {
+  ])('is not read after the invalid answer %j, and the question is asked again', async (said, code, options) => {
     expect(await read(file, said)).toMatchObject({ rows: [], questions: [{ code, options, answer: undefined }] });
   });
 });
 
-describe('The heading row', () => {
+describe('The heading row of an imported list', () => {
   const list = 'Name of the club;Amount of dues\nNani;Kiasi\nBo;2';
 
-  it('is the one that the person chooses, or none', async () => {
+  it('can be chosen by the person, who can also say that there is none', async () => {
     expect((await read(list)).values).toEqual(['2 Nani Kiasi', '3 Bo 2']);
     expect((await read(list, { HEADING_ROW: '2' })).values).toEqual(['3 Bo 2']);
     expect((await read('Ada;one\nBo;two', { HEADING_ROW: '0' })).values).toEqual(['1 Ada one', '2 Bo two']);
   });
 
-  it('does not count for a later table with other headings', async () => {
+  it('is not applied to a later table that has its own headings', async () => {
     const { values } = await read(`${list}\nAmount;Name\n3;Cy`, { HEADING_ROW: '2' });
     expect(values).toEqual(['3 Bo 2', '5 Cy 3']);
   });
 
-  it('is remembered with its sheet, and found again in another row', async () => {
+  it('is remembered with its sheet, and is found in the next file even if it has moved to another row', async () => {
     const said = { SHEET: 'New', HEADING_ROW: '2' };
     const first = 'Name;Amount\nAda;1';
     const { layout = '' } = await read(saved({ Old: first, New: list }), said);
@@ -97,7 +97,7 @@ describe('The heading row', () => {
   });
 });
 
-it('Hidden rows are named and left out, until the person takes them', async () => {
+it('Hidden rows of a workbook are reported and left out, unless the person chooses to include them', async () => {
   const file = saved({ All: 'Name;Amount\nAda;1\nBo;2' }, 3);
   expect(await read(file)).toMatchObject({
     values: ['2 Ada 1'],
@@ -118,16 +118,19 @@ it.each([
   ['', 'FFBFBFBF', ' FADED'],
   ['<strike val="0"/><color rgb="FF333333"/>', 'FFF2F2F2', ''],
   ['<color rgb="FFA60000"/>', 'FFFFFF00', ''],
-])('A row in the font "%s" on %s has the remark "%s", unless the whole column looks so', async (font, fill, remark) => {
-  const fonts = `<fonts><font/><font>${font}</font></fonts>`;
-  const fills = `<fills><fill/><fill><patternFill patternType="solid"><fgColor rgb="${fill}"/></patternFill></fill></fills>`;
-  const formats = '<cellXfs><xf numFmtId="0"/><xf numFmtId="0" fontId="1" fillId="1"/></cellXfs>';
-  const styles = `<styleSheet>${fonts}${fills}${formats}</styleSheet>`;
-  const cell = (name: string, text: string, style: number) =>
-    `<c r="${name}" s="${style}" t="inlineStr"><is><t>${text}</t></is></c>`;
-  const row = (number: number, name: string, amount: string, style = 0) =>
-    `<row r="${number}">${cell(`A${number}`, name, style)}${cell(`B${number}`, amount, 1)}</row>`;
-  const rows = row(1, 'Name', 'Amount') + row(2, 'Ada', '1') + row(3, 'Bo', '2', 1);
-  const { values } = await read(workbook([rows], { 'xl/styles.xml': strToU8(styles) }));
-  expect(values).toEqual(['2 Ada 1', `3 Bo 2${remark}`]);
-});
+])(
+  'A row in the font "%s" on the fill %s gets the remark "%s", unless the whole column has that style',
+  async (font, fill, remark) => {
+    const fonts = `<fonts><font/><font>${font}</font></fonts>`;
+    const fills = `<fills><fill/><fill><patternFill patternType="solid"><fgColor rgb="${fill}"/></patternFill></fill></fills>`;
+    const formats = '<cellXfs><xf numFmtId="0"/><xf numFmtId="0" fontId="1" fillId="1"/></cellXfs>';
+    const styles = `<styleSheet>${fonts}${fills}${formats}</styleSheet>`;
+    const cell = (name: string, text: string, style: number) =>
+      `<c r="${name}" s="${style}" t="inlineStr"><is><t>${text}</t></is></c>`;
+    const row = (number: number, name: string, amount: string, style = 0) =>
+      `<row r="${number}">${cell(`A${number}`, name, style)}${cell(`B${number}`, amount, 1)}</row>`;
+    const rows = row(1, 'Name', 'Amount') + row(2, 'Ada', '1') + row(3, 'Bo', '2', 1);
+    const { values } = await read(workbook([rows], { 'xl/styles.xml': strToU8(styles) }));
+    expect(values).toEqual(['2 Ada 1', `3 Bo 2${remark}`]);
+  },
+);

@@ -95,7 +95,7 @@ function draw(dice: Dice): KnownList {
 const inCents = (amount = '0'): number => Math.round(Number(amount) * 100);
 const trueAnswers = { 'TAX_KEY:1': '10', 'TAX_KEY:2': '20', WITH_TAX: 'YES' };
 
-it('A price list is read right, or a question or a problem names the place', () =>
+it('Any randomly generated price list is either read correctly, or a question or a remark names the doubtful row', () =>
   checkAnyList(
     {
       draw,

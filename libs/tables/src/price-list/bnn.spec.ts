@@ -10,8 +10,8 @@ const bnn = (...articles: Fields[]) => [
   ';;99',
 ];
 
-describe('A BNN file', () => {
-  it('has the amounts of deposits in rows of their own', async () => {
+describe('A price list in the wholesalers’ BNN format', () => {
+  it('gives an article the deposits that separate rows of the file define, and skips those rows', async () => {
     const deposits = [
       { 0: '901', 6: 'Flasche', 37: '0,15' },
       { 0: '902', 6: 'Kiste', 37: '1,50' },
@@ -25,13 +25,19 @@ describe('A BNN file', () => {
   it.each([
     ['REGULAR', '2'],
     ['PROMOTION', '1.7'],
-  ])('lists a promoted article twice, and the answer %s chooses the row', async (answer, price) => {
-    const list = bnn({}, { 37: '1,70', 61: 'A', 62: '20261103', 63: '20261116' });
-    expect((await remarks(list))[0]).toBe('PROMOTION');
-    expect(await taken(list, { answers: { PROMOTION: answer } })).toMatchObject([{ code: '70', tiers: [{ price }] }]);
-  });
+  ])(
+    'that lists an article at a regular and a promotional price gives the price chosen by the answer %s',
+    async (answer, price) => {
+      const list = bnn({}, { 37: '1,70', 61: 'A', 62: '20261103', 63: '20261116' });
+      expect((await remarks(list))[0]).toBe('PROMOTION');
+      expect(await taken(list, { answers: { PROMOTION: answer } })).toMatchObject([{ code: '70', tiers: [{ price }] }]);
+    },
+  );
 
-  it.each([34, 35, 36])('has a shop price with tax in field %i', async (field) => {
-    expect(await taken(bnn({ 34: '0,00', [field]: '3,57' }))).toMatchObject([{ priceAlone: '3' }]);
-  });
+  it.each([34, 35, 36])(
+    'gives the price of buying alone from the shop price in field %i, less its tax',
+    async (field) => {
+      expect(await taken(bnn({ 34: '0,00', [field]: '3,57' }))).toMatchObject([{ priceAlone: '3' }]);
+    },
+  );
 });

@@ -14,8 +14,8 @@ async function questionAbout(list: string[], earlier: readonly KnownArticle[]) {
 /** As releases stored them that took the numbers for codes. */
 const byNumber = ['Oats', 'Rye'].map((name, at) => ({ code: `${at + 1}`, name, unit: 'kg' }));
 
-describe('An article in a list that counts 1, 2, 3', () => {
-  it('has a code from its name, and its number as an alias', async () => {
+describe('An article in a price list whose rows are merely numbered 1, 2, 3', () => {
+  it('gets a code derived from its name, and its row number as an alias', async () => {
     expect(await spellings(numbered('Oats', 'Rye'))).toEqual(['Oats kg | 1', 'Rye kg | 2']);
   });
 
@@ -24,13 +24,13 @@ describe('An article in a list that counts 1, 2, 3', () => {
     expect(await spellings(list)).toEqual(['Oats kg', 'Rye kg', 'Tea kg', 'Figs kg', 'Nuts kg | 3']);
   });
 
-  it('keeps the number as its code if it was stored so', async () => {
+  it('keeps its number as its code if an earlier import stored it under that number', async () => {
     const list = numbered('Oats', 'Rye', 'Tea');
     expect(await spellings(list, { earlier: byNumber })).toEqual(['1 | Oats kg', '2 | Rye kg', 'Tea kg | 3']);
     expect(await questionAbout(list, byNumber)).toBeUndefined();
   });
 
-  it('keeps its code when the numbers move, or get gaps', async () => {
+  it('keeps its code when the next list renumbers the rows or has gaps in its numbers', async () => {
     const earlier = await taken(numbered('Oats', 'Rye'), untaxed);
     const moved = numbered('Tea', 'Oats', 'Rye');
     expect(await spellings(moved, { earlier })).toEqual(['Tea kg | 1', 'Oats kg | 2', 'Rye kg | 3']);
@@ -41,7 +41,7 @@ describe('An article in a list that counts 1, 2, 3', () => {
     expect(await spellings(['Code;Name;Unit;Price', '2;Rye;kg;2'], { earlier })).toEqual(['Rye kg | 2']);
   });
 
-  it('gets the code of another article only if the person says that it was renamed', async () => {
+  it('takes over the code of an earlier article with another name only if the person says that it was renamed', async () => {
     const list = numbered('Oats', 'Rye flakes');
     const question = await questionAbout(list, byNumber);
     const answered = (answer: string) =>

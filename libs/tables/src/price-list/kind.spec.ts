@@ -3,7 +3,7 @@ import { articles, read, remarks, taken, untaxed, type Options } from './reading
 
 const listPrice = (price: string) => ({ tiers: [{ from: '0', price }] });
 
-describe('reading a price list', () => {
+describe('Reading a price list', () => {
   it('finds the articles below a title, under their sections, with prices in a currency', async () => {
     const list = [
       'Moulin du Nord;;;;;;',
@@ -94,9 +94,12 @@ describe('reading a price list', () => {
     ['Price incl. VAT\tVAT', '5.50\t10', { taxRate: '0.1', ...listPrice('5') }],
     ['Case\tCase price inc VAT\tVAT', '2\t11.00\t10', listPrice('5')],
     ['Price\tVAT\tTotal', '2.00\t0.32\t2.32', { taxRate: '0.16' }],
-  ])('reads the columns "%s" with the cells "%s"', async (headings, cells, article) => {
-    expect(await articles([`Code\tName\t${headings}`, `O1\tOil\t${cells}`], untaxed)).toMatchObject([article]);
-  });
+  ])(
+    'turns the columns "%s" with the cells "%s" into the matching fields of an article',
+    async (headings, cells, article) => {
+      expect(await articles([`Code\tName\t${headings}`, `O1\tOil\t${cells}`], untaxed)).toMatchObject([article]);
+    },
+  );
 
   it('reads every sheet of a workbook that has prices, and takes its numbers exactly', async () => {
     const cell = (value: string | number) =>
@@ -142,12 +145,15 @@ describe('reading a price list', () => {
     [['Name;Price;Discount;VAT', 'Oil;10;5%;0'], 'DISCOUNT', 'TAKE_OFF', listPrice('9.5')],
     [['Name;Case;Case price;Deposit;VAT', 'Oil;6;12;1.50;0'], 'DEPOSIT_PER', 'CASE', { deposit: '0.25' }],
     [['Name;Unit;Price;VAT', 'Ham;ca. 1.8 kg;9;0'], 'PRICE_OF_PIECE', 'KILOGRAM', { unit: 'kg', step: '1.8' }],
-  ])('asks about %j, and uses the answer', async (list, question, answer, article) => {
-    expect((await remarks(list, { isPreview: true }))[0]).toBe(question);
-    expect(await taken(list, { isPreview: true, answers: { [question]: answer } })).toMatchObject([article]);
-  });
+  ])(
+    'raises a question about the unclear list %j, and applies the answer to the article',
+    async (list, question, answer, article) => {
+      expect((await remarks(list, { isPreview: true }))[0]).toBe(question);
+      expect(await taken(list, { isPreview: true, answers: { [question]: answer } })).toMatchObject([article]);
+    },
+  );
 
-  it('proposes steps of a tenth for loose goods in a preview only', async () => {
+  it('proposes an order step of 0.1 for goods sold by the kg or litre in a preview, and keeps a step of 1 otherwise', async () => {
     const list = ['Name;Unit;Case;Unit price;VAT', 'Rice;kg;25;2;0', 'Oil;l;;4;0', 'Tea;500 g;6;3;0'];
     const sizes = async (options: Options) =>
       (await articles(list, options)).map((article) => `${article.step} of ${article.caseSize}`);
@@ -155,7 +161,7 @@ describe('reading a price list', () => {
     expect(await sizes({})).toEqual(['1 of 25', '1 of 1', '1 of 6']);
   });
 
-  it('names each row that is skipped, doubtful or wrong, as a spreadsheet numbers it', async () => {
+  it('names each row that is skipped, doubtful or wrong by its row number in the spreadsheet', async () => {
     const rows = {
       'A,Oil,0,6,,yes': 'SKIPPED NO_PRICE',
       'B,Tea,,6,,yes': 'SKIPPED NO_PRICE',
@@ -182,16 +188,16 @@ describe('reading a price list', () => {
     ['Name,Price (cents),Case,VAT', 'PRICES_IN_OTHER_CURRENCY'],
     ['Product,Price,Size,Product,Price', 'SIDE_BY_SIDE'],
     ['Name,Village,Town,Street', 'NO_COLUMN'],
-  ])('reads nothing under the headings "%s"', async (headings, fault) => {
+  ])('reports a fault or a question instead of articles for the unusable headings "%s"', async (headings, fault) => {
     expect((await remarks([headings, 'Oil,4,5,6,7'.slice(0, headings.split(',').length * 2 + 1)]))[0]).toBe(fault);
   });
 
-  it('names a row whose note changes the offer', async () => {
+  it('flags a row whose note affects the offer, such as "sold out" or "per 100 g"', async () => {
     const list = ['Name,Price,Note', 'Figs,2,sold out', 'Tea,3,per 100 g', 'Oats,1,new harvest', 'Plums,,'];
     expect(await remarks(list, untaxed)).toEqual(['2 TAKEN UNUSED_NOTE', '3 TAKEN UNUSED_NOTE', '5 SKIPPED NO_PRICE']);
   });
 
-  it('takes no column that counts the rows for the code, and tells long names apart', async () => {
+  it('derives codes from the names if a column merely numbers the rows, and gives similar long names different codes', async () => {
     const jar = 'Organic hazelnut cream with raw cocoa in a jar of';
     const codes = async (...rows: string[]) =>
       (await articles(['Item no,Name,Price', ...rows], untaxed)).map(({ code }) => code);
@@ -200,7 +206,7 @@ describe('reading a price list', () => {
     expect(small).not.toBe(large);
   });
 
-  it('tells rows without codes apart by their variety, and does not call them the same', async () => {
+  it('keeps rows with one name apart once a column is chosen as the variety, and reports a repeated code until then', async () => {
     const list = ['Name,Cultivar,Price', 'Apples,Gala,2', 'Apples,Elstar,2', 'Apples,Gala,2'];
     expect(await remarks(list, untaxed)).toEqual(['3 WRONG CODE_REPEATED', '4 SKIPPED SAME_ARTICLE']);
     const columns = [{ column: 'B', meaning: 'variety' }];
@@ -210,7 +216,7 @@ describe('reading a price list', () => {
     ]);
   });
 
-  it('reads headings that are spread over two rows, and sections with the numbers of their groups', async () => {
+  it('reads headings that are spread over two rows, and section rows that carry a group number', async () => {
     const list = ['Waren-;;je;Preis', 'gruppe;Bezeichnung;;Euro', '4;GEMÜSE;;', '4;Porree;kg;6,45'];
     expect(await articles(list, untaxed)).toMatchObject([
       { name: 'Porree', section: 'GEMÜSE', unit: 'kg', ...listPrice('6.45') },
@@ -239,7 +245,7 @@ describe('reading a price list', () => {
     ]);
   });
 
-  it('takes the price from the column that a person chose, and a corrected cell', async () => {
+  it('takes the price from the column that a person chose, and applies a cell that they corrected', async () => {
     const list = ['Code,Name,Unit price,Co-op,VAT', 'A1,Oats,5.00,3.00,7', 'A2,Rye,5.00,two,7'];
     const chosen = { columns: [{ column: 'D', meaning: 'price' }], cells: [{ cell: 'D3', text: '2' }] };
     expect(await articles(list, chosen)).toMatchObject([listPrice('3'), listPrice('2')]);

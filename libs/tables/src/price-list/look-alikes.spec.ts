@@ -5,16 +5,16 @@ describe('Reading a price list with misleading rows and columns', () => {
     ['its number', ['No,Name,Price', '1,Oats,2', '2,Rye,', '3,Tea,4']],
     ['its category', ['Name,Category,Price', 'Oats,Grain,2', 'Rye,Grain,', 'Tea,,4']],
     ['a section below it', ['Name,Price', 'Oats,2', 'Rye,', 'Drinks,', 'Tea,4']],
-  ])('names an article without a price that has %s', async (_, list) => {
+  ])('reports a row without a price as a skipped article, and not as a section, if it has %s', async (_, list) => {
     expect(await remarks(list, untaxed)).toEqual(['3 SKIPPED NO_PRICE']);
     expect((await taken(list, untaxed))[1]!.section).not.toBe('Rye');
   });
 
-  it('skips a total that stands below the codes', async () => {
+  it('skips a row that has "Total" in the column of the codes', async () => {
     expect(await remarks(['Code,Name,Case,Price', 'A1,Oats,6,2', 'Total,,6,2'], untaxed)).toEqual(['3 SKIPPED TOTAL']);
   });
 
-  it('keeps one name under several brands apart, in whatever order they come', async () => {
+  it('adds the brand to a name that appears under several brands, in whatever order the brands come', async () => {
     const nila = ['Nila,', 'Rice,9'];
     const aditi = ['Aditi,', 'Rice,9'];
     const found = await articles(['Name,Price', ...nila, ...aditi], untaxed);
@@ -22,7 +22,7 @@ describe('Reading a price list with misleading rows and columns', () => {
     expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());
   });
 
-  it('does not take a group’s code for the article’s, asks about a tax class, and reads a second stock column', async () => {
+  it('ignores a tariff code that all rows share, and flags only the row whose status column says "sold out"', async () => {
     const rows = ['A', 'B', 'C', 'D'].map(
       (letter) => `${letter}7,Tea,902,2,reduced-rate,5,${letter === 'B' ? 'sold out' : ''}`,
     );

@@ -11,8 +11,8 @@ const list = [
 const chosen = { ...untaxed, columns: [{ column: 'C', meaning: 'price' }], leftOut: ['3', '5'] };
 const preview = { ...chosen, isPreview: true };
 
-describe('Articles below a row that gives the prices another heading', () => {
-  it('wait in the preview, although that row is left out', async () => {
+describe('Articles below a row that gives the price column a new heading', () => {
+  it('wait in the preview for an answer about the new heading, even if that row is left out', async () => {
     expect(await remarks(list, preview)).toEqual(['NEW_HEADING:Half', '4 WAITING NEW_HEADING:Half']);
     expect((await read(list, preview)).questions.find(({ answer }) => !answer)?.values).toMatchObject({
       place: '3',
@@ -21,12 +21,12 @@ describe('Articles below a row that gives the prices another heading', () => {
     });
   });
 
-  it('can be left out together', async () => {
+  it('can all be left out with one answer', async () => {
     const answers = { 'NEW_HEADING:Half': 'LEAVE_OUT' };
     expect(await remarks(list, { ...preview, answers })).toEqual(['4 SKIPPED BELOW_NEW_HEADING']);
   });
 
-  it('are read like the others if the person says so, or if a program gives no answer', async () => {
+  it('are imported like the other articles if the person says so, or if there is no preview and no answer', async () => {
     expect(await taken(list, { ...preview, answers: { 'NEW_HEADING:Half': 'SAME' } })).toHaveLength(3);
     expect(await taken(list, chosen)).toHaveLength(3);
   });

@@ -11,7 +11,7 @@ async function read(headings: string, cells: string, given: Record<string, strin
   return `${value.name.slice(4)} ${value.caseSize} × ${value.unit} at ${value.tiers[0]!.price}`.trim();
 }
 
-describe('A pack in words', () => {
+describe('A pack size that a price list describes in words', () => {
   it.each([
     ['Pack|Case price', '24 tins per case|12', '24 × tins at 0.5'],
     ['Pack|Case price', '4 GL / CS|12', '4 × GL at 3'],
@@ -44,7 +44,7 @@ describe('A pack in words', () => {
     ['Price per bunch', '12', '1 × bunch at 12'],
     ['Size|Price', 'L|12', '1 × piece (L) at 12'],
     ['Unit|Price', 'L|12', '1 × L at 12'],
-  ])('is read below "%s" from "%s"', async (headings, cells, article) => {
+  ])('is read into the article from the columns "%s" with the cells "%s"', async (headings, cells, article) => {
     expect(await read(headings, cells)).toBe(article);
   });
 
@@ -54,8 +54,11 @@ describe('A pack in words', () => {
     ['Unit|Pack|Price', 'tray|4 x 125 g, tray of 6|12', '1 × 4 x 125 g, tray of 6 at 12'],
     ['Unit|Pack|Price', 'ml|7.5|12', '1 × 7.5 ml at 12'],
     ['Unit|Pack|Price', 'kg|10-12 pcs|12', 'NOT_A_PACK'],
-  ])('is kept as words below "%s" in "%s" only if a person agrees', async (headings, cells, article) => {
-    expect(await read(headings, cells)).toMatch(/^(?:PACK_IN_WORDS|NOT_A_PACK)$/);
-    expect(await read(headings, cells, { PACK_IN_WORDS: 'KEEP' })).toBe(article);
-  });
+  ])(
+    'raises a question for the columns "%s" with the cells "%s", and is kept as text only if a person agrees',
+    async (headings, cells, article) => {
+      expect(await read(headings, cells)).toMatch(/^(?:PACK_IN_WORDS|NOT_A_PACK)$/);
+      expect(await read(headings, cells, { PACK_IN_WORDS: 'KEEP' })).toBe(article);
+    },
+  );
 });

@@ -9,7 +9,7 @@ const asked = async (list: string[], options: Options = inPreview) =>
 const sales = async (list: string[], options: Options) =>
   (await taken(list, options)).map(({ caseSize, unit, tiers }) => `${caseSize} × ${unit} at ${tiers[0]?.price}`);
 
-describe('What a price is for', () => {
+describe('The question which quantity a listed price is for (PRICE_PER)', () => {
   it.each([
     ['Unit;Price', 'jar;4', 'PRICE_PER:SINGLE=UNIT'],
     ['Price', '4', 'PRICE_PER:NO_UNIT=UNIT'],
@@ -23,10 +23,13 @@ describe('What a price is for', () => {
     ['Unit;Case;Price per tray', 'plant;24;12', 'PRICE_PER:COUNT=?'],
     ['Price (litre)', '4', 'PRICE_PER:STATED=STATED'],
     ['Size;Case;Unit price;Case price', '5kg;5 KG;3;15', 'PRICE_PER:KILOGRAM=KILOGRAM'],
-  ])('is asked in a preview below "%s" for "%s", together with the tax', async (headings, cells, question) => {
-    const questions = await asked([`Name;${headings}`, `Figs;${cells}`]);
-    expect(questions.slice(0, 2)).toEqual(['TAX_INCLUDED:NO=NO', question]);
-  });
+  ])(
+    'is asked in a preview, after the question about tax, for the columns "%s" with the cells "%s"',
+    async (headings, cells, question) => {
+      const questions = await asked([`Name;${headings}`, `Figs;${cells}`]);
+      expect(questions.slice(0, 2)).toEqual(['TAX_INCLUDED:NO=NO', question]);
+    },
+  );
 
   it.each([
     ['kg;', []],
@@ -34,25 +37,25 @@ describe('What a price is for', () => {
     ['25 kg;', [['UNIT', 'KILOGRAM']]],
     ['kg;25', [['UNIT', 'CASE']]],
     ['1 l;6', [['UNIT', 'CASE']]],
-  ])('has no two answers that mean the same beside "%s"', async (cells, expected) => {
+  ])('offers no two answers that mean the same for the unit and case "%s"', async (cells, expected) => {
     const { questions } = await read(['Name;Unit;Case;Unit price', `Figs;${cells};4`], inPreview);
     expect(questions.filter(({ code }) => code.startsWith('PRICE_PER')).map(({ options }) => options)).toEqual(
       expected,
     );
   });
 
-  it('gets a proposed answer without a preview, so that a program need not answer', async () => {
+  it('is settled by its default answer in an import without a preview, so that an API client need not answer', async () => {
     const list = ['Name;Unit;Case;Price', 'Figs;jar;6;4', 'Rye;10 kg;;12'];
     expect(await sales(list, untaxed)).toEqual(['6 × jar at 4', '1 × 10 kg at 12']);
   });
 
-  it('follows the answer for each group of rows, also against a heading', async () => {
+  it('is answered for each group of rows, and the answer overrides the column’s heading', async () => {
     const list = ['Name;Unit;Case;Unit price;VAT', 'Figs;jar;6;13.20;10', 'Rye;10 kg;;2.20;10', 'Tea;box;;5.50;10'];
     const answers = { 'PRICE_PER:UNIT': 'CASE', 'PRICE_PER:SACK': 'KILOGRAM', 'TAX_INCLUDED:NO': 'YES' };
     expect(await sales(list, { answers })).toEqual(['6 × jar at 2', '10 × kg at 2', '1 × box at 5']);
   });
 
-  it('never changes by the order of sheets or tables', async () => {
+  it('is settled separately for two tables in one file, one with unit prices and one with case prices', async () => {
     const list = ['Name;Case;Unit price', 'Figs;6;12', 'Product;Case;Case price', 'Tea;6;12'];
     const answers = Object.fromEntries((await asked(list)).map((question) => question.split('=')));
     expect(await sales(list, { ...untaxed, answers })).toEqual(['6 × piece at 12', '6 × piece at 2']);
@@ -65,7 +68,7 @@ describe('Comparing the figures within a row of a price list', () => {
     ['a count that stands twice', 'Size;Case;Unit price;Case price', '4x100g;4;2;8', 'SAME_COUNT'],
     ['two amounts in one row', 'Size;Case;Price', '500 g;6 kg;2', 'PACK_IN_WORDS'],
     ['a count within words', 'Unit;Case;Price', 'bottle;12 in a crate;2', 'PACK_IN_WORDS'],
-  ])('does not silently correct %s', async (_, headings, cells, question) => {
+  ])('raises a question instead of silently correcting %s', async (_, headings, cells, question) => {
     const list = [`Name;${headings}`, `Figs;${cells}`];
     expect(await remarks(list, untaxed)).toEqual([question, `2 WAITING ${question}`]);
   });
@@ -77,43 +80,46 @@ describe('Comparing the figures within a row of a price list', () => {
     ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'CASE' }, '4 × 100g at 2'],
     ['Unit;Case;Price', 'tray;24 plants;18', { 'PRICE_PER:UNIT': 'WHOLE' }, '1 × tray (24) at 18'],
     ['Unit;Case;Unit price', 'bottle;12 in a crate;2', { PACK_IN_WORDS: 'COUNT' }, '12 × bottle at 2'],
-  ])('reads the columns "%s" with the cells "%s" as the answers %j say', async (headings, cells, answers, sale) => {
-    expect(await sales([`Name;${headings}`, `Figs;${cells}`], { ...untaxed, answers })).toEqual([sale]);
-  });
+  ])(
+    'resolves the conflict in the columns "%s" with the cells "%s" by the answers %j',
+    async (headings, cells, answers, sale) => {
+      expect(await sales([`Name;${headings}`, `Figs;${cells}`], { ...untaxed, answers })).toEqual([sale]);
+    },
+  );
 
-  it('proposes the rates that follow from two prices, and objects to one that does not fit', async () => {
+  it('derives tax rates from the prices with and without tax, and flags a row if the person gives another rate', async () => {
     const list = ['Name;Price ex VAT;Price inc VAT', 'Hoe;30.00;36.00', 'Bulbs;8.00;8.40'];
     expect(await asked(list, {})).toEqual(expect.arrayContaining(['TAX_FOUND:20=20', 'TAX_FOUND:5=5']));
     expect((await taken(list, { taxRate: '0.2' })).map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05']);
     expect(await remarks(list, { answers: { 'TAX_FOUND:5': '20' } })).toEqual(['3 TAKEN TAX_DIFFERS']);
   });
 
-  it('proposes the weight in a name as the case, if both prices fit it', async () => {
+  it('proposes the weight in an article’s name as its case size, if the unit price and the case price fit that weight', async () => {
     const list = ['Name;Unit price;Case price', 'Potatoes 2.5 kg;2;5'];
     expect(await asked(list, untaxed)).toContain('CASE_FROM_PRICES=YES');
     expect(await sales(list, untaxed)).toEqual(['2.5 × kg at 2']);
   });
 
-  it('asks whether a recommended price has tax', async () => {
+  it('asks whether a recommended price includes tax', async () => {
     const list = ['Name;Price;VAT;RRP', 'Hoe;3;20;6'];
     expect(await asked(list)).toContain('SHOP_TAX:NO=?');
     expect(await taken(list, { answers: { 'SHOP_TAX:NO': 'YES' } })).toMatchObject([{ priceAlone: '5' }]);
   });
 });
 
-describe('A column', () => {
+describe('A column of a price list', () => {
   it.each([
     ['seeds_per_oz', '9000'],
     ['Bulbs per pack', '25'],
     ['Per tray', '100'],
     ['Unit £', '£4.10'],
-  ])('"%s" changes nothing, and is named', async (heading, cell) => {
+  ])('with the heading "%s" leaves the article unchanged, and is reported as unused', async (heading, cell) => {
     const list = [`Name;Price;${heading}`, `Leek;18;${cell}`];
     expect(await sales(list, untaxed)).toEqual(['1 × piece at 18']);
     expect((await read(list, untaxed)).notes).toMatchObject([{ code: 'UNUSED_COLUMNS', values: { text: heading } }]);
   });
 
-  it('is not needed for a unit and a rate that all rows have', async () => {
+  it('is not needed for the unit or the tax rate if the person gives one value for all rows', async () => {
     const found = await taken(['Name;Price', 'Milk;1.10'], { answers: { 'ALL:unit': 'l', 'ALL:tax': '2' } });
     expect(found).toMatchObject([{ unit: 'l', taxRate: '0.02' }]);
   });
@@ -128,7 +134,7 @@ describe('A column', () => {
     ],
     [['Code;Name;Price ex VAT;Price inc VAT;RRP', '1;Hoe;30.00;36.00;50', '2;Rake;10.00;12.00;20']],
     [['Item;Name;Case;Unit price;Price', 'A1;Figs;6;2;12', 'A2;Tea;4;2;8']],
-  ])('is read alike whether it was found or confirmed: %j', async (list) => {
+  ])('gives the same rows whether its meaning was detected or confirmed by a person: %j', async (list) => {
     const found = await read(list, untaxed);
     const confirmed = await read(list, { ...untaxed, columns: found.columns });
     expect(found.rows.map(({ status }) => status)).toEqual(['TAKEN', 'TAKEN']);
@@ -141,24 +147,27 @@ describe('A column', () => {
   });
 });
 
-describe('A figure behind a slash', () => {
+describe('A figure after a slash in a price cell', () => {
   it.each([
     ['Price', '67/70'],
     ['Price', '90 / 100'],
     ['Case price', '€ 6,50/7'],
     ['Price;Shop price', '5;6/7'],
-  ])('is read below "%s" in "%s" as a second price or a quantity, as the person says', async (headings, cells) => {
-    const list = [`Name;${headings}`, `Tile;${cells}`];
-    expect(await asked(list)).toContain('SLASH_IN_PRICE=?');
-    const answers = { SLASH_IN_PRICE: 'PRICES' };
-    expect(await remarks(list, { ...inPreview, answers })).toEqual(['2 WRONG NOT_A_FIGURE']);
-  });
+  ])(
+    'raises the question whether it is a second price or a quantity, for the columns "%s" with the cells "%s"',
+    async (headings, cells) => {
+      const list = [`Name;${headings}`, `Tile;${cells}`];
+      expect(await asked(list)).toContain('SLASH_IN_PRICE=?');
+      const answers = { SLASH_IN_PRICE: 'PRICES' };
+      expect(await remarks(list, { ...inPreview, answers })).toEqual(['2 WRONG NOT_A_FIGURE']);
+    },
+  );
 
-  it('is a second price if it has decimals', async () => {
+  it('is taken for a second price if it has decimals, so that the row is refused as NOT_A_FIGURE', async () => {
     expect(await remarks(['Name;Price', 'Tile;6,50/7,20'], untaxed)).toEqual(['2 WRONG NOT_A_FIGURE']);
   });
 
-  it('is a quantity for a program only if it is 100 or 1000, or if the program says so', async () => {
+  it('is taken for a quantity without a preview only if it is 100 or 1000, or if an answer says so', async () => {
     expect(await sales(['Name;Price', 'Screw;12.50/100'], untaxed)).toEqual(['1 × piece at 0.125']);
     const list = ['Name;Price', 'Egg;3/12'];
     expect(await remarks(list, untaxed)).toContain('SLASH_IN_PRICE');
@@ -166,13 +175,13 @@ describe('A figure behind a slash', () => {
   });
 });
 
-test('A size that looks like a pack can be kept as one unit', async () => {
+test('A size that looks like a pack, such as "600 X 1200", is kept as one unit if the person says so', async () => {
   const list = ['Name;Unit;Price', 'Tile;600 X 1200 matt;62'];
   const answers = { PRICE_PER: 'WRITTEN' };
   expect(await sales(list, { ...untaxed, answers })).toEqual(['1 × 600 x 1200 matt at 62']);
 });
 
-test('Only a currency beside a price is called another currency', async () => {
+test('A price with a foreign currency is refused as NOT_OWN_CURRENCY, and a price with other text as NOT_A_FIGURE', async () => {
   const list = ['Name;Price', 'Tile;5 BOX', 'Glue;5 USD', 'Sand;€ 6*', 'Lime;$ 6', 'Clay;4'];
   expect(await remarks(list, untaxed)).toEqual([
     '2 WRONG NOT_A_FIGURE',

@@ -9,17 +9,17 @@ describe.each(['0', '0.00', '-1'])('A row of a price list with only a text and t
     expect(await remarks(list, preview)).toEqual(['NAME_ONLY', '4 SKIPPED NO_PRICE']);
   });
 
-  it('can be the heading of the articles below it', async () => {
+  it('becomes the heading of the articles below it if the person says so', async () => {
     const found = await articles(list, { ...preview, answers: { NAME_ONLY: 'HEADING' } });
     expect(found.map(({ section }) => section)).toEqual(['Greens', 'Fruit']);
   });
 
-  it('is an article for a program that gives no answer', async () => {
+  it('is skipped or refused as an article, without a question, in an import without a preview', async () => {
     expect(await remarks(list, untaxed)).toEqual([expect.stringMatching(/^4 (?:SKIPPED|WRONG) /)]);
   });
 });
 
-it('A row with a text and subtotals can be a heading', async () => {
+it('A row of a price list with a text and subtotals becomes a section heading if the person says so', async () => {
   const list = ['Name,In store,Price,Worth', 'Greens,5,,10', 'Leek,5,2,10', 'Fruit,1,,3', 'Pear,1,3,3'];
   expect(await remarks(list, preview)).toContain('NAME_ONLY');
   const found = await articles(list, { ...preview, answers: { NAME_ONLY: 'HEADING' } });
@@ -42,8 +42,8 @@ describe('A row of a price list with a name and an empty price', () => {
   });
 });
 
-describe('Headings of a price list that stand above each other', () => {
-  it('are listed in the preview as they are read, with the texts that are left over', async () => {
+describe('Section headings of a price list in consecutive rows', () => {
+  it('are listed in the preview as nested sections, with a note that names the headings left unused', async () => {
     const list = ['Name,Price', 'Plants,', 'Trees,', 'Apples,', 'Early,', 'Discovery,9', 'Late,', 'Bramley,9'];
     expect((await read(list, preview)).notes).toEqual([
       { code: 'SECTIONS', values: { text: 'Trees · Apples · Early; Trees · Apples · Late' } },
@@ -59,14 +59,14 @@ describe('Headings of a price list that stand above each other', () => {
     );
   });
 
-  it('are shortened alike for all their articles', async () => {
+  it('are shortened in the same way for all their articles', async () => {
     const top = `${'TREES '.repeat(9)},`;
     const list = ['Name,Price', top, 'Figs,', 'Turkey,9', 'Early and late dessert apples,', 'Discovery,9'];
     const tops = (await articles(list, untaxed)).map(({ section }) => section?.split(' · ')[0]);
     expect(tops).toEqual(['TREES TREES TREES TREES TRE…', 'TREES TREES TREES TREES TRE…']);
   });
 
-  it('leave out a long note between them, and name it', async () => {
+  it('do not include a long note that stands between them, which is reported instead', async () => {
     const note = 'Our prices can change without notice when crops or exchange rates do.';
     const list = ['Name,Price', 'FOOD,', `${note},`, 'Rice,', 'Arborio,5'];
     const { rows, notes } = await read(list, preview);
@@ -74,7 +74,7 @@ describe('Headings of a price list that stand above each other', () => {
     expect(notes).toContainEqual({ code: 'UNUSED_HEADINGS', values: { text: note } });
   });
 
-  it('give only one level if the person says so', async () => {
+  it('give only one level of sections if the person says so', async () => {
     const list = ['Name,Price', 'Apples,', 'Early,', 'Discovery,9', 'Tools,', 'Hoe,9'];
     expect((await read(list, preview)).questions).toContainEqual(
       expect.objectContaining({ code: 'LEVELS', answer: 'ALL' }),

@@ -3,8 +3,8 @@ import { articles, read, remarks, untaxed } from './reading.fixture';
 const sectionsOf = async (...rows: string[]) =>
   (await articles(['Name,Price', ...rows], untaxed)).map(({ name, section }) => `${section}: ${name}`);
 
-describe('The layout of a price list', () => {
-  it('has two levels of sections', async () => {
+describe('The reader of a price list’s layout', () => {
+  it('recognises two levels of sections', async () => {
     const rows = ['Apples,', 'Early,', 'Discovery,9', 'Late,', 'Bramley,9', 'Pears,', 'Early,', 'Beth,9'];
     expect(await sectionsOf(...rows)).toEqual([
       'Apples · Early: Discovery',
@@ -13,23 +13,23 @@ describe('The layout of a price list', () => {
     ]);
   });
 
-  it('has an upper level that is known by its capitals, also where only some sections have a lower one', async () => {
+  it('recognises upper-level sections by their capitals, even if only some of them have subsections', async () => {
     const rows = ['TOOLS,', 'Hoe,9', 'TREES,', 'Apples,', 'Bramley,9', 'SEED,', 'Leek,2'];
     expect(await sectionsOf(...rows)).toEqual(['TOOLS: Hoe', 'TREES · Apples: Bramley', 'SEED: Leek']);
   });
 
-  it('makes no level of a section whose articles have no price', async () => {
+  it('does not treat a section whose articles have no price as the parent of the next section', async () => {
     const { rows } = await read(['Name,Price', 'Greens,', 'Kale,0', 'Fruit,', 'Pear,3'], untaxed);
     expect(rows.at(-1)?.value?.section).toBe('Fruit');
   });
 
-  it('has tables side by side', async () => {
+  it('reads the articles of two tables that stand side by side', async () => {
     const list = ['Item,Price,,Item,Price', 'Mint,1,,Kale,3', 'Thyme,2,,,'];
     const found = await articles(list, untaxed);
     expect(found.map(({ name, tiers }) => `${name} ${tiers[0]?.price}`)).toEqual(['Mint 1', 'Thyme 2', 'Kale 3']);
   });
 
-  it('has tables side by side whose headings are unknown', async () => {
+  it('reads tables that stand side by side even if their headings are unknown', async () => {
     const list = ['Tuote,Hinta,,Tuote,Hinta', 'Minttu,1,,Kaali,3', 'Timjami,2,,,'];
     const columns = [
       { column: 'A', meaning: 'name' },
@@ -42,7 +42,7 @@ describe('The layout of a price list', () => {
     ]);
   });
 
-  it('doubts a section where the next one may begin beside an article', async () => {
+  it('flags an article with OTHER_SECTION if a new section seems to begin in the article’s own row', async () => {
     const list = ['Grower,Name,Price', 'Hill Farm,,', ',Leek,2', 'Vale Farm,Kale,3', ',Chard,4'];
     expect(await remarks(list, untaxed)).toEqual(['4 TAKEN OTHER_SECTION']);
     const marked = ['Grower,Name,Price', 'Greens,,', 'Hill Farm,Leek,2', 'Vale Farm,Kale,3'];
@@ -63,7 +63,9 @@ describe('The layout of a price list', () => {
     ['Pot 1.5 l', '1', 'Pot 1.5 l 1'],
     ['Pot 1.5 l', '5', 'Pot 1.5 l 5'],
     ['Iris (blue)', 'blue', 'Iris (blue)'],
-  ])('adds a variety unless the name has it as whole words: %s and %s', async (name, variety, joined) =>
-    expect(await articles(['Name,Variety,Price', `${name},${variety},2`], untaxed)).toMatchObject([{ name: joined }]),
+  ])(
+    'adds the variety to an article’s name unless the name already has it as whole words: %s and %s',
+    async (name, variety, joined) =>
+      expect(await articles(['Name,Variety,Price', `${name},${variety},2`], untaxed)).toMatchObject([{ name: joined }]),
   );
 });

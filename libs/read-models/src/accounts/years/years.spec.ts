@@ -80,7 +80,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
 
-  it('counts in December in balances that include postings made after the closing', async () => {
+  it('counts in December if the balances are asked to include postings made after the closing', async () => {
     const { story } = paidLate();
     const bankBefore = (until: Instant) =>
       read(story, async (accounts) => (await accounts.yearsOfBook().posted({ until, sequence: null })).get('bank'));
@@ -130,7 +130,7 @@ it('A statement shows contributions to a campaign as income, and capital in an a
   expect(rowsOf('EQUITY')).toMatchObject([{ group: 'CAPITAL', amount: { minor: 5 } }]);
 });
 
-it('A statement has a row for each category, and those that the book added are in the group of others', () => {
+it('A financial statement has a row for each expense category, and puts custom categories in the group EXPENSE_OTHER', () => {
   const balances = new Map([
     ['expense:insurance', 30],
     ['expense:other', 5],
@@ -146,7 +146,7 @@ it('A statement has a row for each category, and those that the book added are i
 it.each([
   ['are apart in a statement', true, 9_500_00],
   ['stay set off in a year that was closed so', false, 0],
-])('A party’s debts and its credit %s', async (_, isGross, owed) => {
+])('A party’s debts and its credit balance %s', async (_, isGross, owed) => {
   const story = billed();
   change(story, 'close', 2026);
   if (!isGross) delete (story.world.log.find(({ type }) => type === 'YearClosed')!.data as { isGross?: true }).isGross;
@@ -170,7 +170,7 @@ it('Setting one account number keeps the others, and a rejected closing is not l
   });
 });
 
-describe('Whatever is paid, reversed, closed and reopened, in whatever order', () => {
+describe('After any random sequence of payments, reversals, year closings and reopenings', () => {
   const years = [2026, 2027, 2028];
   const year = fc.constantFrom(...years);
   // Days near the turn of a year are the likely ones to go wrong.
@@ -250,7 +250,7 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
   );
 
   it(
-    'each year opens with the previous closing balances, and its journal adds up to its own',
+    'each year opens with the previous closing balances, and its journal adds up to its own closing balances',
     () =>
       holds(53, async (accounts) => {
         const queries = accounts.yearsOfBook();
@@ -273,7 +273,7 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
   );
 
   it(
-    'the journal by days has the same postings, page by page',
+    'the journal sorted by day has, over all its pages, the same postings as the unsorted journal',
     () =>
       holds(54, async (accounts) => {
         const queries = accounts.yearsOfBook();

@@ -48,8 +48,8 @@ function closeYear(story: Story, birr: number): void {
   story.does(domain.ConfirmYearChange, { yearChangeId: idIn(closing, 'yearChangeId') }, secondTreasurer);
 }
 
-describe('Money that goes out', () => {
-  it('is listed if it is a transfer, and marked if that goes to capital or has no paper', async () => {
+describe('In the audit review, money that goes out', () => {
+  it('is listed if it is a transfer, and is marked if the transfer goes to equity or has no evidence', async () => {
     const story = new Story().saves(5_000_00);
     transfer(story, 900, 'LOAN', 'BANK');
     transfer(story, 700, 'BANK', 'EQUITY', { evidence: newPaper() });
@@ -64,7 +64,7 @@ describe('Money that goes out', () => {
     ]);
   });
 
-  it('is routine if it pays an approved bill, until the bill is voided', async () => {
+  it('counts as routine if it pays an approved bill, until the bill is voided', async () => {
     const story = new PurchaseStory().charge();
     story.pay(supplierId, 400_00, { reference: 'TX-1' });
     story.pay(supplierId, 500_00, { reference: 'TX-2' });
@@ -76,7 +76,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(['BILL_PAYMENT 400 out 400 NO_BILL', 'BILL_PAYMENT 500 out 500 NO_BILL']);
   });
 
-  it('is marked if it is an advance that no bill covers yet, and also if the advance is written off', async () => {
+  it('is marked if it is an advance that no bill covers yet, even after the advance is written off', async () => {
     const story = new PurchaseStory().order();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const stranger = newSupplier(story);
@@ -101,7 +101,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(['PAY_OUT 500 out 500 NO_BILL', 'RECEIPT_REVERSED 600']);
   });
 
-  it('is marked with the part that nothing covers', async () => {
+  it('is marked NO_BILL with the part of a refund that exceeds the member’s credit', async () => {
     const story = new Story();
     story.pay(member, 400_00);
     const receiptId = idIn(story.pay(member, 200_00), 'itemId');
@@ -117,7 +117,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(['PAY_OUT 250 out 250 NO_BILL']);
   });
 
-  it('counts as in the cash book: not once it is reversed, unless its year was closed', async () => {
+  it('no longer counts once it is reversed, unless its year was closed before the reversal', async () => {
     const story = new Story();
     reverseOwn(story, spend(story, 90));
     const keptId = spend(story, 70);
@@ -127,7 +127,7 @@ describe('Money that goes out', () => {
     expect(lines).toEqual(['EXPENSE 90', 'REVERSAL 90', 'EXPENSE 70 out 70']);
   });
 
-  it('moves into a year that is reopened', async () => {
+  it('counts in the year of its date once that closed year is reopened', async () => {
     const story = new Story();
     closeYear(story, 0);
     spend(story, 40, { paidAt: instant('2026-12-20T08:00:00Z'), evidence: newPaper() });
@@ -137,7 +137,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story, { periodEndsAt: yearEndsAt })).toEqual(['EXPENSE 40 out 40']);
   });
 
-  it('is cut to the largest postings if there are too many, and the review says so', async () => {
+  it('is listed only with its largest postings if there are too many, and the review says that it is incomplete', async () => {
     const story = new Story();
     for (const birr of [20, 30, 10]) transfer(story, birr, 'BANK', 'TAX');
     const { lines, isComplete } = await fullReview(story, {}, 2);
@@ -148,18 +148,21 @@ describe('Money that goes out', () => {
 it.each([
   [2, false],
   [3, true],
-])('The check of names reads %i of three payments, and says whether that is all', async (most, areAllNamesChecked) => {
-  const story = new Story();
-  for (const birr of [20, 30, 10]) story.pay(member, 100 * birr, { reference: `TX-${birr}` });
-  const period = { periodStartsAt: null, periodEndsAt: null };
-  const found = await lookAt(story, ({ accounts }) =>
-    accounts.misdirectedPayments(period, async (payments) => new Map(payments.map(({ id }) => [id, member])), most),
-  );
-  expect(found).toMatchObject({ misdirected: { length: most }, areAllNamesChecked });
-});
+])(
+  'The check for misdirected payments, limited to %i of three payments, reports whether it has checked them all',
+  async (most, areAllNamesChecked) => {
+    const story = new Story();
+    for (const birr of [20, 30, 10]) story.pay(member, 100 * birr, { reference: `TX-${birr}` });
+    const period = { periodStartsAt: null, periodEndsAt: null };
+    const found = await lookAt(story, ({ accounts }) =>
+      accounts.misdirectedPayments(period, async (payments) => new Map(payments.map(({ id }) => [id, member])), most),
+    );
+    expect(found).toMatchObject({ misdirected: { length: most }, areAllNamesChecked });
+  },
+);
 
-describe('What is given up without money', () => {
-  it('is listed for a small difference, withheld tax and a lowered bill', async () => {
+describe('In the audit review, value that is given up without a payment', () => {
+  it('is listed for a waived small difference, withheld tax and a lowered bill', async () => {
     const story = new PurchaseStory({ rules: { smallDifferenceLimit: etb(1) } });
     bills(story, member, 100_00, 10, 'first');
     story.pay(member, 99_50);
@@ -186,7 +189,7 @@ describe('What is given up without money', () => {
     expect(await linesOf(story)).toEqual(['APPROVED_BILL 133000 out 133000', 'EXCHANGE_LOSS 3000 given up 3000']);
   });
 
-  it('is listed for what the association bears in a round', async () => {
+  it('is listed for goods of an order round whose cost the association bears', async () => {
     const story = new RoundStory()
       .agreed([article('SOAP', '100')])
       .opened()
@@ -227,19 +230,22 @@ describe('What is given up without money', () => {
   });
 });
 
-describe('An event that posts nothing to the books', () => {
+describe('In the audit review, an event that posts nothing to the books', () => {
   it.each([
     [300, ['CASH_COUNT 200 CASH_SHORT']],
     [500, []],
-  ])('is listed in its year if a count finds %d of 500 in cash', async (counted, lines) => {
-    const story = new Story();
-    transfer(story, 500, 'RESERVE', 'CASH');
-    closeYear(story, counted);
-    expect(await linesOf(story, { periodEndsAt: yearEndsAt })).toEqual(lines);
-    expect(await linesOf(story, { periodStartsAt: yearEndsAt })).toEqual([]);
-  });
+  ])(
+    'is listed in the closed year only if the cash count differs from the 500 in the books: %d counted',
+    async (counted, lines) => {
+      const story = new Story();
+      transfer(story, 500, 'RESERVE', 'CASH');
+      closeYear(story, counted);
+      expect(await linesOf(story, { periodEndsAt: yearEndsAt })).toEqual(lines);
+      expect(await linesOf(story, { periodStartsAt: yearEndsAt })).toEqual([]);
+    },
+  );
 
-  it('is listed for each dismissed notice, and marked if that had a receipt', async () => {
+  it('is listed for each dismissed payment notice, and is marked if the notice had a receipt', async () => {
     const story = new Story();
     bills(story, member, 100_00, 10, 'bill');
     for (const more of [{}, { evidence: newPaper() }]) {

@@ -18,16 +18,16 @@ function spent(days: readonly string[]) {
 
 const markedIn = async (story: Story) => (await review(story)).filter(({ marks }) => marks.length > 0);
 
-describe('The mark ONE_TOO_MANY', () => {
+describe('The audit mark ONE_TOO_MANY', () => {
   it.each(['03-22', '03-29 OFFICE', '03-22 STAFF', '07-02 OTHER'])(
-    'is given to a further payment on %s',
+    'is given to an extra expense of the same amount as the monthly rent, paid on %s',
     async (day) => {
       const { story } = spent([...firstHalf, day]);
       expect(await markedIn(story)).toMatchObject([{ purpose: day, marks: ['ONE_TOO_MANY'] }]);
     },
   );
 
-  it('names the nearest regular payment, and disappears after a reversal', async () => {
+  it('names the nearest regular payment, and disappears when the extra expense is reversed', async () => {
     const { story, ids } = spent([...firstHalf, '03-29 OFFICE']);
     expect(await markedIn(story)).toMatchObject([{ markDetails: [{ subject: '03-20', amount: etb(2_500) }] }]);
     reverseOwn(story, ids[3] ?? '');

@@ -2,25 +2,28 @@ import * as domain from '@jointly/domain';
 import { article, etb, idIn, RoundStory, treasurer } from '@jointly/domain/testing';
 import { linesOf, review } from './review.fixture';
 
-describe('A supplier’s invoice', () => {
+describe('In the audit review, a supplier’s invoice', () => {
   it.each([
     ['one request', {}, []],
     ['two requests', { correlationId: 'later' }, ['OTHER 300 PAPER_REUSED REFERENCE_REUSED']],
-  ])('has the right marks if it is entered for two rounds in %s', async (_, changedMetadata, lines) => {
-    const story = new RoundStory()
-      .agreed([article('SOAP', '100')])
-      .opened()
-      .closedWith({ SOAP: 3 })
-      .ordered()
-      .received();
-    story.invoice({ number: 'A-17' });
-    const first = story.world.log.find(({ type }) => type === 'RoundInvoiceRecorded')!;
-    story.world.tell(first.stream, { type: first.type, data: { ...first.data, invoiceId: 'invoice_other' } });
-    Object.assign(story.world.log.at(-1)!, { metadata: { ...first.metadata, ...changedMetadata } });
-    expect(await linesOf(story)).toEqual(lines);
-  });
+  ])(
+    'is marked as reused only if separate requests enter it twice: entered in %s',
+    async (_, changedMetadata, lines) => {
+      const story = new RoundStory()
+        .agreed([article('SOAP', '100')])
+        .opened()
+        .closedWith({ SOAP: 3 })
+        .ordered()
+        .received();
+      story.invoice({ number: 'A-17' });
+      const first = story.world.log.find(({ type }) => type === 'RoundInvoiceRecorded')!;
+      story.world.tell(first.stream, { type: first.type, data: { ...first.data, invoiceId: 'invoice_other' } });
+      Object.assign(story.world.log.at(-1)!, { metadata: { ...first.metadata, ...changedMetadata } });
+      expect(await linesOf(story)).toEqual(lines);
+    },
+  );
 
-  it('is listed with its free lines, and so is its voiding by one person', async () => {
+  it('is listed if it has free-text lines, and is listed again if one person voids it', async () => {
     const story = new RoundStory()
       .agreed([article('SOAP', '100')])
       .opened()

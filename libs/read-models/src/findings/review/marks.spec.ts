@@ -6,7 +6,7 @@ import { review, reverseOwn, spend } from './review.fixture';
 
 const detailsIn = async (story: Story) => (await review(story)).flatMap(({ markDetails }) => markDetails);
 
-describe('The details of marks', () => {
+describe('The details of audit marks', () => {
   it('name the earlier entry, the reference, and the days by which an expense is backdated', async () => {
     const story = new Story();
     const evidence = newPaper();
@@ -50,7 +50,7 @@ describe('The details of marks', () => {
   });
 });
 
-describe('The mark CASH_TAKEN_BACK', () => {
+describe('The audit mark CASH_TAKEN_BACK', () => {
   const member = memberId(1);
 
   it.each([
@@ -58,7 +58,7 @@ describe('The mark CASH_TAKEN_BACK', () => {
     ['CASH', 7, []],
     ['BANK', 8, []],
   ] as const)(
-    'checks a payment by %s that is reversed after %i days, with the result %j',
+    'is given only if cash is reversed after more than a week: a payment by %s, reversed after %i days, gives %j',
     async (through, dayCount, expected) => {
       const story = new Story();
       const itemId = idIn(story.pay(member, 400_00, { through }), 'itemId');
@@ -71,15 +71,18 @@ describe('The mark CASH_TAKEN_BACK', () => {
   it.each([
     [300_00, [{ mark: 'CASH_TAKEN_BACK', amount: etb(400), difference: etb(100) }]],
     [450_00, []],
-  ])('checks 400 in cash that are corrected to %i cents, with the result %j', async (minor, expected) => {
-    const story = new Story();
-    const replaces = idIn(story.pay(member, 400_00, { through: 'CASH' }), 'itemId');
-    wait(story, 20);
-    story.pay(member, minor, { through: 'CASH', replaces });
-    expect(await detailsIn(story)).toMatchObject(expected);
-  });
+  ])(
+    'is given only if a cash payment is corrected downwards: 400 corrected to %i cents gives %j',
+    async (minor, expected) => {
+      const story = new Story();
+      const replaces = idIn(story.pay(member, 400_00, { through: 'CASH' }), 'itemId');
+      wait(story, 20);
+      story.pay(member, minor, { through: 'CASH', replaces });
+      expect(await detailsIn(story)).toMatchObject(expected);
+    },
+  );
 
-  it('is given for income, and not for an expense', async () => {
+  it('is given for reversed cash income, and not for a reversed cash expense', async () => {
     const story = new Story();
     const inCash = { through: 'CASH', paidAt: story.world.now, reason: 'Hall hire.' } as const;
     const income = { ...inCash, category: 'SERVICES', amount: etb(300), evidence: newPaper() } as const;

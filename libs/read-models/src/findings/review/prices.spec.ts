@@ -3,7 +3,7 @@ import { article, etb, price, RoundStory, Story, supplierId } from '@jointly/dom
 import { awarded, newSupplier, wait } from '../findings.fixture';
 import { linesOf, review } from './review.fixture';
 
-describe('The review of prices', () => {
+describe('The audit review of prices', () => {
   const list = (soap: number, alone: number, rice = soap) => [
     article('SOAP', `${soap}`, { priceAlone: price(`${alone}`) }),
     article('RICE', `${rice}`),
@@ -23,7 +23,7 @@ describe('The review of prices', () => {
     expect(await linesOf(story.agreed(articles))).toEqual(expected);
   });
 
-  it('names each article that jumped, with both prices and the rise', async () => {
+  it('names each article whose price jumped, with both prices and the rise', async () => {
     const story = new RoundStory().agreed(list(100, 120));
     const [line] = await review(story.agreed(list(160, 192, 110)));
     const priceBefore = price('100');
@@ -41,7 +41,7 @@ describe('The review of prices', () => {
     ]);
   });
 
-  it('compares a sole supplier’s price with its first one', async () => {
+  it('compares a sole supplier’s latest price with that supplier’s first price', async () => {
     const story = new Story();
     for (const unitPrice of [100, 108, 116]) buy(story, 'Maize', unitPrice);
     const saw = { mark: 'SOLE_SUPPLIER', subject: 'Maize', count: 3, priceBefore: price('100'), percent: 16 };
@@ -79,7 +79,7 @@ describe('The review of prices', () => {
     expect(await linesOf(story)).toEqual(expected);
   });
 
-  it('adds up purchases of any goods from one supplier within days against the limit, unless one is cancelled', async () => {
+  it('adds up all uncancelled purchases from one supplier within a few days, and marks them if they exceed the limit for sealed bids', async () => {
     const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
     buy(story, 'Maize', 60);
     buy(story, 'Sacks', 70, 200, newSupplier(story));

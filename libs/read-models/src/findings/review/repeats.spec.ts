@@ -6,8 +6,8 @@ import { linesOf, reverseOwn, spend } from './review.fixture';
 const spendAs = (story: Story, birr: number, reference: string) =>
   spend(story, birr, { reference, evidence: newPaper() });
 
-describe('An expense', () => {
-  it('is marked for the number of a supplier’s old invoice, whatever its amount', async () => {
+describe('In the audit review, an expense', () => {
+  it('is marked if it cites the number of a supplier’s old invoice, whatever its amount', async () => {
     const story = awarded(new Story()).charge();
     Object.assign(story.world.log.find(({ type }) => type === 'InvoiceRecorded')!.data, { number: 'INV-77' });
     const start = wait(story, 800);
@@ -15,7 +15,7 @@ describe('An expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 4000 REFERENCE_REUSED']);
   });
 
-  it('is marked for an old reference, but not for a voucher’s number that begins again each year', async () => {
+  it('is marked if it reuses last year’s reference, unless that is a voucher number that restarts each year', async () => {
     const story = new Story();
     for (const reference of ['GAR-5501', 'V-1']) spendAs(story, 500, reference);
     const start = wait(story, 400);
@@ -24,7 +24,7 @@ describe('An expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 500 REFERENCE_REUSED', 'EXPENSE 70']);
   });
 
-  it('is marked for the reference of a payment to a supplier, and so is that payment a year later', async () => {
+  it('is marked if it reuses the reference of last year’s payment to a supplier, as is a new supplier payment that does so', async () => {
     const story = awarded(new Story()).charge().saves(1_000_000);
     for (const reference of ['FT-9001', 'FT-9002']) story.pay(supplierId, 7_000, { reference });
     const start = wait(story, 400);
@@ -33,7 +33,7 @@ describe('An expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 70 REFERENCE_REUSED', 'OTHER 70 REFERENCE_REUSED']);
   });
 
-  it('keeps its marks in its period if it is reversed only afterwards', async () => {
+  it('keeps its marks in the review of its period if it is reversed only after that period', async () => {
     const story = new Story();
     const itemId = spend(story, 900, { reference: 'None' });
     const end = wait(story, 3);
@@ -42,7 +42,7 @@ describe('An expense', () => {
     expect(await linesOf(story)).toEqual(['EXPENSE 900', 'REVERSAL 900']);
   });
 
-  it('is marked as backdated if it replaces a small one of long ago', async () => {
+  it('is marked as backdated if it replaces a much smaller expense entered 300 days earlier', async () => {
     const story = new Story();
     const paidAt = story.world.now;
     const replaces = spend(story, 10);

@@ -15,8 +15,8 @@ import { linesOf, reverseOwn, review, spend } from './review.fixture';
 
 const member = memberId(1);
 
-describe('An expense', () => {
-  it('is listed with its purpose once it is approved, and is marked if it has no paper', async () => {
+describe('In the audit review, an expense', () => {
+  it('is listed with its purpose once it is approved, and is marked if it has no evidence', async () => {
     const story = new Story();
     spend(story, 500);
     spend(story, 600, { reference: 'V-1' });
@@ -50,7 +50,7 @@ describe('An expense', () => {
     expect(await review(story, start)).toMatchObject([{ marks: ['PAPER_REUSED'], repeats: invoice + 1 }]);
   });
 
-  it('is marked if another book has its paper', async () => {
+  it('is marked if its evidence is already used in another book', async () => {
     const story = new Story();
     const evidence = newPaper();
     spend(story, 300, { evidence });
@@ -64,7 +64,7 @@ describe('An expense', () => {
     expect(await linesOf(story)).toEqual(['EXPENSE 300', 'EXPENSE 450 PAPER_REUSED']);
   });
 
-  it('is marked for the number of an earlier voucher however it is written, and not for the same words each month', async () => {
+  it('is marked if it reuses an earlier voucher’s number in any spelling, but not if it repeats the same words each month', async () => {
     const story = new Story();
     for (const [birr, reference] of [
       [100, 'V-2041'],
@@ -87,7 +87,7 @@ describe('An expense', () => {
     ]);
   });
 
-  it('may have the paper of one that was reversed, unless that reversal is reversed', async () => {
+  it('is not marked for reusing the evidence of a reversed expense, unless that reversal is itself reversed', async () => {
     const story = new Story();
     const evidence = newPaper();
     const reversalId = reverseOwn(story, spend(story, 900, { evidence }));
@@ -97,7 +97,7 @@ describe('An expense', () => {
     expect(await linesOf(story)).toContain('EXPENSE 90 PAPER_REUSED');
   });
 
-  it('is marked despite its paper if it is dated 300 days back, only in the periods of its date and of its entry', async () => {
+  it('is marked despite its evidence if it is dated 300 days back, only in the periods of its date and of its entry', async () => {
     const story = new Story();
     const dated = wait(story, 1);
     const between = wait(story, 100);
@@ -110,7 +110,7 @@ describe('An expense', () => {
   });
 });
 
-describe('A payment', () => {
+describe('In the audit review, a payment', () => {
   it('is marked if it is entered twice, with its reference in any spelling or with its receipt', async () => {
     const story = awarded(new Story()).charge().saves(1_000_000);
     const evidence = newPaper();
@@ -130,7 +130,7 @@ describe('A payment', () => {
     expect(await linesOf(story, start)).toEqual(['OTHER 70 REFERENCE_REUSED']);
   });
 
-  it('is not marked as a standing order, as one of many on a statement, or after a rejection', async () => {
+  it('is not marked as a duplicate if it is a standing order, shares a bank statement with others, or repeats a rejected entry', async () => {
     const story = new Story();
     const statement = newPaper();
     const list = { ...newPaper(), uri: 'evidence-list:1' };
@@ -151,7 +151,7 @@ describe('A payment', () => {
   });
 });
 
-describe('A write-off', () => {
+describe('In the audit review, a write-off', () => {
   /** The member owes 1,000 on each bill, and they are overdue after 40 days. */
   function billed(count = 1, dayCount = 40) {
     const story = new Story();
@@ -178,7 +178,7 @@ describe('A write-off', () => {
   }
   const writeOffsIn = async (story: Story) => (await linesOf(story)).filter((line) => line.startsWith('WRITE_OFF'));
 
-  it('has no mark if the rest is overdue and all that the member reported was entered', async () => {
+  it('has no mark if the rest of the bill is overdue and every payment that the member reported was entered', async () => {
     const { story, report } = billed();
     report(700);
     story.pay(member, 70_000);
@@ -186,20 +186,20 @@ describe('A write-off', () => {
     expect(await linesOf(story)).toEqual(['WRITE_OFF 300']);
   });
 
-  it('is marked before the due date', async () => {
+  it('is marked if it is made before the bill’s due date', async () => {
     const { story, party } = billed(1, 5);
     story.confirm(story.does(domain.WriteOff, { party, itemId: 'bill_0', reason: 'Ill.', beforeDue: true }, treasurer));
     expect(await linesOf(story)).toEqual(['WRITE_OFF 1000 BEFORE_DUE']);
   });
 
-  it('is marked after a payment of its bill was reversed, and that of another bill is not', async () => {
+  it('is marked if a payment of its own bill was reversed, but not if the reversed payment was for another bill', async () => {
     const { story } = billed(2);
     story.reverse(member, idIn(story.pay(member, 100_000, { obligationId: 'bill_0' }), 'itemId'));
     for (const id of ['bill_0', 'bill_1']) story.writeOff(member, id);
     expect(await linesOf(story)).toEqual(['REVERSAL 1000', 'WRITE_OFF 1000 AFTER_REVERSAL', 'WRITE_OFF 1000']);
   });
 
-  it('is marked after a payment was corrected to less', async () => {
+  it('is marked if a payment of its bill was corrected to a lower amount', async () => {
     const { story } = billed();
     story.pay(member, 70_000, { replaces: idIn(story.pay(member, 100_000), 'itemId') });
     story.writeOff(member, 'bill_0');
@@ -227,7 +227,7 @@ describe('A write-off', () => {
     expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED']);
   });
 
-  it('is marked in both of its parts, if the reported payment was for two bills', async () => {
+  it('is marked on both bills if less was entered than the member reported paying for the two', async () => {
     const { story, report } = billed(2);
     report(2_000);
     story.pay(member, 70_000);

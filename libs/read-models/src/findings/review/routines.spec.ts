@@ -21,7 +21,7 @@ async function markedDays(category: string, days: string): Promise<string[]> {
   return (await review(story)).flatMap(({ marks, datedAt }) => (marks.length > 0 ? datedAt.slice(5, 10) : []));
 }
 
-describe('Expenses that cite one paper', () => {
+describe('In the audit review, expenses that cite the same document', () => {
   it.each([
     ['monthly', '01-03, 02-03, 03-03, 04-03'],
     ['for two months so far', '01-03, 02-03'],
@@ -32,7 +32,7 @@ describe('Expenses that cite one paper', () => {
     ['for two months at once', '01-03, 03-03, 03-03, 04-03'],
     ['quarterly', '01-05, 04-05, 07-05, 10-05'],
     ['quarterly, early and late', '02-02, 03-28, 07-20, 10-01'],
-  ])('are routine if the rent is paid %s', async (_, days) => {
+  ])('count as routine if they are rent that is paid %s', async (_, days) => {
     expect(await markedDays('RENT', days)).toEqual([]);
   });
 
@@ -43,7 +43,7 @@ describe('Expenses that cite one paper', () => {
     ['twice in one quarter', '01-05, 04-05, 04-20, 07-05, 10-05', ['04-20']],
     ['with another amount', '01-03, 02-03, 03-03 900, 04-03', ['03-03']],
     ['with a new amount from then on', '01-03, 02-03, 03-03, 04-03 330, 05-03 330, 06-03 330', ['04-03']],
-  ])('are marked if the rent is paid %s', async (_, days, marked) => {
+  ])('are marked if they are rent that is paid %s', async (_, days, marked) => {
     expect(await markedDays('RENT', days)).toEqual(marked);
   });
 
@@ -64,7 +64,7 @@ describe('Expenses that cite one paper', () => {
   });
 });
 
-describe('A month’s statement', () => {
+describe('In the audit review, a month’s bank statement', () => {
   function withStatement() {
     const story = new Story().saves(1_000_000);
     const evidence = newPaper();
@@ -76,7 +76,7 @@ describe('A month’s statement', () => {
   }
   const marksIn = async (story: Story) => (await review(story)).flatMap(({ marks }) => marks);
 
-  it('proves several fees, equal transfers and the rent', async () => {
+  it('is accepted as the evidence for several bank fees, equal transfers and the rent', async () => {
     const { story, cites, withdraws } = withStatement();
     for (const _ of [1, 2]) {
       withdraws();
@@ -95,52 +95,63 @@ describe('A month’s statement', () => {
     ['a fee of a much later month', 90, 'BANK_FEES', 12, {}],
     ['a fee in cash', 1, 'BANK_FEES', 12, { through: 'CASH' }],
     ['an unusual expense', 1, 'TRAVEL', 900, {}],
-  ])('does not prove %s', async (_, dayCount, category, birr, more) => {
-    const { story, cites } = withStatement();
-    cites('BANK_FEES', 15);
-    wait(story, dayCount);
-    cites(category, birr, more);
-    expect(await marksIn(story)).toEqual(['PAPER_REUSED']);
-  });
+  ])(
+    'is marked PAPER_REUSED if it is cited for a bank fee and then for %s',
+    async (_, dayCount, category, birr, more) => {
+      const { story, cites } = withStatement();
+      cites('BANK_FEES', 15);
+      wait(story, dayCount);
+      cites(category, birr, more);
+      expect(await marksIn(story)).toEqual(['PAPER_REUSED']);
+    },
+  );
 });
 
-describe('Equal instalments that cite their invoice', () => {
+describe('In the audit review, equal instalments that cite one invoice', () => {
   it.each([
     ['stay within it', 3, 10, []],
     ['exceed it', 4, 10, ['PAPER_REUSED', 'REFERENCE_REUSED']],
     ['are paid on one day', 2, 0, ['PAPER_REUSED', 'REFERENCE_REUSED']],
-  ])('get the expected marks if they %s', async (_, count, gapDays, expected) => {
-    const story = new Story().saves(1_000_000);
-    const invoice = { reference: 'INV-77', evidence: newPaper() };
-    const bill = { account: 'expense:office', amount: etb(900), reason: 'A desk.', isUnpaid: true, supplierId };
-    for (const cited of [invoice, { evidence: newPaper() }])
-      story.confirm(story.does(domain.EnterIncomeOrExpense, { ...bill, ...cited, paidAt: story.world.now }, treasurer));
-    for (let paid = 0; paid < count; paid++) {
-      wait(story, gapDays);
-      story.pay(supplierId, 30_000, invoice);
-    }
-    expect((await review(story)).flatMap(({ marks }) => marks)).toEqual(expected);
-  });
+  ])(
+    'are marked as reusing it only if they exceed it or fall on one day: they %s',
+    async (_, count, gapDays, expected) => {
+      const story = new Story().saves(1_000_000);
+      const invoice = { reference: 'INV-77', evidence: newPaper() };
+      const bill = { account: 'expense:office', amount: etb(900), reason: 'A desk.', isUnpaid: true, supplierId };
+      for (const cited of [invoice, { evidence: newPaper() }])
+        story.confirm(
+          story.does(domain.EnterIncomeOrExpense, { ...bill, ...cited, paidAt: story.world.now }, treasurer),
+        );
+      for (let paid = 0; paid < count; paid++) {
+        wait(story, gapDays);
+        story.pay(supplierId, 30_000, invoice);
+      }
+      expect((await review(story)).flatMap(({ marks }) => marks)).toEqual(expected);
+    },
+  );
 });
 
-describe('A payment of an officer’s own firm', () => {
+describe('In the audit review, a payment of an officer’s own firm', () => {
   function paysOwn(story: Story, more: object): void {
     story.pay(memberId(1), 5_000, { reference: 'Dues', ...more });
     Object.assign(story.world.log.at(-1)!.metadata, { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } });
   }
 
-  it.each(['BANK', 'MOBILE'])('is routine and no finding if it goes through %s with evidence', async (through) => {
-    const story = new Story();
-    paysOwn(story, { through, evidence: newPaper() });
-    expect([await verdictsIn(story), await foundBy('WITHOUT_THIRD_OFFICER', story)]).toEqual([['OWN_PAYMENT'], []]);
-  });
+  it.each(['BANK', 'MOBILE'])(
+    'counts as routine and gives no finding if it goes through %s with evidence',
+    async (through) => {
+      const story = new Story();
+      paysOwn(story, { through, evidence: newPaper() });
+      expect([await verdictsIn(story), await foundBy('WITHOUT_THIRD_OFFICER', story)]).toEqual([['OWN_PAYMENT'], []]);
+    },
+  );
 
   it.each([
     ['NO_PAPER', {}],
     ['CASH', { through: 'CASH' }],
     ['CASH', { through: 'CASH', evidence: newPaper() }],
     ['CORRECTION', { correctedFrom: '5.00', evidence: newPaper() }],
-  ])('is marked as %s with %j', async (ownMatter, more) => {
+  ])('is marked INTERESTED_OFFICER for the reason %s if it is entered with %j', async (ownMatter, more) => {
     const story = new Story();
     paysOwn(story, more);
     expect(await review(story)).toMatchObject([
