@@ -81,7 +81,7 @@ describe('The tasks of a delegate', () => {
     const items = [{ id: itemId, result: null, ballots: [{ enterpriseId: own, choice: null }] }];
     const meeting = { id: 'meeting_1', consortiumId: story.id, endsAt: story.world.now, minutes: null, items };
     const consortia = {
-      meetingsUntil: () => Promise.resolve([meeting]),
+      meetingsEndingAfter: () => Promise.resolve([meeting]),
       newest: () => Promise.resolve({ entries: [] }),
     };
     const tasks = async (person: PersonId) => {

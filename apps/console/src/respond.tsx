@@ -32,7 +32,7 @@ import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { countOfTasks } from './parts/tasks/own';
 import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
-import { sentTo } from './forms/sent-to';
+import { redirectTo } from './forms/sent-to';
 import type { RenderPage } from './forms/changed-meanwhile';
 import { receiveForm, type Received } from './forms/receive-form';
 import { withKeptValues } from './forms/kept-values';
@@ -156,7 +156,7 @@ async function respondForAssociation(
   const form = await readForm(request);
   if (form && path[0] === 'leave') {
     await server.leave();
-    return sentTo('/enter');
+    return redirectTo('/enter');
   }
   const member = await loadMember(server, visit, association);
   await adoptLanguage(request, server, member);
@@ -187,7 +187,7 @@ async function respondForAssociation(
 
 /** The answer to a form that was carried out. Its field `then` names the next page. */
 function redirectAfterForm(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
-  const answer = sentTo(
+  const answer = redirectTo(
     readText(form, 'then') || member.linkTo(...path),
     buildDoneHeader(member, form, awaitsApproval),
   );
@@ -241,7 +241,7 @@ async function renderPageAt(path: string[], member: MemberVisit, request: Reques
   const firmChoice = page && choiceOfFirm(viewer, path);
   const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file, movedTo } = content;
-  if (movedTo) return sentTo(movedTo);
+  if (movedTo) return redirectTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
   // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
   // instead.

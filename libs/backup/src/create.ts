@@ -14,7 +14,7 @@ import { backupFolder, changeRecord, readRecord, hashBackupTarget } from './stat
 import { inWorkFolder } from './work-folder';
 
 /** Says which installation is backed up, and where to. */
-export interface BackupOrder extends BackupSettings, InstallationPlaces {
+export interface BackupRequest extends BackupSettings, InstallationPlaces {
   /** A folder or a bucket. Old backups are deleted only if this is `backupTo`, the place of the daily backups. */
   readonly to: string;
   /** How many backups are kept. */
@@ -39,7 +39,7 @@ interface MadeBackup {
  * Makes a whole backup of an installation with an embedded log. A server may be running.
  * @throws BackupFailed, and the errors of the log, the disk and the store of papers
  */
-export async function createBackup(options: BackupOrder): Promise<MadeBackup> {
+export async function createBackup(options: BackupRequest): Promise<MadeBackup> {
   const { dataDir } = options;
   const identity = readLogIdentity(dataDir);
   const lock = await writingTo(dataDir, async () => holdLock(backupFolder(dataDir))).catch((error: unknown) => {
@@ -64,7 +64,7 @@ function readLogIdentity(dataDir: string): LogIdentity {
   return log.identity;
 }
 
-async function writeBackup(options: BackupOrder, { logId, clock }: LogIdentity, place: Place) {
+async function writeBackup(options: BackupRequest, { logId, clock }: LogIdentity, place: Place) {
   const { version } = options;
   const settingNames = Object.keys(process.env).filter((name) => name.startsWith('JOINTLY_') && process.env[name]);
   const encrypter = encrypterFor(options.backupPublicKey);
@@ -90,7 +90,11 @@ async function waitForUnusedTime(place: Place, logId: string): Promise<Date> {
   return time;
 }
 
-function recordSuccess(options: BackupOrder, name: string, backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
+function recordSuccess(
+  options: BackupRequest,
+  name: string,
+  backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>,
+): void {
   const missingPapers = backup.lostPapers.length;
   changeRecord(options.dataDir, {
     target: hashBackupTarget(options),
@@ -105,7 +109,7 @@ function recordSuccess(options: BackupOrder, name: string, backup: Pick<MadeBack
  * Deletes all but the newest `backupKeep` backups of this installation. The last backup with all papers stays too,
  * since it may have the only copy of a paper that was lost later.
  */
-async function removeOldBackups(options: BackupOrder, { logId }: LogIdentity, place: Place, newestName: string) {
+async function removeOldBackups(options: BackupRequest, { logId }: LogIdentity, place: Place, newestName: string) {
   const { lastComplete } = readRecord(options.dataDir);
   const removed: string[] = [];
   try {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { LogRows } from '@jointly/event-store';
-import type { BackupOrder } from './create';
+import type { BackupRequest } from './create';
 import { backupState, changeRecord, readRecord, hashBackupTarget, type BackupRecord, type BackupState } from './state';
 
 /** The result of one attempt. `busy` means that another process is making a backup. */
@@ -46,7 +46,7 @@ export class DailyBackup {
   private retryAt = 0;
 
   constructor(
-    private readonly order: Omit<BackupOrder, 'to'>,
+    private readonly order: Omit<BackupRequest, 'to'>,
     private readonly log: Pick<Logger, 'info' | 'warn' | 'error'>,
   ) {}
 
@@ -135,7 +135,7 @@ function hasAssociation(dataDir: string): boolean {
 }
 
 /** Makes a backup in a child process. The options have secrets, so they are sent as a message and not as arguments. */
-function backUpInOwnProcess(order: BackupOrder, signal: AbortSignal): Promise<Outcome> {
+function backUpInOwnProcess(order: BackupRequest, signal: AbortSignal): Promise<Outcome> {
   const child = fork(join(__dirname, 'daily.worker.js'), { execArgv: ['--max-old-space-size=256'], signal });
   const killTimer = setTimeout(() => child.kill('SIGKILL'), longestMs).unref();
   child.once('close', () => clearTimeout(killTimer));

@@ -1,13 +1,13 @@
 // The process that makes the server's daily backup.
 import { constants, setPriority } from 'node:os';
-import { createBackup, type BackupOrder } from './create';
+import { createBackup, type BackupRequest } from './create';
 import type { Outcome } from './daily';
 import { BackupRuns } from './failure';
 
 // These events end the process through `process.exit`, whose listener removes the work folder.
 for (const ending of ['disconnect', 'SIGTERM', 'SIGINT']) process.once(ending, () => process.exit(1));
 
-async function tryBackup(options: BackupOrder): Promise<Outcome> {
+async function tryBackup(options: BackupRequest): Promise<Outcome> {
   try {
     const { path, size, lostPapers, whyNotRemoved } = await createBackup(options);
     return { is: 'made', path, size, missingPapers: lostPapers.length, whyNotRemoved };
@@ -16,7 +16,7 @@ async function tryBackup(options: BackupOrder): Promise<Outcome> {
   }
 }
 
-process.once('message', (options: BackupOrder) => {
+process.once('message', (options: BackupRequest) => {
   void tryBackup(options).then((outcome) => process.send?.(outcome, () => process.exit(0)));
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);

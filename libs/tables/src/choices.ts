@@ -49,7 +49,7 @@ export const cellPattern = '^(.{1,60}!)?([A-Z]{1,2})([1-9][0-9]{0,4})$';
  * Returns the rows of a sheet with the person's corrections.
  * @param prefix what stands before the names of this sheet's cells, such as "Seed!". It is empty for the main sheet.
  */
-export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''): Rows {
+export function applyCellCorrections(rows: Rows, { cells = [] }: ListChoices, prefix = ''): Rows {
   const result = [...rows];
   for (const { cell, text } of cells) {
     const [, sheet = '', letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];

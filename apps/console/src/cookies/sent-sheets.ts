@@ -1,6 +1,6 @@
 // A sheet is a batch of sign-in codes. Officers send the codes from their own phones, so the server can't know whether
 // they were sent. An officer marks a sheet as sent, and a cookie remembers that for as long as codes last.
-import { sentTo } from '../forms/sent-to';
+import { redirectTo } from '../forms/sent-to';
 import type { MemberVisit } from '../visit';
 import { readCookie } from './cookies';
 
@@ -29,5 +29,5 @@ export const readSentSheets = ({ headers }: Request, visit: MemberVisit): string
 export function markSheetsAsSent(visit: MemberVisit, form: FormData): Response {
   const ids = form.getAll('sentSheet').filter((id) => typeof id === 'string' && /^[\w-]{1,80}$/.test(id)) as string[];
   const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax`;
-  return sentTo(visit.linkTo('people', 'codes'), { 'set-cookie': cookie });
+  return redirectTo(visit.linkTo('people', 'codes'), { 'set-cookie': cookie });
 }

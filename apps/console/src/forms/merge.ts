@@ -7,7 +7,7 @@
 import { difference, isEqual, union } from 'es-toolkit';
 import { groupBy, orThrow } from '@jointly/kernel';
 import { firstValuesField, readFirstValues, writeFirstValues, type FirstValue } from './first-values';
-import { findRow, followRows, listRows } from './rows';
+import { findRowPrefix, followRows, listRows } from './rows';
 
 /** A field that both the person and somebody else have changed, each to another value. */
 export interface Clash {
@@ -100,7 +100,7 @@ function hasChangedAny(sentForm: FormData, first: readonly FirstValue[]): boolea
 function groupForMerging(versions: readonly Versions[], present: readonly FirstValue[]): (readonly Versions[])[] {
   const rows = listRows(present);
   const findGroupName = ({ field: { name } }: Versions): string => {
-    const row = findRow(name) ?? name;
+    const row = findRowPrefix(name) ?? name;
     return rows.get(row)?.isNamed ? name : row;
   };
   return [...groupBy(versions, findGroupName).values()];

@@ -5,7 +5,7 @@ import { groupBy } from '@jointly/kernel';
 import type { FirstValue } from './first-values';
 
 /** The beginning of the names in a row, such as `lines.3.`. Undefined for a field outside of rows. */
-export const findRow = (name: string): string | undefined => /^.*?\.\d+\./.exec(name)?.[0];
+export const findRowPrefix = (name: string): string | undefined => /^.*?\.\d+\./.exec(name)?.[0];
 
 /** Hidden fields identify a row, except for a currency or a unit, which is the same in many rows. */
 const tellsRowsApart = ({ kind, name }: FirstValue): boolean => kind === 'hidden' && !/\.(currency|unit)$/.test(name);
@@ -21,7 +21,7 @@ export interface Row {
 export function listRows(values: readonly FirstValue[]): Map<string, Row> {
   const rows = new Map<string, Row>();
   const counts = new Map<string, number>();
-  for (const [row, fields] of groupBy(values, ({ name }) => findRow(name) ?? '')) {
+  for (const [row, fields] of groupBy(values, ({ name }) => findRowPrefix(name) ?? '')) {
     if (!row) continue;
     const identifyingValues = fields.filter(tellsRowsApart).map(({ name, value }) => [name.slice(row.length), value]);
     const listName = row.replace(/\d+\.$/, '');
@@ -45,7 +45,7 @@ export function followRows(
   const firstRows = listRows(first);
   const presentRows = new Map([...listRows(present)].map(([row, { key }]) => [key, row]));
   return (name) => {
-    const row = findRow(name) ?? '';
+    const row = findRowPrefix(name) ?? '';
     const key = firstRows.get(row)?.key;
     if (key === undefined) return name;
     const presentRow = presentRows.get(key);

@@ -4,7 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { Input, MutationForm } from '../components';
 import { splitIntoRequests } from './requests';
 import { VisitContext } from '../visit';
-import { Revise } from '../pages/programme/revise';
+import { PlanRevisionForm } from '../pages/programme/revise';
 import { TariffFields } from '../pages/shared-asset/tariff';
 import { noMore, shown, visitBy } from '../shown-pages.fixture';
 
@@ -43,7 +43,7 @@ it('The form for a plan keeps the names of targets, a second target for one figu
   const target = (name: string, value: string) => ({ name, value, indicator: 'JOINT_ACTIONS', level: 'OUTPUT' });
   const activities = [{ name: 'Buy together', actions: [{ id: 'purchase_9', title: 'Seed' }] }];
   const plan = { targets: [target('Purchases', '4'), target('At best', '6')], activities, objectives: [] } as never;
-  const form = h(Revise, {
+  const form = h(PlanRevisionForm, {
     visit: visitBy([]),
     title: 'Revise',
     clusterId: 'cluster_1',

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Server } from '@jointly/console-contract';
 import { languageTags, translatorFor } from '@jointly/languages';
 import { unavailableBy } from '../api/unavailable';
-import { sentTo } from '../forms/sent-to';
+import { redirectTo } from '../forms/sent-to';
 import { Formatter } from '../texts/formatter';
 import type { MemberVisit } from '../visit';
 import { readerFor } from '../forms/reader';
@@ -43,7 +43,7 @@ export async function switchLanguage(request: Request, server: Server, language:
   const address = new URL(request.url);
   address.searchParams.delete('language');
   // A path that begins with two slashes would lead to another site.
-  const page = sentTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
+  const page = redirectTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
   return withCookie(page, `language=${language}; Path=/; Max-Age=${secondsPerYear}; SameSite=Lax`);
 }
 

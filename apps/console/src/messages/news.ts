@@ -1,7 +1,7 @@
 // Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 import type { MessageInput, News } from '@jointly/console-contract';
-import { priced } from '../parts/money/amounts';
+import { padToCurrencyDigits } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 
@@ -80,8 +80,8 @@ const describePriceChanges = ({ t, format }: MemberVisit, { repriced }: News): s
     t(`message.repriced.${outcome}`, {
       name: before.name,
       newName: after.name,
-      before: `${format.exact(priced(before.price))} ${before.price.currency}`,
-      after: `${format.exact(priced(after.price))} ${after.price.currency}`,
+      before: `${format.exact(padToCurrencyDigits(before.price))} ${before.price.currency}`,
+      after: `${format.exact(padToCurrencyDigits(after.price))} ${after.price.currency}`,
       isSamePrice: String(Number(after.price.amount) === Number(before.price.amount)),
     }),
   );

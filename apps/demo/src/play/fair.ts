@@ -4,7 +4,7 @@ import { inParallel } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import { requireMember, type Cast, type Scene } from '../founding';
-import { budget, costs, fair, granted, orders, paidAfterwards, pledged } from '../story/fair';
+import { budget, costs, fair, municipalityGrant, orders, paidAfterwards, pledgePerMember } from '../story/fair';
 import { pay } from './payments';
 import { eventually, readOpenItems } from './questions';
 
@@ -25,7 +25,7 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
   const fundedAction = { actionId: campaignId };
   await coordinator.do('openFunding', { ...fundedAction, target: costs.all, closesAt: clock.in(7) });
   await inParallel(members, async ({ by: delegate, enterpriseId }) => {
-    await delegate.do('pledge', { ...fundedAction, enterpriseId, amount: pledged });
+    await delegate.do('pledge', { ...fundedAction, enterpriseId, amount: pledgePerMember });
     progress.step();
   });
   const letter = {
@@ -33,7 +33,11 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
     grantorId: suppliers['municipality'],
     evidence: paper('Letter of the mayor'),
   };
-  const grantId = await coordinator.create('recordGrant', { ...fundedAction, ...letter, amount: granted }, 'grantId');
+  const grantId = await coordinator.create(
+    'recordGrant',
+    { ...fundedAction, ...letter, amount: municipalityGrant },
+    'grantId',
+  );
   const bridge = { grantId, partyId: suppliers['chamber'], evidence: paper('Letter of the chamber') };
   await treasurer.do('bridgeGrant', bridge);
   await coordinator.do('closeFunding', fundedAction);

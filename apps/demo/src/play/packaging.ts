@@ -13,9 +13,9 @@ import {
   weighFilterCloth,
   type Line,
 } from '../story/packaging';
-import { payInTime } from './payments';
+import { schedulePayments } from './payments';
 import { birr } from './purchase';
-import { isShared, readOpenItems } from './questions';
+import { isFullyBilled, readOpenItems } from './questions';
 import { agree, placeOrder, receiveAndBill } from './rounds';
 
 /** Agrees on the prices now. The rounds are played as the clock moves on. */
@@ -45,7 +45,7 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
   clock.at(clock.in(11), async () => {
     await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighFilterCloth(orderedLines)]);
     // The reading of the open items waits until the members' bills add up to the supplier's invoice.
-    payInTime(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isShared));
+    schedulePayments(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isFullyBilled));
   });
 }
 

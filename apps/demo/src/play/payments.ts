@@ -51,7 +51,7 @@ interface ScheduledPayment {
  * Schedules the payments of a joint action's open items. Most members pay after 21 days, and the supplier is paid on
  * the same day. A member that is listed in `daysLate` pays that many days after its bill is due, or never.
  */
-export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: readonly Owed[]): void {
+export function schedulePayments(cast: Cast, clock: ServerClock, title: string, owed: readonly Owed[]): void {
   const punctualAt = clock.in(21);
   const schedule: ScheduledPayment[] = [];
   for (const member of cast.members) {

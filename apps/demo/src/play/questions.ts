@@ -77,7 +77,7 @@ export const owedByMembers = (owed: readonly Owed[]): Decimal =>
   totalOpen(owed.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'));
 
 /** Whether the members' bills add up to the supplier's price, which is its unpaid amount plus the `advance` it got. */
-export function isShared(owed: readonly Owed[], advance = '0'): boolean {
+export function isFullyBilled(owed: readonly Owed[], advance = '0'): boolean {
   const owedToSupplier = totalOpen(owed).minus(owedByMembers(owed));
   return owedToSupplier.gt(0) && owedByMembers(owed).eq(owedToSupplier.plus(advance));
 }

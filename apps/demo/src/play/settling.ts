@@ -1,8 +1,8 @@
 import { Decimal, orThrow } from '@jointly/kernel';
 import { paper } from '../evidence';
 import { requireMember } from '../founding';
-import { payByBank, payInTime, buildFullPayment } from './payments';
-import { readContract, isShared, itemsOf, owedByMembers, readOpenItems, type Owed } from './questions';
+import { payByBank, schedulePayments, buildFullPayment } from './payments';
+import { readContract, isFullyBilled, itemsOf, owedByMembers, readOpenItems, type Owed } from './questions';
 import { birr, kilograms, type PurchaseInPlay } from './purchase';
 
 /**
@@ -28,9 +28,9 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
   const openItems = await readOpenItems(
     cast,
     { actionId: purchaseId },
-    (items) => isShared(items, plan.advance) && owedByMembers(items).eq(price),
+    (items) => isFullyBilled(items, plan.advance) && owedByMembers(items).eq(price),
   );
-  payInTime(cast, clock, plan.title, openItems);
+  schedulePayments(cast, clock, plan.title, openItems);
   // `paidTwice` is the index of a member.
   if (plan.paidTwice !== undefined) {
     const [bill] = itemsOf(openItems, requireMember(cast, plan.paidTwice).enterpriseId);

@@ -1,7 +1,13 @@
 import type { Progress } from '@jointly/terminal';
 import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
-import { committedUnderway, failed, settled, underway, type PurchasePlan } from '../story/purchases';
+import {
+  committedUnderway,
+  failedPurchasePlan,
+  settledPurchasePlans,
+  underwayPurchasePlan,
+  type PurchasePlan,
+} from '../story/purchases';
 import { keepBooks } from './books';
 import { orderPackaging } from './packaging';
 import { planLeaving } from './people';
@@ -41,7 +47,7 @@ export async function playOilPressersYear(cast: OilCast, clock: ServerClock, pro
     return purchase.purchaseId;
   };
 
-  const [first, second, third] = settled;
+  const [first, second, third] = settledPurchasePlans;
   const playToEnd = async (purchase: PurchaseInPlay): Promise<void> => {
     await commit(purchase);
     await clock.pass(5);
@@ -52,13 +58,17 @@ export async function playOilPressersYear(cast: OilCast, clock: ServerClock, pro
     await playPurchase(first, 2 * memberCount, playToEnd),
     await playPurchase(second, 2 * memberCount, playToEnd),
   ];
-  const failedId = await playPurchase(failed, memberCount + failed.responding, async (purchase) => {
-    await commit(purchase);
-    // At the deadline the commitments are below the minimum, and the purchase fails by itself.
-    await clock.pass(28);
-  });
+  const failedId = await playPurchase(
+    failedPurchasePlan,
+    memberCount + failedPurchasePlan.responding,
+    async (purchase) => {
+      await commit(purchase);
+      // At the deadline the commitments are below the minimum, and the purchase fails by itself.
+      await clock.pass(28);
+    },
+  );
   settledIds.push(await playPurchase(third, 2 * memberCount, playToEnd));
-  const underwayId = await playPurchase(underway, memberCount + committedUnderway, (purchase) =>
+  const underwayId = await playPurchase(underwayPurchasePlan, memberCount + committedUnderway, (purchase) =>
     commit(purchase, committedUnderway),
   );
   return { settled: settledIds, failed: failedId, underway: underwayId };

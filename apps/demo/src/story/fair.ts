@@ -21,9 +21,9 @@ export const budget = {
 };
 
 /** What each of the six members pays. */
-export const pledged = dollars(300);
+export const pledgePerMember = dollars(300);
 /** The municipality grants the rest of the budget. Money that is not spent reduces its grant first. */
-export const granted = dollars(2_600);
+export const municipalityGrant = dollars(2_600);
 /** What the municipality pays in the end. It is 200 less, since there were no posters. */
 export const paidAfterwards = dollars(2_400);
 

@@ -64,7 +64,7 @@ const wholesale: readonly Tier[] = [
 ];
 
 /** These purchases are played one after another, each to its end. */
-export const settled: readonly [PurchasePlan, PurchasePlan, PurchasePlan] = [
+export const settledPurchasePlans: readonly [PurchasePlan, PurchasePlan, PurchasePlan] = [
   {
     title: 'Niger seed for the rainy season',
     opensOn: '2025-05-12',
@@ -145,8 +145,8 @@ export const settled: readonly [PurchasePlan, PurchasePlan, PurchasePlan] = [
 ];
 
 /** Nine members commit to less than the minimum, so this purchase fails when commitments close. */
-export const failed: PurchasePlan = {
-  ...settled[1],
+export const failedPurchasePlan: PurchasePlan = {
+  ...settledPurchasePlans[1],
   title: 'Sesame for roasting',
   opensOn: '2025-10-13',
   item: 'Sesame, white, for roasting',
@@ -159,8 +159,8 @@ export const failed: PurchasePlan = {
 };
 
 /** This purchase is in the middle of its commitments when the demonstration is ready. */
-export const underway: PurchasePlan = {
-  ...settled[0],
+export const underwayPurchasePlan: PurchasePlan = {
+  ...settledPurchasePlans[0],
   title: 'Sunflower seed, first joint order',
   opensOn: '2026-03-30',
   item: 'Sunflower seed, high oil',

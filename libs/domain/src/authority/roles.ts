@@ -170,10 +170,10 @@ export const coordinatorsOnly = [requiresRole('COORDINATOR'), isNotClusterAgent]
 export const coordinatorsAndTreasurers = [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent];
 
 /** Refuses everybody except treasurers and coordinators. */
-export const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
+export const requiresBookkeeperRole = requiresRole('TREASURER', 'COORDINATOR');
 
 /** Treasurers and coordinators keep the books, unless they are cluster development agents. */
-export const mayKeepBooks = [isBookkeeper, isNotClusterAgent];
+export const mayKeepBooks = [requiresBookkeeperRole, isNotClusterAgent];
 
 /** A treasurer can void any invoice. A coordinator can also void one that waits for approval, which rejects it. */
 export const mayVoidInvoice = <Action extends object>(
@@ -184,7 +184,7 @@ export const mayVoidInvoice = <Action extends object>(
     const { invoiceId = '' } = { ...(command.data as Located) };
     const invoice = 'invoices' in (state as object) ? findInvoice(state as Action, invoiceId) : undefined;
     const awaitsApproval = invoice?.approval === 'AWAITED' || invoice?.approval === 'ASKED';
-    const policy = awaitsApproval ? isBookkeeper : requiresRole('TREASURER');
+    const policy = awaitsApproval ? requiresBookkeeperRole : requiresRole('TREASURER');
     return policy(command, state, known);
   },
   isNotClusterAgent,

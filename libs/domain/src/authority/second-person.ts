@@ -28,7 +28,7 @@ import { noSuch, refusal } from '../framework/refusals';
 import { reasonSchema } from '../framework/schemas';
 import { everMandated } from '../party-states/enterprise/state';
 import type { AssociationLookups, MemberLookups } from './parties';
-import { isBookkeeper } from './roles';
+import { requiresBookkeeperRole } from './roles';
 
 /** The input of the approving and of the rejecting command. */
 type StepInput = {
@@ -48,7 +48,7 @@ type Lookups = AssociationLookups & Partial<MemberLookups>;
 export const needsSecondPerson = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
   definition: CommandDefinition<Data, State, Known, E>,
   isNeeded: (state: State, command: Command<Data>, known: Known) => unknown = () => true,
-  mayDecide: Policy<Data, State, Known & AssociationLookups> = isBookkeeper,
+  mayDecide: Policy<Data, State, Known & AssociationLookups> = requiresBookkeeperRole,
 ): CommandDefinition<Data, State, Known> => ({
   ...definition,
   steps: defineSteps(definition, mayDecide),

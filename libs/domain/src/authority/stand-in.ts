@@ -22,7 +22,7 @@ import { isInForce } from '../party-states/association/roles';
 import { everMandated, type EnterpriseState } from '../party-states/enterprise/state';
 import { isDelegateOfAnother } from './confirming';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
-import { isBookkeeper, type Governance } from './roles';
+import { requiresBookkeeperRole, type Governance } from './roles';
 
 export const memberIdField = {
   memberId: optional(
@@ -66,7 +66,7 @@ function findStandIn(step: AnyCommandDefinition, command: Command, state: State,
   const member = known.standIn?.state;
   const isDelegate = member && isDelegateOfAnother(member, command);
   const isInAssociationBook = known.association && !known.owner;
-  const keepsBooks = isInAssociationBook && isBookkeeper(command, state, known) === undefined;
+  const keepsBooks = isInAssociationBook && requiresBookkeeperRole(command, state, known) === undefined;
   if (!isDelegate && !keepsBooks) return undefined;
 
   const officers = [...listOfficers(known, now), ...(state.custodians ?? [])];

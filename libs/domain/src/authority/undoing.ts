@@ -1,6 +1,6 @@
 // What needed the approval of a second person can be taken back only with the approval of a second person.
 import type { CommandDefinition, DomainEvent, StreamState } from '@jointly/kernel';
-import { isBookkeeper, isNotClusterAgent } from './roles';
+import { requiresBookkeeperRole, isNotClusterAgent } from './roles';
 import { needsSecondPerson } from './second-person';
 
 /**
@@ -21,5 +21,6 @@ export const undoneByTwo = <
   needsSecondPerson(
     definition,
     (state, { data }, known) => tookTwo(state as Existing, data, known),
-    (command, state, known) => isNotClusterAgent(command, state, known) ?? isBookkeeper(command, state, known),
+    (command, state, known) =>
+      isNotClusterAgent(command, state, known) ?? requiresBookkeeperRole(command, state, known),
   );

@@ -3,7 +3,7 @@
 import { systemActor, type AnyCommandDefinition, type Command, type PersonId, type Refusal } from '@jointly/kernel';
 import { actsFor } from '../party-states/enterprise/state';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
-import { isBookkeeper } from './roles';
+import { requiresBookkeeperRole } from './roles';
 import { listOfficers, refusalsForInterest } from './stand-in';
 
 type Lookups = AssociationLookups & Partial<EnterpriseLookups>;
@@ -50,7 +50,7 @@ export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefiniti
     if (isStillInvolved(proposer, command, state, known)) return proposer === command.actor;
     // The proposer has left. A sender who only lacks the deciding role may reject, if they keep the books.
     if (refusal.code !== 'NOT_PERMITTED') return false;
-    const bookkeeperRefusal = isBookkeeper(command, state, known);
+    const bookkeeperRefusal = requiresBookkeeperRole(command, state, known);
     return bookkeeperRefusal === undefined;
   }
   return {

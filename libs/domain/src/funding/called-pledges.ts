@@ -20,7 +20,7 @@ import { everMandated, type EnterpriseState } from '../party-states/enterprise/s
 import { areValidAmounts } from '../joint-action/amounts';
 import { notInOwnMatter } from '../joint-action/another-person';
 import { memberFundingCommand, type FundRule } from './funding-command';
-import { finalRefusal, pledgeCorrectionEvents } from './recalculation';
+import { finalContributionsRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions } from './rules';
 import type { Funding, FundingHistory } from './state';
@@ -41,7 +41,7 @@ interface FoundPledge {
 }
 
 /** Finds the funding that has the wrong pledge. If the input names no pledge, this returns the latest funding. */
-export function findCorrected(
+export function findFundingOfCorrectedPledge(
   fund: FundingHistory,
   { enterpriseId, corrects }: CorrectedPledge,
 ): FoundPledge | undefined {
@@ -57,22 +57,22 @@ export function findCorrected(
  * Whether a member whose pledge is added after a campaign's end took part in it. Undefined for any other correction.
  */
 export function findTookPart(fund: FundingHistory, pledge: CorrectedPledge): boolean | undefined {
-  const { funding, inPlaceOf } = findCorrected(fund, pledge) ?? {};
+  const { funding, inPlaceOf } = findFundingOfCorrectedPledge(fund, pledge) ?? {};
   if (fund.action.kind !== 'campaign' || funding?.outcome !== 'SPENT' || inPlaceOf) return undefined;
   const hasPledge = Boolean(funding.contributions.get(pledge.enterpriseId)?.pledged.minor);
   return hasPledge ? undefined : !pledge.onlyPaid;
 }
 
 const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
-  const { funding } = findCorrected(fund, data) ?? {};
+  const { funding } = findFundingOfCorrectedPledge(fund, data) ?? {};
   if (!funding) return noSuch('pledge', 'corrects');
-  return funding.outcome ? finalRefusal(fund, funding) : refusal('PLEDGE_NOT_CALLED');
+  return funding.outcome ? finalContributionsRefusal(fund, funding) : refusal('PLEDGE_NOT_CALLED');
 };
 
 /** A former member's pledge can be corrected, but it gets no new one. */
 const canGetPledge: FundRule<CorrectedPledge, MemberLookups> = (fund, command, known) => {
   const { enterpriseId, amount } = command.data;
-  const { funding, inPlaceOf } = findCorrected(fund, command.data) ?? {};
+  const { funding, inPlaceOf } = findFundingOfCorrectedPledge(fund, command.data) ?? {};
   const hasPledge = Boolean(funding?.contributions.get(enterpriseId)?.pledged.minor);
   if (amount.minor === 0 && (inPlaceOf || !hasPledge)) return refusal('AMOUNT_NOT_POSITIVE', { field: 'amount' });
   if (!funding || hasPledge) return undefined;
@@ -93,7 +93,7 @@ const releasesNoOwnFirm: FundRule<CorrectedPledge, Lookups> = (_fund, { actor },
  */
 function findWrongMember(fund: FundingHistory, data: JsonObject = {}): EnterpriseId | undefined {
   const input = fund.words.get(data['wordId'] as string)?.said ?? data;
-  return findCorrected(fund, input as unknown as CorrectedPledge)?.inPlaceOf;
+  return findFundingOfCorrectedPledge(fund, input as unknown as CorrectedPledge)?.inPlaceOf;
 }
 
 const fields = {
@@ -128,7 +128,7 @@ export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>(
   allowedWhenClosed: true,
   decide: (command, fund) => {
     const { enterpriseId, amount, consent } = command.data;
-    const { funding = currentFunding(fund), inPlaceOf } = findCorrected(fund, command.data) ?? {};
+    const { funding = currentFunding(fund), inPlaceOf } = findFundingOfCorrectedPledge(fund, command.data) ?? {};
     const tookPart = findTookPart(fund, command.data);
     const correction = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf, tookPart }) };
     return accept(...pledgeCorrectionEvents(command, fund, funding, correction));

@@ -8,9 +8,9 @@ import { isFundedByMotion } from '../parts/kinds';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
 import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
 import { findGrant, getGrant } from './grants';
-import { finalRefusal, hasGoneBack, recalculationEvents, returnMark } from './recalculation';
+import { finalContributionsRefusal, wasMoneyReturned, recalculationEvents, afterReturnField } from './recalculation';
 import { refusal } from './refusals';
-import { currentFunding, fundingIds, withGranted } from './rules';
+import { currentFunding, fundingIds, withChangedGrant } from './rules';
 import { timeToWithdraw, type Funding } from './state';
 
 /** Officers can't correct a target that a consortium set by a motion. */
@@ -19,7 +19,7 @@ const isNotSetByMotion: FundRule = ({ action }) =>
 
 const targetCanChange: FundRule = (fund) => {
   const funding = currentFunding(fund);
-  const closedRefusal = finalRefusal(fund, funding);
+  const closedRefusal = finalContributionsRefusal(fund, funding);
   if (closedRefusal) return closedRefusal;
   return funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined;
 };
@@ -42,7 +42,7 @@ export const CorrectFundingTarget = needsSecondPerson(
       const events: FundingEvent[] = [
         {
           type: 'FundingTargetCorrected',
-          data: { ...ids, was: funding.target, amount: target, ...returnMark(funding) },
+          data: { ...ids, was: funding.target, amount: target, ...afterReturnField(funding) },
         },
       ];
       // An open funding stays open until its members have had time to withdraw.
@@ -62,7 +62,9 @@ const grantCanChange: FundRule<{ readonly grantId: string }> = (fund, { data }) 
   // `bridge` is the party that advances the grant until the grantor pays.
   const { bridge, settled } = foundGrant.grant;
   const isStillAdvanced = bridge !== undefined && !settled;
-  return finalRefusal(fund, foundGrant.funding) ?? (isStillAdvanced ? refusal('GRANT_ADVANCED') : undefined);
+  return (
+    finalContributionsRefusal(fund, foundGrant.funding) ?? (isStillAdvanced ? refusal('GRANT_ADVANCED') : undefined)
+  );
 };
 
 export const CorrectGrant = needsSecondPerson(
@@ -85,7 +87,7 @@ export const CorrectGrant = needsSecondPerson(
       const { goesBack = grant.goesBack } = command.data;
       const dueAt = daysAfter(funding.outcome ? command.now : funding.closesAt, funding.paymentDueDays);
       // Once the money has gone back, a grantor owes its part of the loss, unless the grant is never repaid.
-      const owedAmount = hasGoneBack(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
+      const owedAmount = wasMoneyReturned(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
       const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owedAmount, grant.owed), dueAt };
       const correctionFields = {
         grantId,
@@ -97,9 +99,13 @@ export const CorrectGrant = needsSecondPerson(
       return accept<FundingEvent>(
         {
           type: 'GrantCorrected',
-          data: { ...fundingIds(fund, funding), ...correctionFields, ...posting, ...returnMark(funding) },
+          data: { ...fundingIds(fund, funding), ...correctionFields, ...posting, ...afterReturnField(funding) },
         },
-        ...recalculationEvents(command, fund, withGranted(funding, grantId, { amount, goesBack, owed: owedAmount })),
+        ...recalculationEvents(
+          command,
+          fund,
+          withChangedGrant(funding, grantId, { amount, goesBack, owed: owedAmount }),
+        ),
       );
     },
   }),

@@ -39,7 +39,7 @@ import { mandateFor, type EnterpriseState } from '../party-states/enterprise/sta
 import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, type FundRule } from './funding-command';
-import { finalRefusal, recalculationEvents, returnMark } from './recalculation';
+import { finalContributionsRefusal, recalculationEvents, afterReturnField } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 import { withNewGrant, type FundingHistory } from './state';
@@ -82,7 +82,10 @@ function buildGrantEvent({ id, now, data }: Command<NewGrant>, fund: FundingHist
   const dueAt = daysAfter(funding.outcome ? now : funding.closesAt, funding.paymentDueDays);
   const debtorField = grantorId !== undefined && { party: supplierParty(grantorId) };
   const ids = { ...fundingIds(fund, funding), grantId: newGrantId(id) };
-  return { type: 'GrantRecorded', data: { ...grant, ...ids, ...debtorField, dueAt, ...returnMark(funding) } } as const;
+  return {
+    type: 'GrantRecorded',
+    data: { ...grant, ...ids, ...debtorField, dueAt, ...afterReturnField(funding) },
+  } as const;
 }
 
 export const RecordGrant = fundingCommand({
@@ -98,7 +101,7 @@ export const RecordGrant = fundingCommand({
 
 const pledgesWereCalled: FundRule = (fund) => {
   const funding = currentFunding(fund);
-  return funding.outcome ? finalRefusal(fund, funding) : refusal('GRANT_NOT_LATE');
+  return funding.outcome ? finalContributionsRefusal(fund, funding) : refusal('GRANT_NOT_LATE');
 };
 
 export const AddLateGrant = needsSecondPerson(
@@ -184,7 +187,7 @@ const withdrawGrant = fundingCommand({
     const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
     return accept<FundingEvent>(
       { type: 'GrantReturned', data: { ...ids, ...ifSet({ party }), ...correction } },
-      { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), ...returnMark(funding), reason } },
+      { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), ...afterReturnField(funding), reason } },
     );
   },
 });

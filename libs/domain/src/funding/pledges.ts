@@ -8,7 +8,7 @@ import { noSuch } from '../framework/refusals';
 import { amountSchema } from '../framework/schemas';
 import { notInOwnMatter } from '../joint-action/another-person';
 import { memberFundingCommand, isAnAmount, leaverFundingCommand, type FundRule } from './funding-command';
-import { finalRefusal, pledgeCorrectionEvents } from './recalculation';
+import { finalContributionsRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 
@@ -53,7 +53,7 @@ const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
 const canBeWithdrawn: FundRule<unknown, MemberLookups> = (fund, command, known) => {
   const funding = currentFunding(fund);
   if (!funding.outcome) return undefined;
-  const isRefused = finalRefusal(fund, funding) ?? notInOwnMatter(fund, command, known);
+  const isRefused = finalContributionsRefusal(fund, funding) ?? notInOwnMatter(fund, command, known);
   return isRefused ? refusal('FUNDING_CLOSED') : undefined;
 };
 

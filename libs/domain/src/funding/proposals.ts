@@ -5,12 +5,12 @@ import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money 
 import type { Values } from '../framework/changes';
 import type { ByEnterprise } from '../framework/lookups';
 import type { ProposalsOf } from '../framework/proposals';
-import { findCorrected, findTookPart, type CorrectedPledge } from './called-pledges';
+import { findFundingOfCorrectedPledge, findTookPart, type CorrectedPledge } from './called-pledges';
 import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
-import { hasGoneBack } from './recalculation';
-import { calculateCorrectedContributions, currentFunding, totalRaised, withGranted } from './rules';
+import { wasMoneyReturned } from './recalculation';
+import { calculateCorrectedContributions, currentFunding, totalRaised, withChangedGrant } from './rules';
 import { withCorrectedPledge, withNewGrant, type Funding, type FundingHistory, type Grant } from './state';
 
 type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
@@ -26,7 +26,7 @@ const sumContributions = (amounts: Amounts, { currency }: FundingHistory): Money
 
 /** Tells the approver if the unspent money was returned already. Contributions then only say how costs are shared. */
 const returnNote = (funding: Funding | undefined): Values =>
-  funding && hasGoneBack(funding) ? { isRestReturned: true } : {};
+  funding && wasMoneyReturned(funding) ? { isRestReturned: true } : {};
 
 /** The pledge that a new one replaces while the funding is open. */
 function presentPledge({ enterpriseId }: JsonObject, { fundings }: FundingHistory): Values {
@@ -40,7 +40,7 @@ function pledgeChanges(fund: FundingHistory, input: JsonObject): Record<'before'
   // A withdrawal has no amount. It counts as a correction to zero.
   const { enterpriseId, amount = money(0, fund.currency) } = pledgeInput;
   const pledge = { ...pledgeInput, amount };
-  const { funding, inPlaceOf } = findCorrected(fund, pledge) ?? {};
+  const { funding, inPlaceOf } = findFundingOfCorrectedPledge(fund, pledge) ?? {};
   if (!funding?.isRaised) return { before: presentPledge(input, fund), after: {} };
   const { pledged, called } = funding.contributions.get(enterpriseId) ?? {};
   const correction = { pledgeId: '', enterpriseId, amount, ...ifSet({ inPlaceOf }) };
@@ -92,7 +92,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       effects: (input, fund) => {
         const { grantId, amount } = input as unknown as { grantId: string; amount: Money };
         const funding = findGrant(fund, grantId)?.funding;
-        const amounts = funding && calculateCorrectedContributions(withGranted(funding, grantId, { amount }));
+        const amounts = funding && calculateCorrectedContributions(withChangedGrant(funding, grantId, { amount }));
         return {
           grantId: undefined,
           allContributions: amounts && sumContributions(amounts, fund),

@@ -15,17 +15,20 @@ type SentCommand = Pick<Command, 'id' | 'now'>;
  * Refuses a correction if the contributions are final. They are final if the funding closed without reaching its
  * target, or if they have become shares in a consortium.
  */
-export function finalRefusal({ action }: FundingHistory, { outcome, isRaised }: Funding): Refusal | undefined {
+export function finalContributionsRefusal(
+  { action }: FundingHistory,
+  { outcome, isRaised }: Funding,
+): Refusal | undefined {
   if (!outcome) return undefined;
   if (!isRaised) return refusal('FUNDING_OVER');
   return action.kind === 'consortium' ? refusal('CAPITAL_STAYS') : undefined;
 }
 
 /** Whether the funding has ended, and its unspent money was returned to the members and grantors. */
-export const hasGoneBack = ({ outcome }: Funding): boolean => outcome === 'SPENT' || outcome === 'CANCELLED';
+export const wasMoneyReturned = ({ outcome }: Funding): boolean => outcome === 'SPENT' || outcome === 'CANCELLED';
 
 /** Returns the field `isAfterReturn` to spread into a correction's event, or false if the money was not returned. */
-export const returnMark = (funding: Funding) => hasGoneBack(funding) && { isAfterReturn: true as const };
+export const afterReturnField = (funding: Funding) => wasMoneyReturned(funding) && { isAfterReturn: true as const };
 
 /**
  * Builds an event for each member whose contribution differs from what was called. There are none while the funding is
@@ -45,7 +48,7 @@ export function recalculationEvents(
     const { pledgeId, called: calledAmount = zeroAmount, increaseIds = [], chargeId = increaseIds[0] } = contribution;
     const amount = amounts.get(enterpriseId) ?? zeroAmount;
     if (amount.minor === calledAmount.minor) return [];
-    const difference = hasGoneBack(correctedFunding) ? zeroAmount : subtractMoney(amount, calledAmount);
+    const difference = wasMoneyReturned(correctedFunding) ? zeroAmount : subtractMoney(amount, calledAmount);
     // A reduction is taken off the member's first charge.
     const undoes = difference.minor < 0 ? chargeId : undefined;
     const posting = { itemId: partId('charge', command.id, enterpriseId), difference, dueAt, ...ifSet({ undoes }) };
@@ -87,6 +90,12 @@ export function pledgeCorrectionEvents(
   const earlierContribution = funding.contributions.get(correction.enterpriseId);
   const pledgeId = earlierContribution?.pledgeId ?? newId('pledge', command.id);
   const earlierAmount = earlierContribution?.pledged ?? money(0, fund.currency);
-  const data = { ...correction, ...fundingIds(fund, funding), pledgeId, was: earlierAmount, ...returnMark(funding) };
+  const data = {
+    ...correction,
+    ...fundingIds(fund, funding),
+    pledgeId,
+    was: earlierAmount,
+    ...afterReturnField(funding),
+  };
   return [{ type: 'PledgeCorrected', data }, ...recalculationEvents(command, fund, withCorrectedPledge(funding, data))];
 }

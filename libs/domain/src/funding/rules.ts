@@ -147,7 +147,7 @@ export function calculateCorrectedContributions(funding: Funding): ReadonlyMap<E
   return new Map(amounts);
 }
 
-export const withGranted = (funding: Funding, grantId: string, change: Partial<Grant>): Funding => ({
+export const withChangedGrant = (funding: Funding, grantId: string, change: Partial<Grant>): Funding => ({
   ...funding,
   grants: updateOrThrow(funding.grants, grantId, change),
 });

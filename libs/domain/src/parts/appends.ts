@@ -30,7 +30,7 @@ export const appendCount = (events: readonly unknown[], size = maxMembersPerAppe
  * Returns as many of the first items as fit in one append, with one event for each item, and always at least one. The
  * append may also begin with another long event, since the store compresses an append that is too large.
  */
-export function firstThatFit<Item>(items: readonly Item[], countLines: (item: Item) => number): Item[] {
+export function takeItemsForOneAppend<Item>(items: readonly Item[], countLines: (item: Item) => number): Item[] {
   let lines = 0;
   for (const [index, item] of items.entries()) {
     lines += countLines(item) + linesPerEmptyEvent;

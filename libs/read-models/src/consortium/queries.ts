@@ -38,7 +38,7 @@ export class ConsortiumQueries {
   }
 
   /** The meetings that end after this time, the earliest end first. */
-  async meetingsUntil(time: Instant): Promise<MeetingDocument[]> {
+  async meetingsEndingAfter(time: Instant): Promise<MeetingDocument[]> {
     // The SQL names only the day, so that its answer can be cached all day. The exact time is applied afterwards.
     const day = time.slice(0, 10);
     const meetings = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);

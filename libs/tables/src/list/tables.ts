@@ -2,7 +2,7 @@
 // what their columns mean. The "main" table is the one that the person's choices refer to. Choices that were made for
 // an earlier list with the same headings are used again.
 import { once } from 'es-toolkit';
-import { corrected } from '../choices';
+import { applyCellCorrections } from '../choices';
 import type { Sheets } from '../sheets';
 import { withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
 import { tableFinder, type TableFinder } from './find-tables';
@@ -87,7 +87,7 @@ export function prepareTables<Meaning extends string, Known>(
   const corrections: Corrections = new Map();
   const foundTables = sheets.flatMap((sheet) => {
     const { name, rows } = sheet;
-    const correctedRows = corrected(rows, choices, choosePrefix(name));
+    const correctedRows = applyCellCorrections(rows, choices, choosePrefix(name));
     for (const [index, cells] of correctedRows.entries())
       if (cells !== rows[index]) corrections.set(choosePrefix(name) + (index + 1), { cells, original: rows[index] });
     return findTables(name, correctedRows, findHeadingRow(sheet));

@@ -1,5 +1,5 @@
 // What officers and members have to do in consortia and their meetings. Most tasks name a command and its input, and
-// are shown only if the viewer may send that command. `meetingsUntil(time)` lists the meetings that end after `time`.
+// are shown only if the viewer may send that command.
 import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type MeetingDocument } from '@jointly/read-models';
@@ -19,7 +19,7 @@ export const consortiumCommands: CommandTarget = {
 /** Finds the invitations to meetings. An invitation is a task until the meeting begins or the member names a proxy. */
 export const findInvitations: FindTasks = async ({ own: ownEnterprises, models }) => {
   const now = models.clock.now();
-  return (await models.consortia.meetingsUntil(now))
+  return (await models.consortia.meetingsEndingAfter(now))
     .filter(({ startsAt }) => startsAt > now)
     .flatMap(({ id: subjectId, consortiumId, startsAt: dueAt, proxies }) =>
       askToAnswer(ownEnterprises, proxies, {
@@ -37,7 +37,7 @@ const awaitsVote = ({ ballots }: MeetingDocument['items'][number], enterpriseId:
 
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */
 export const findVotesToCast: FindTasks = async ({ own: ownEnterprises, models }) => {
-  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  const meetings = await models.consortia.meetingsEndingAfter(models.clock.now());
   return meetings
     .filter(({ byTellers }) => !byTellers)
     .flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, items }) =>
@@ -56,7 +56,7 @@ const timeForPapers = days(30);
 /** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
 export const findMeetingsToRecord: FindTasks = async ({ models }) => {
   const earliestEnd = later(models.clock.now(), -timeForPapers);
-  const meetings = await models.consortia.meetingsUntil(earliestEnd);
+  const meetings = await models.consortia.meetingsEndingAfter(earliestEnd);
   return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
     const uncountedItem = byTellers && items.find(({ standing, reportId }) => standing && !reportId);

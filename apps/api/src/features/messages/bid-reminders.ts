@@ -4,7 +4,7 @@ import { difference, uniq } from 'es-toolkit';
 import {
   bookOf,
   ClaimMessage,
-  isOpen,
+  isStillToBeSent,
   isTimeForMessage,
   listUntoldSuppliers,
   localTime,
@@ -129,7 +129,8 @@ async function sendNotice(
   const wasRefused = lastMessage?.isRefused && lastMessage.about.includes(notice.key);
   if (wasRefused) return;
   // An open message is not delivered yet, so the key of its own notice does not count as sent.
-  const sentKeys = lastMessage && isOpen(lastMessage, now) ? lastMessage.about.slice(1) : (lastMessage?.about ?? []);
+  const sentKeys =
+    lastMessage && isStillToBeSent(lastMessage, now) ? lastMessage.about.slice(1) : (lastMessage?.about ?? []);
   // A notice with `onSent` is recorded in the tender. It counts as sent only if the last message is done.
   const wasSent = sentKeys.includes(notice.key) && (!notice.onSent || lastMessage?.isDone);
   if (wasSent) return;

@@ -2,7 +2,13 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
-import { lastTold, newAmong, personStream, type MessagesState, type PersonState } from '@jointly/domain';
+import {
+  findLastDoneMessage,
+  selectTasksToAnnounce,
+  personStream,
+  type MessagesState,
+  type PersonState,
+} from '@jointly/domain';
 import { orThrow, type AssociationId, type PersonId } from '@jointly/kernel';
 import type { Installation } from '@jointly/installation';
 import type { Letter } from '@jointly/messages';
@@ -20,7 +26,7 @@ import type { Topic } from './tasks';
 export const shortId = (person: string): string => person.slice(-8);
 
 /** The number of characters from the end of a person's id that a short link contains. A random code follows them. */
-export const personInLink = 4;
+export const personIdLengthInLink = 4;
 
 /** Eight random digits and lower-case letters. */
 const newLinkCode = (): string =>
@@ -63,8 +69,8 @@ export class Letters {
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
     const { origin, installation } = this;
     const now = installation.time.now();
-    const newTopics = newAmong(topics, state, now);
-    const keysOfLastMessage = lastTold(state)?.about ?? [];
+    const newTopics = selectTasksToAnnounce(topics, state, now);
+    const keysOfLastMessage = findLastDoneMessage(state)?.about ?? [];
     const code = newLinkCode();
     const links = await this.linksOf(association, person);
     const letter = await openConsole().messageOf(
@@ -75,7 +81,7 @@ export class Letters {
         to: shortId(person),
         ...choice,
         stop: `${origin}/my-messages/${links.choicePage}`,
-        shortLink: `${origin}/-/${association}/${person.slice(-personInLink)}${code}`,
+        shortLink: `${origin}/-/${association}/${person.slice(-personIdLengthInLink)}${code}`,
         isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
         printedLinkIds: newTopics.flatMap(({ printedLinkId }) => printedLinkId ?? []),
         news: newTopics.flatMap(({ news }) => news ?? []),

@@ -15,7 +15,7 @@ import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { withContacts } from '../parties/contacts';
 import { loadSignedIn } from '../sign-in/signed-in';
 import { CodeDeliveries } from './code-deliveries.service';
-import { personInLink, shortId, Letters } from './letters.service';
+import { personIdLengthInLink, shortId, Letters } from './letters.service';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { contactsFor, listPeople } from './people';
 
@@ -100,10 +100,10 @@ export class MessagePages implements MessageServer {
     const association = id as AssociationId;
     const models = this.installation.models.of(association);
     this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
-    const endOfPersonId = token.slice(0, personInLink);
-    const code = token.slice(personInLink);
+    const endOfPersonId = token.slice(0, personIdLengthInLink);
+    const code = token.slice(personIdLengthInLink);
     const people = (await models.directory.people()).filter(
-      (person) => person.id.slice(-personInLink) === endOfPersonId,
+      (person) => person.id.slice(-personIdLengthInLink) === endOfPersonId,
     );
     for (const { id: person } of people) {
       const { hashOf, choicePage } = await this.letters.linksOf(association, person);

@@ -14,7 +14,7 @@ import { readModelNames } from '../../core/queries/query';
 import { toDo } from '../joint-actions/to-do.queries';
 import { CodeDeliveries } from './code-deliveries.service';
 import { Letters } from './letters.service';
-import { describeFailure, never, Outbox } from './outbox';
+import { describeFailure, noRetryTime, Outbox } from './outbox';
 import { MessagePages } from './message-pages.service';
 
 /**
@@ -51,7 +51,9 @@ export class Messenger implements OnModuleDestroy {
 
   get health(): NamedHealth {
     // The fault of an outbox counts only while a retry is planned.
-    const outboxFaults = this.outboxes.flatMap(({ fault, retryAt }) => (fault && retryAt !== never ? [fault] : []));
+    const outboxFaults = this.outboxes.flatMap(({ fault, retryAt }) =>
+      fault && retryAt !== noRetryTime ? [fault] : [],
+    );
     const sendingFaults = [...outboxFaults, ...this.codes.faults];
     const faults = sendingFaults.length > 0 ? sendingFaults : [...this.codes.brokenChannels.values()];
     const error = faults.join(' ');

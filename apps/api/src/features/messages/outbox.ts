@@ -5,7 +5,7 @@ import type { Logger } from 'pino';
 import {
   ClaimMessage,
   isMessageDue,
-  isOpen,
+  isStillToBeSent,
   isTimeForMessage,
   localTime,
   nextTry,
@@ -27,7 +27,7 @@ import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './pe
 import { topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
-export const never = '~';
+export const noRetryTime = '~';
 
 type WrittenMessage = NonNullable<Awaited<ReturnType<Letters['about']>>>;
 
@@ -53,7 +53,7 @@ interface AssociationContext extends AssociationDocument {
  */
 export class Outbox {
   /** When the next message that could not be sent is tried again. */
-  retryAt = never;
+  retryAt = noRetryTime;
   /** Why the last message that failed was not delivered. */
   fault?: string;
   /** The number of people whose tasks were searched. */
@@ -67,7 +67,7 @@ export class Outbox {
 
   async sendAll(): Promise<void> {
     const { installation, log, letters } = this.parts;
-    this.retryAt = never;
+    this.retryAt = noRetryTime;
     for (const association of await this.associations()) {
       await remindSuppliers(association, { ...installation, log, letters, channel: this.channel });
       await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
@@ -150,7 +150,7 @@ export class Outbox {
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
   private noteRetry({ last }: MessagesState, now: Instant): void {
-    const retryAt = last && isOpen(last, now) ? nextTry(last) : now;
+    const retryAt = last && isStillToBeSent(last, now) ? nextTry(last) : now;
     if (now < retryAt && retryAt < this.retryAt) this.retryAt = retryAt;
   }
 

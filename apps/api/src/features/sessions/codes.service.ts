@@ -2,7 +2,7 @@ import { hash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { flatMapAsync, mapAsync } from 'es-toolkit';
 import type { Clock, Refusal } from '@jointly/kernel';
-import { hasValidCodes, isStillTheirs, refusal, sheetAfterLoss, SignIn, type SignInSheet } from '@jointly/domain';
+import { hasValidCodes, isCodeStillUsable, refusal, sheetAfterLoss, SignIn, type SignInSheet } from '@jointly/domain';
 import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
@@ -55,7 +55,7 @@ export class Codes {
     if (signInRefusal && !isReuseInDemo) return signInRefusal;
     // For a repeated request, the executor returns the first outcome without running the rules. The person may have
     // been signed out everywhere since then, so this is checked here.
-    if (repeated && !isStillTheirs(sheet, await loadPerson(person, models.of(association))))
+    if (repeated && !isCodeStillUsable(sheet, await loadPerson(person, models.of(association))))
       return refusal('CODE_NOT_GOOD');
     return { id, association, person, subject, since: time.now() };
   }

@@ -4,7 +4,7 @@ import { sumValues } from '../../components/table/columns';
 import { defineSummaryList, stageName } from '../../parts/joint-actions/summary';
 import type { LoadSummary, SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
-import { priced } from '../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../parts/money/amounts';
 import type { MemberVisit, Visit } from '../../visit';
 import { purchaseProgress } from './stage';
 import { purchaseDocument, membersDocument, type Purchase } from './summary.query';
@@ -57,7 +57,7 @@ function listPrices({ t, format }: Visit, { offers, baselines, item: { unit } }:
     tiers
       ?.map(({ from, unitPrice }) =>
         t('purchase.offers.tier', {
-          price: format.money(priced(unitPrice)),
+          price: format.money(padToCurrencyDigits(unitPrice)),
           quantity: format.quantity({ value: from, unit }),
         }),
       )

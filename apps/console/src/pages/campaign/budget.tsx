@@ -13,7 +13,7 @@ import {
 } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
-import { isAboveZero, plus, priced, subtract, withoutSign } from '../../parts/money/amounts';
+import { isAboveZero, plus, padToCurrencyDigits, subtract, withoutSign } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
 import type { ComponentChildren } from 'preact';
 import type { Check } from '../../forms/define-form';
@@ -31,7 +31,7 @@ export function sumAmounts(
   entries: readonly { readonly amount: Money }[],
 ): Money {
   const total = entries.reduce((sum, { amount }) => plus(sum, amount.amount), '0');
-  return priced({ amount: total, currency });
+  return padToCurrencyDigits({ amount: total, currency });
 }
 
 interface Budgeted extends Pick<Campaign, 'currency'> {

@@ -2,7 +2,7 @@ import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { CheckboxList, Input } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
-import { counts } from '../../parts/funding/query';
+import { isCountedPledge } from '../../parts/funding/query';
 import { offered } from '../../parts/funding/steps';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
@@ -57,8 +57,10 @@ function EndFields({ campaign }: CampaignProps) {
   const { t } = useVisit();
   const { budget, fundings, participants } = campaign;
   const earlierParticipants = participants.flatMap(({ enterprise }) => enterprise ?? []);
-  // A pledge is called when the member is asked to pay it. `counts` leaves out pledges that were withdrawn.
-  const calledPledges = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
+  // A pledge is called when the member is asked to pay it. `isCountedPledge` leaves out pledges that were withdrawn.
+  const calledPledges = fundings.flatMap(({ pledges }) =>
+    pledges.filter((pledge) => pledge.called && isCountedPledge(pledge)),
+  );
   const contributors = calledPledges.flatMap(({ enterprise }) => enterprise ?? []);
   const members = uniqBy([...contributors, ...earlierParticipants], ({ id }) => id);
   return (

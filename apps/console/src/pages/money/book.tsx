@@ -109,7 +109,7 @@ export interface InBook {
  * Wraps a page of a consortium's book, so that it names the consortium below its heading and uses the texts for a
  * consortium. A page of the association's book is returned unchanged.
  */
-export function namingOwner({ consortium: id, name: title }: Book, page: PageContent): PageContent {
+export function withBookOwnerShown({ consortium: id, name: title }: Book, page: PageContent): PageContent {
   if (!id) return page;
   const body = (
     <BookShown.Provider value={{ id, title }}>

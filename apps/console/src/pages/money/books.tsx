@@ -8,7 +8,7 @@ import { chargeDues } from './dues-and-opening-lists/charge-dues';
 import { chargeMembers } from './dues-and-opening-lists/charge-members';
 import { dues } from './dues-and-opening-lists/dues';
 import { opening } from './dues-and-opening-lists/opening';
-import { loadBook, namingOwner, type Book } from './book';
+import { loadBook, withBookOwnerShown, type Book } from './book';
 import { categories } from './categories';
 import { cash } from './payments/cash';
 import { cashFile } from './payments/cash-file';
@@ -85,5 +85,5 @@ export async function books(visit: MemberVisit, consortium?: string, part = ''):
   const showPage = Object.hasOwn(pages, part) ? pages[part] : undefined;
   const t = consortium ? speakingOfConsortium(visit.t) : visit.t;
   const page = showPage && (await showPage({ ...visit, t }, book));
-  return page && namingOwner(book, page);
+  return page && withBookOwnerShown(book, page);
 }

@@ -41,7 +41,7 @@ const document = graphql(`
 `);
 
 /** Whether the viewer has a coordinator's rights, and is on the officers' pages rather than acting for a firm. */
-export const isCoordinator = (visit: MemberVisit): boolean => isStaff(visit) && hasCoordinatorsRights(visit);
+export const actsAsCoordinator = (visit: MemberVisit): boolean => isStaff(visit) && hasCoordinatorsRights(visit);
 
 const tones = {
   OPEN: 'good',
@@ -119,7 +119,7 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
       {!visit.book && (keepsBooks(visit) || visit.firm) && (
         <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>
       )}
-      {isCoordinator(visit) && (
+      {actsAsCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined} icon="add">
           {t('round.import.title')}
         </LinkButton>
@@ -140,7 +140,7 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
 }
 
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
-  const { next: nextRounds = [], hasAgreements } = isCoordinator(visit) ? await loadNextRounds(visit) : {};
+  const { next: nextRounds = [], hasAgreements } = actsAsCoordinator(visit) ? await loadNextRounds(visit) : {};
   const books = await loadBooks(visit);
   const body = (
     <>

@@ -3,7 +3,7 @@ import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { defineSummaryList, type LoadSummary, type SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
-import { priced } from '../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../parts/money/amounts';
 import type { MemberVisit, Visit } from '../../visit';
 import { articleColumn, quantityColumn } from './article-lines';
 import { roundFigures } from './figures';
@@ -28,7 +28,7 @@ function listArticles(visit: Visit, { order, orderedAt }: Round) {
   const rows = order?.lines.map((line) => ({ ...line, id: line.article.code }));
   return defineSummaryList(t('round.articles'), rows, {
     article: articleColumn(visit),
-    price: { label: t('common.price'), value: ({ unitPrice }) => priced(unitPrice), place: 'brief' },
+    price: { label: t('common.price'), value: ({ unitPrice }) => padToCurrencyDigits(unitPrice), place: 'brief' },
     wanted: quantityColumn(t('round.wanted'), 'wanted'),
     ordered: quantityColumn(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
     received: quantityColumn(t('round.received'), 'received'),

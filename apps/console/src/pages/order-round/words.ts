@@ -3,13 +3,13 @@ import { orThrow } from '@jointly/kernel';
 import type { Money } from '../../texts/formatter';
 import { isStaff, takesPart, type Visit } from '../../visit';
 import type { Article } from './fields.query';
-import { priced } from '../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../parts/money/amounts';
 import { findOwnCode } from '../../texts/article-code';
 import { joinWithDots } from '../../texts/join';
 
 /** The list price is the price of the first tier. Later tiers are lower prices for larger quantities. */
 export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money =>
-  priced(orThrow(tiers[0], 'the first tier of an article').unitPrice);
+  padToCurrencyDigits(orThrow(tiers[0], 'the first tier of an article').unitPrice);
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
 
@@ -28,7 +28,8 @@ export const describePack = (visit: Visit, article: Packed): string =>
     shownCode(visit, article),
     article.unit,
     comesInCases(article) && visit.t('round.caseOf', { size: visit.format.number(article.caseSize) }),
-    article.deposit && `${visit.t('invoices.line.DEPOSIT')} ${visit.format.exact(priced(article.deposit))}`,
+    article.deposit &&
+      `${visit.t('invoices.line.DEPOSIT')} ${visit.format.exact(padToCurrencyDigits(article.deposit))}`,
   );
 
 /** Few rounds have these parts, so they are left out if they are zero. */

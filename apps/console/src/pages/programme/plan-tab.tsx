@@ -5,7 +5,7 @@ import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { Activities } from './activities';
 import { Figures } from './figures';
 import type { Action, ClusterProps, Plan } from './query';
-import { Revise } from './revise';
+import { PlanRevisionForm } from './revise';
 import { Targets } from './targets';
 
 interface PlanTabProps extends ClusterProps {
@@ -38,7 +38,7 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
             {t('programme.about')}
           </EmptyState>
         )}
-        {people && <Revise title={formTitle} clusterId={id} plan={plan} actions={actions} people={people} />}
+        {people && <PlanRevisionForm title={formTitle} clusterId={id} plan={plan} actions={actions} people={people} />}
         {isPlanner && !people && (
           <Row>
             <LinkButton href={withParameter(visit, 'revise', 'true')}>{formTitle}</LinkButton>

@@ -15,7 +15,7 @@ interface ReviseProps {
 }
 
 /** The form for the next version of a plan. It is filled in with the plan that is shown. */
-export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {
+export function PlanRevisionForm({ title, clusterId, plan, actions, people }: ReviseProps) {
   const { t, format, linkTo } = useMemberVisit();
   return (
     <FoldedForm

@@ -6,7 +6,7 @@ import { Download, Table } from '../../components';
 import type { Sheet } from '../../downloads/sheet';
 import { listHeadings } from '../../downloads/columns';
 import { nameColumn } from '../../parts/members/member-column';
-import { isZero, negate, priced } from '../../parts/money/amounts';
+import { isZero, negate, padToCurrencyDigits } from '../../parts/money/amounts';
 import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';
 import { savingColumns } from '../../parts/results/saving-columns';
 import type { Money } from '../../texts/formatter';
@@ -93,7 +93,7 @@ export async function loadDownloads(visit: MemberVisit, selection: Selection) {
 function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
   const rows = byAction.flatMap(({ action, account, borneByAssociation: borneCost, ...row }) => {
     const { baselineCost, jointCost, saving } = toComparison(row);
-    const zero = priced({ ...saving, amount: '0' });
+    const zero = padToCurrencyDigits({ ...saving, amount: '0' });
     const bases = savings
       .filter((group) => group.byAction.some((part) => part.action?.id === action?.id))
       .map(({ basis }) => t.optional(`results.bases.${basis}`));

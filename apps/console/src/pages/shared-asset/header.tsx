@@ -5,7 +5,7 @@ import { Badge, Notice, PageHeader, ReasonField, Steps, Tabs, type Some } from '
 import { isStaff, isViewer, useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
-import { priceWaits } from './steps';
+import { isPurchaseAwaitingApproval } from './steps';
 import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
@@ -53,7 +53,7 @@ const setUpStages = ['funding', 'purchase', 'price', 'use'] as const;
 
 function findSetUpStage(asset: Asset): (typeof setUpStages)[number] {
   if (asset.phase === 'ACQUIRED') return 'price';
-  return getPhase(asset) === 'FUNDED' || priceWaits(asset) ? 'purchase' : 'funding';
+  return getPhase(asset) === 'FUNDED' || isPurchaseAwaitingApproval(asset) ? 'purchase' : 'funding';
 }
 
 /** Lists the tabs that follow the first one. A tab that is not for this viewer or this asset is falsy. */

@@ -11,7 +11,7 @@ import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import { AssetSteps, isToBeBought, priceWaits, listStepsBeforeService } from './steps';
+import { AssetSteps, isToBeBought, isPurchaseAwaitingApproval, listStepsBeforeService } from './steps';
 import { detailsCard } from './details';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
@@ -47,7 +47,7 @@ export async function loadSuppliersForOfficer(visit: MemberVisit) {
 /** Renders the funding's target, pledges and grants, with the forms that the viewer has for them. */
 export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers: Suppliers | undefined) {
   const { firm } = visit;
-  const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
+  const needsMoney = isToBeBought(asset) && !isFunded(asset) && !isPurchaseAwaitingApproval(asset);
   return (
     <>
       {firm && <Contribution firm={firm} action={asset} />}

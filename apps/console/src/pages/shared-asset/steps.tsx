@@ -21,7 +21,7 @@ import { isOpened } from '../../parts/corrections/row-forms';
 export const isToBeBought = ({ phase }: Asset): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
 
 /** Whether the purchase was entered, and its price waits for a second person's approval. */
-export const priceWaits = (asset: Asset): boolean =>
+export const isPurchaseAwaitingApproval = (asset: Asset): boolean =>
   isToBeBought(asset) && asset.proposals.some(({ kind }) => kind === 'INVOICE');
 
 type Step = keyof ReturnType<typeof buildStepFields>;
@@ -83,7 +83,7 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
  */
 export const listStepsBeforeService = (asset: Asset): Step[] =>
   offered({
-    recordAcquisition: isToBeBought(asset) && !isOpen(asset) && !priceWaits(asset),
+    recordAcquisition: isToBeBought(asset) && !isOpen(asset) && !isPurchaseAwaitingApproval(asset),
     setTariff: asset.phase === 'ACQUIRED' && asset.tariffs.length === 0,
     commissionAsset: asset.phase === 'ACQUIRED',
     declareHireBaseline: asset.phase === 'ACQUIRED' && asset.hireBaselines.length === 0,

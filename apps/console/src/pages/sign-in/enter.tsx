@@ -3,7 +3,7 @@ import type { Server } from '@jointly/console-contract';
 import { readText } from '../../forms/form-text';
 import { Card, Field, Row } from '../../components';
 import { renderPage, type PageContent } from '../../frame';
-import { sentTo } from '../../forms/sent-to';
+import { redirectTo } from '../../forms/sent-to';
 import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 import { withCookie } from '../../cookies/cookies';
@@ -76,7 +76,7 @@ export async function signIn(visit: Visit, server: Server, form: FormData): Prom
   if ('association' in answer) {
     const home = `/${answer.association}`;
     const nextPath = readText(form, 'then');
-    return sentTo(nextPath.startsWith(`${home}/`) ? nextPath : home);
+    return redirectTo(nextPath.startsWith(`${home}/`) ? nextPath : home);
   }
   const visitWithRefusal = { ...visit, refused: { form, reasons: [answer] } };
   return renderPage(visitWithRefusal, { ...signInPage(visitWithRefusal), status: 422 });

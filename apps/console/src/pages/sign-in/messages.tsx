@@ -3,7 +3,7 @@ import { languageOfMessages } from '../../language/chosen-language';
 import { readText } from '../../forms/form-text';
 import { Card, Field, Notice, PageHeader, Row } from '../../components';
 import { renderPage } from '../../frame';
-import { sentTo } from '../../forms/sent-to';
+import { redirectTo } from '../../forms/sent-to';
 import { useVisit, type Visit } from '../../visit';
 import { signInPage } from './enter';
 import { hours } from '../../messages/hours';
@@ -41,9 +41,9 @@ export async function followShortLink(
   token: string,
 ) {
   const target = await messages?.behindShortLink(association, token);
-  if (!target) return sentTo(`/${encodeURIComponent(association)}`);
-  if (address.searchParams.has('stop')) return sentTo(`/my-messages/${target.choicePage}`);
-  return sentTo(`${target.path}&text=${token}`);
+  if (!target) return redirectTo(`/${encodeURIComponent(association)}`);
+  if (address.searchParams.has('stop')) return redirectTo(`/my-messages/${target.choicePage}`);
+  return redirectTo(`${target.path}&text=${token}`);
 }
 
 /** The first page. Where the installation sends messages, people can ask for a code on it. */

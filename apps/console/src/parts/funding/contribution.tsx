@@ -2,7 +2,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, Figure, Form } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
-import { counts, isWrittenOff, latestAmount, type Funded, type Funding, type Pledge } from './query';
+import { isCountedPledge, isWrittenOff, latestAmount, type Funded, type Funding, type Pledge } from './query';
 import { CorrectedInput, Planned } from '../corrections/compared-figures';
 import { SinceLastChange } from './pledge-forms';
 
@@ -14,7 +14,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   const { t, format } = visit;
   const { currency } = action;
   const funding = action.fundings.at(-1);
-  const ownPledge = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && counts(pledge));
+  const ownPledge = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && isCountedPledge(pledge));
   const mayChange = funding && maySend(action, 'pledge');
   if (!ownPledge && !mayChange) return null;
   const values = { actionId: action.id, enterpriseId: firm.id };

@@ -7,7 +7,15 @@ import { isAboveZero } from '../money/amounts';
 import type { Named } from '../pickers/parties';
 import { advanceForm, grantForms, lateGrantForm, loadAdvancers } from './mending';
 import { latePledgeForm, loadPledgers, pledgeForms } from './pledge-forms';
-import { counts, isWrittenOff, latestAmount, wasCalled, type Funded, type Funding, type Pledge } from './query';
+import {
+  isCountedPledge,
+  isWrittenOff,
+  latestAmount,
+  wasCalled,
+  type Funded,
+  type Funding,
+  type Pledge,
+} from './query';
 
 const statusTones = {
   PLEDGED: undefined,
@@ -50,7 +58,7 @@ const listContributors = (visit: MemberVisit, { action, options = [] }: Contribu
     share: grant.borne ?? (funding.outcome ? grant.amount : undefined),
     forms: [...grantForms(visit, action, funding, grant), advanceForm(visit, action, grant, options)],
   })),
-  ...funding.pledges.filter(counts).map((pledge) => ({
+  ...funding.pledges.filter(isCountedPledge).map((pledge) => ({
     id: pledge.id,
     name: pledge.enterprise?.name,
     status: getPledgeStatus(pledge),

@@ -90,7 +90,7 @@ export interface Funded extends WithViewerActions {
  * Whether a pledge counts towards its funding, which it does unless it was withdrawn or not called. A pledge is not
  * called if the funding misses its target, or reaches the target without this pledge.
  */
-export const counts = ({ status }: Pick<Pledge, 'status'>): boolean =>
+export const isCountedPledge = ({ status }: Pick<Pledge, 'status'>): boolean =>
   status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
 
 /** Whether some of the member's debt was written off. The status RECEIVED only says that nothing is owed any more. */

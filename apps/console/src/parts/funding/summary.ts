@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { Visit } from '../../visit';
 import { defineSummaryList, moneyFields, type SummaryFigure, type SummaryList } from '../joint-actions/summary';
-import { counts } from './query';
+import { isCountedPledge } from './query';
 import { raisedBy } from './raised';
 
 export const fundingSummaryFields = graphql(
@@ -72,7 +72,7 @@ const listContributors = ({ grants, pledges, outcome }: Funding) => [
     amount,
     share: borne ?? (outcome && amount),
   })),
-  ...pledges.filter(counts).map(({ id, enterprise, amount, called, borne }) => ({
+  ...pledges.filter(isCountedPledge).map(({ id, enterprise, amount, called, borne }) => ({
     id,
     name: enterprise?.name,
     amount,

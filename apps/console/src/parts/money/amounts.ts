@@ -15,7 +15,7 @@ export const less = (amount: string, subtrahend: string): string =>
   keepDecimals(new Decimal(amount).minus(subtrahend), amount, subtrahend);
 
 /** A price with at least the decimals of its currency. It is never rounded. */
-export function priced({ amount, currency }: Money): Money {
+export function padToCurrencyDigits({ amount, currency }: Money): Money {
   const [whole, decimals = ''] = amount.split('.');
   const paddedDecimals = decimals.padEnd(currencyDigits(currency), '0');
   return { amount: [whole, paddedDecimals].filter(Boolean).join('.'), currency };

@@ -92,7 +92,7 @@ interface VoteCount {
 }
 
 /** Records a vote that tellers counted in the room. The chair compares the count with the signed list. */
-export async function report(
+export async function reportVoteCount(
   { cast, step }: ConsortiumInPlay,
   itemId: string,
   { votesFor, votesAgainst, abstained }: VoteCount,

@@ -3,7 +3,7 @@ import { requireMember, type Cast, type Member, type PlayScene, type Scene } fro
 import { paper } from '../../evidence';
 import { carParts, founders, shoemakers } from '../../story/consortia';
 import { accessRules, registerSharedAsset } from '../equipment/asset';
-import { foundConsortium, callAndOpenMeeting, report, vote, type ConsortiumInPlay } from './consortium';
+import { foundConsortium, callAndOpenMeeting, reportVoteCount, vote, type ConsortiumInPlay } from './consortium';
 import type { WithId } from '../../actor';
 
 /** An association and the consortium that its members founded. */
@@ -51,7 +51,7 @@ async function playCompany(scene: Scene): Promise<Founded> {
     byTellers: true,
   });
   const approvalId = orThrow(yearlyMeeting.items[0], 'the item that approves the accounts');
-  await report(play, approvalId, { votesFor: 38, votesAgainst: 2, abstained: 0 }, chair);
+  await reportVoteCount(play, approvalId, { votesFor: 38, votesAgainst: 2, abstained: 0 }, chair);
   await leaver.by.do('leaveConsortium', { consortiumId, enterpriseId: leaver.enterpriseId });
   await clock.pass(30);
   return play;
@@ -74,7 +74,7 @@ async function buyRefinery(play: ConsortiumInPlay, chair: Member, treasurer: Mem
     byTellers: true,
   });
   for (const itemId of meeting.items)
-    await report(play, itemId, { votesFor: 31, votesAgainst: 9, abstained: 3 }, chair);
+    await reportVoteCount(play, itemId, { votesFor: 31, votesAgainst: 9, abstained: 3 }, chair);
   const acquisition = { price: birr('700000.00'), salvage: birr('100000.00'), lifeYears: 15 };
   const bill = { assetId, ...acquisition, evidence: paper('Bill for the refinery') };
   await chair.by.propose('recordAcquisition', bill, treasurer.by);

@@ -1,6 +1,6 @@
 // What all commands that people give on an account have in common: the party whose account it is, the streams that are
 // looked up, and who may give them. A book belongs to the association or to a consortium, which is then its `owner`.
-// Each rule, such as `isBookkeeper` or `keepsAccount`, returns a refusal, or undefined if the command may go ahead.
+// Each rule, such as `requiresBookkeeperRole` or `keepsAccount`, returns a refusal, or undefined if the command may go ahead.
 import {
   named,
   described,
@@ -13,7 +13,13 @@ import {
   type StreamId,
   type PersonId,
 } from '@jointly/kernel';
-import { isBookkeeper, isNotClusterAgent, type AssociationLookups, listOfficers, ownsBook } from '../../authority';
+import {
+  requiresBookkeeperRole,
+  isNotClusterAgent,
+  type AssociationLookups,
+  listOfficers,
+  ownsBook,
+} from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -169,10 +175,10 @@ const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, kn
   if (needsHelpOfAssociation(command.data, known)) {
     // Without the owner, the rule asks for a bookkeeper of the association.
     const { owner: _owner, ...knownWithoutOwner } = known;
-    const refusalInAssociation = isBookkeeper(command, state, knownWithoutOwner);
+    const refusalInAssociation = requiresBookkeeperRole(command, state, knownWithoutOwner);
     if (!refusalInAssociation) return undefined;
   }
-  return isBookkeeper(command, state, known);
+  return requiresBookkeeperRole(command, state, known);
 };
 
 /** Moving a payment away from an account takes the same rights as reversing it there. */

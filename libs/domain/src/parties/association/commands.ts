@@ -31,7 +31,7 @@ import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
 import { roleField } from '../../party-states/association/roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
-import { foundingRules, foreignAmount, someRulesSchema } from '../../party-states/association/rules';
+import { foundingRules, foreignCurrencyInRulesRefusal, someRulesSchema } from '../../party-states/association/rules';
 import { evolveAssociation, type AssociationState } from '../../party-states/association/state';
 import { localeSchema, type AssociationEvent } from '../../party-states/association/events';
 import { associationCommand } from './define';
@@ -63,7 +63,7 @@ const profileIsValid: CreateAssociationRule = ({ data: { currency, timeZone, loc
   if (!isCurrency(currency)) return refusal('UNKNOWN_CURRENCY');
   const settingRefusal = timeZoneRefusal(timeZone) ?? localeRefusal(locale);
   if (settingRefusal) return settingRefusal;
-  return rules && foreignAmount(rules, currency, 'rules.');
+  return rules && foreignCurrencyInRulesRefusal(rules, currency, 'rules.');
 };
 
 const officersAreKnown: CreateAssociationRule = ({ data }, _state, known) => {

@@ -21,7 +21,7 @@ import { associationStream } from '../../framework/streams';
 import { byCoordinator, lookUpMember } from './officers';
 import { isInForce, isLimited, type Role } from '../../party-states/association/roles';
 import {
-  foreignAmount,
+  foreignCurrencyInRulesRefusal,
   someRulesSchema,
   flattenRuleSettings,
   withRules,
@@ -79,7 +79,7 @@ function rulesChangedEvent(
 }
 
 const amountsAreInOwnCurrency: Policy<SomeRules, AssociationState, unknown> = ({ data }, association) =>
-  foreignAmount(data, requireExisting(association).currency);
+  foreignCurrencyInRulesRefusal(data, requireExisting(association).currency);
 
 export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
   type: 'ChangeRules',

@@ -2,7 +2,13 @@
 // change what the members decide. So a late edit needs a second person, and no edit is possible once voting has begun.
 // In an edit, `partId` names the meeting, and `itemId` the item on its agenda.
 import type { Command, Instant, JsonObject, Policy } from '@jointly/kernel';
-import { isBookkeeper, officeIn, determinePlace, roleRefusal, type AssociationLookups } from '../../authority';
+import {
+  requiresBookkeeperRole,
+  officeIn,
+  determinePlace,
+  roleRefusal,
+  type AssociationLookups,
+} from '../../authority';
 import { ruleOn } from '../../book-owner/statutes';
 import type { Statutes } from '../../book-owner/state';
 import { requireExisting } from '../../framework/existing';
@@ -81,7 +87,7 @@ export function editsCalledQuestion(state: object, { data, now }: Command<Edit>,
  * and treasurers can approve a question too.
  */
 export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command, state, known) => {
-  if (command.data.question === undefined) return isBookkeeper(command, state, known);
+  if (command.data.question === undefined) return requiresBookkeeperRole(command, state, known);
   if (officeIn(known.owner, command.actor)) return undefined;
   const place = determinePlace(state, command.data);
   return roleRefusal(

@@ -19,7 +19,7 @@ import { refusal } from '../../framework/refusals';
 import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { defineProcessManager } from '../../framework/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
-import { hasValidCodes, isStillTheirs, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
+import { hasValidCodes, isCodeStillUsable, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
 import type { LoginConfirmed } from '../../party-states/person/events';
 import { evolveIdentity, unlinked, type IdentityState } from './state';
 import type { IdentityEvent } from './events';
@@ -77,7 +77,7 @@ const findSheet = ({ data, now }: Command<SigningIn>, { signIn, person }: Sheets
 
 const codeIsValid: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, known) => {
   const sheet = findSheet(command, known);
-  const isValid = sheet && hasValidCodes(sheet, command.now) && isStillTheirs(sheet, known.person.state);
+  const isValid = sheet && hasValidCodes(sheet, command.now) && isCodeStillUsable(sheet, known.person.state);
   return isValid ? undefined : refusal('CODE_NOT_GOOD');
 };
 

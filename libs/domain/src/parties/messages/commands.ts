@@ -14,7 +14,7 @@ import { personIsKnown, type PersonLookups } from '../../authority';
 import { objectSchema } from '../../framework/schemas';
 import { messagesStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import { evolveMessages, isOpen, nextTry, noMessages, type MessagesState } from './state';
+import { evolveMessages, isStillToBeSent, nextTry, noMessages, type MessagesState } from './state';
 import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoice, type MessageEvent } from './events';
 import { lookUpActor } from '../../framework/lookups';
 import { commandsIn } from '../../framework/commands-in';
@@ -56,7 +56,7 @@ export const ClaimMessage = serverCommand({
     // Another server was faster. Accepting without an event tells this one not to send.
     if (seen !== undefined && seen !== sendingMark(state)) return accept();
     const { last: lastMessage } = state;
-    const openMessage = lastMessage && isOpen(lastMessage, now) ? lastMessage : undefined;
+    const openMessage = lastMessage && isStillToBeSent(lastMessage, now) ? lastMessage : undefined;
     if (openMessage && now < nextTry(openMessage)) return accept();
     return accept({ type: 'MessageClaimed', data: { ...data, messageId: openMessage?.messageId ?? newMessageId(id) } });
   },

@@ -1,6 +1,6 @@
 // Decides when a person gets a message about waiting tasks.
 import { daysAfter, later, type Instant } from '@jointly/kernel';
-import { isOpen, lastTold, nextTry, type MessagesState } from './state';
+import { isStillToBeSent, findLastDoneMessage, nextTry, type MessagesState } from './state';
 
 /** A task of a person. */
 export interface Task {
@@ -23,7 +23,7 @@ const millisecondsBetweenMessages = 3_600_000;
 export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: number): boolean {
   if (hour < firstHour || hour > lastHour) return false;
   if (!last) return true;
-  const earliestTime = isOpen(last, now) ? nextTry(last) : later(last.triedAt, millisecondsBetweenMessages);
+  const earliestTime = isStillToBeSent(last, now) ? nextTry(last) : later(last.triedAt, millisecondsBetweenMessages);
   return now >= earliestTime;
 }
 
@@ -38,20 +38,20 @@ export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: 
   const { last, choice } = state;
   if (tasks.length === 0 || !isTimeForMessage(state, now, hour)) return false;
   // The last message could not be sent yet.
-  if (last && isOpen(last, now)) return true;
+  if (last && isStillToBeSent(last, now)) return true;
   const isChosenHour = hour === (choice.hour ?? defaultHour);
-  return newAmong(tasks, state, now).some((task) => isChosenHour || isUrgent(task, now));
+  return selectTasksToAnnounce(tasks, state, now).some((task) => isChosenHour || isUrgent(task, now));
 }
 
 const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < daysAfter(at, 1);
 
 /** The tasks that a message names: those that the person was not told of, and those that have become urgent since. */
-export function newAmong<SomeTask extends Task>(
+export function selectTasksToAnnounce<SomeTask extends Task>(
   tasks: readonly SomeTask[],
   state: MessagesState,
   now: Instant,
 ): SomeTask[] {
-  const lastMessage = lastTold(state);
+  const lastMessage = findLastDoneMessage(state);
   return tasks.filter(
     (task) => !lastMessage?.about.includes(task.key) || (isUrgent(task, now) && !isUrgent(task, lastMessage.triedAt)),
   );

@@ -41,7 +41,7 @@ export const noMessages: MessagesState = { choice: { stopped: [] } };
 const deliveryPeriod = days(1);
 
 /** Whether a message is still to be sent. */
-export const isOpen = ({ isDone, since }: Message, now: Instant): boolean =>
+export const isStillToBeSent = ({ isDone, since }: Message, now: Instant): boolean =>
   !isDone && now < later(since, deliveryPeriod);
 
 /** When a message that was not sent may be tried again: after 1, 4, 16 minutes and so on. */
@@ -49,7 +49,8 @@ export const nextTry = ({ since, triedAt }: Message): Instant =>
   later(triedAt, Math.max(60_000, 3 * millisecondsBetween(since, triedAt)));
 
 /** The newest message that reached the person, or that did not have to be sent. */
-export const lastTold = ({ last, lastDone }: MessagesState): Message | undefined => (last?.isDone ? last : lastDone);
+export const findLastDoneMessage = ({ last, lastDone }: MessagesState): Message | undefined =>
+  last?.isDone ? last : lastDone;
 
 /** The number of short links that are kept for a person. An older link opens the home page. */
 const linksKept = 30;
@@ -58,7 +59,7 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
   MessagesBegun: (state, { data: { log: begun } }) => ({ ...state, begun }),
   MessageClaimed: (state, { data: { messageId, about, isOld = false, link }, occurredAt: triedAt }) => {
     const { last, links = [] } = state;
-    const lastDone = lastTold(state);
+    const lastDone = findLastDoneMessage(state);
     const since = last?.messageId === messageId ? last.since : triedAt;
     return {
       ...state,

@@ -29,7 +29,7 @@ import type { Role } from '../../party-states/association/roles';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isContactConfirmed } from '../../party-states/person/state';
 import { contactSchema } from '../../party-states/contact/events';
-import { evolveSignIns, hasValidCodes, isStillTheirs, type SignInState } from './state';
+import { evolveSignIns, hasValidCodes, isCodeStillUsable, type SignInState } from './state';
 import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 
 /** How long codes are valid. */
@@ -154,7 +154,7 @@ export const SendSignInCode = defineCommand<Sending, SignInState, PersonLookups,
   decide: ({ id, data: { personId, contact: sentTo }, now }, { sheets }, { person }) => {
     const validCodes = sheets
       .filter((sheet) => sheet.isOwn && hasValidCodes(sheet, now) && sheet.preparedBy === personId)
-      .filter((sheet) => !sheet.hasFailed && isStillTheirs(sheet, person.state));
+      .filter((sheet) => !sheet.hasFailed && isCodeStillUsable(sheet, person.state));
     if (validCodes.length >= maxValidCodesPerPerson) return accept();
     const { by: codeFrom } = orThrow(person.state.contacts?.known[sentTo], 'the confirmed contact');
     const expiresAt = daysAfter(now, 1);

@@ -63,7 +63,7 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
  * Whether a code still signs in the person it was made for. A code ends when the person is signed out everywhere, as
  * after the loss of a phone. A code that was sent to a contact also ends when that contact is removed or replaced.
  */
-export function isStillTheirs({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
+export function isCodeStillUsable({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
   if (!handedOut || handedOut.at <= (signedOutAt ?? '')) return false;
   if (!sentTo) return true;
   const contact = contacts?.known[sentTo];

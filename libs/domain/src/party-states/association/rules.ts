@@ -187,7 +187,11 @@ export const foundingRules = (currency: Currency, changes: SomeRules = {}): Rule
   });
 
 /** The refusal if a rule names an amount in another currency than the association's. */
-export function foreignAmount(rules: SomeRules, currency: Currency, fieldPrefix = ''): Refusal | undefined {
+export function foreignCurrencyInRulesRefusal(
+  rules: SomeRules,
+  currency: Currency,
+  fieldPrefix = '',
+): Refusal | undefined {
   const amountFields = [
     'directAwardLimit',
     'sealedBidsAbove',

@@ -7,7 +7,7 @@ import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../join
  * Tells shareholders that a coming meeting was cancelled, or what a meeting decided once all its items have a result.
  */
 export const newsOfMeetings: FindNews = async (member, models) => {
-  const meetings = await models.consortia.meetingsUntil(startOfNews(models));
+  const meetings = await models.consortia.meetingsEndingAfter(startOfNews(models));
   const isMember = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === member;
   return flatMapAsync(meetings, async (meeting): Promise<FoundNews[]> => {
     const { id: subjectId, consortiumId, title, endsAt, items, isCancelled } = meeting;
@@ -29,7 +29,7 @@ function summarizeResults({ items }: MeetingDocument): FoundNews['became'] {
 }
 
 export const newsOfEditedQuestions: FindNews = async (member, models) => {
-  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  const meetings = await models.consortia.meetingsEndingAfter(models.clock.now());
   return flatMapAsync(meetings, async ({ id: subjectId, title, editedQuestion, ...meeting }): Promise<FoundNews[]> => {
     if (!editedQuestion || meeting.isCancelled || !isRecent(editedQuestion.at, models)) return [];
     const { at: version, text: wording } = editedQuestion;
@@ -40,7 +40,7 @@ export const newsOfEditedQuestions: FindNews = async (member, models) => {
 };
 
 export const newsOfChangedAgendas: FindNews = async (member, models) => {
-  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  const meetings = await models.consortia.meetingsEndingAfter(models.clock.now());
   return flatMapAsync(meetings, async ({ id: subjectId, title, changedAgenda, ...meeting }): Promise<FoundNews[]> => {
     if (!changedAgenda || meeting.isCancelled || !isRecent(changedAgenda.at, models)) return [];
     const holdings = await models.consortia.capTable(meeting.consortiumId);
@@ -53,7 +53,7 @@ export const newsOfChangedAgendas: FindNews = async (member, models) => {
 };
 
 export const newsOfMovedMeetings: FindNews = async (member, models) => {
-  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  const meetings = await models.consortia.meetingsEndingAfter(models.clock.now());
   return flatMapAsync(meetings, async ({ id: subjectId, title, movedAt, ...meeting }): Promise<FoundNews[]> => {
     if (!movedAt || meeting.isCancelled || !isRecent(movedAt, models)) return [];
     const holdings = await models.consortia.capTable(meeting.consortiumId);

@@ -10,8 +10,8 @@ import { domainData, nestedInputType } from '../../../core/graphql/types/input';
 import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 import type { Ask } from '../../../core/queries/query';
-import { listedSchema, tidied, type Listed } from './listed-member';
-import { changesSomething, planned, type Plan } from './plan.queries';
+import { listedSchema, tidyMemberList, type Listed } from './listed-member';
+import { changesSomething, memberListPlans, type Plan } from './plan.queries';
 
 const difference = defineDocument('ListedDifference', 'A value that a list of members changes.', {
   field: described(
@@ -117,14 +117,14 @@ export const changes = defineField('Query', 'memberListChanges', {
   type: [shape],
   args: MemberListArgs,
   cost: 2_000,
-  waitsFor: planned.waitsFor,
+  waitsFor: memberListPlans.waitsFor,
   latest: true,
   async answer(viewer, args, models) {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
     const ask: Ask = (query, queryArgs) => query.answer(viewer, queryArgs, models);
-    const list = await tidied({ members: args.members.map((member) => domainData(listedSchema, member)) }, ask);
+    const list = await tidyMemberList({ members: args.members.map((member) => domainData(listedSchema, member)) }, ask);
     const members = list['members'] as unknown as Listed[];
-    const { plans } = await ask(planned, { members, request: 'preview' });
+    const { plans } = await ask(memberListPlans, { members, request: 'preview' });
     return members.map((row, index) => {
       const plan = orThrow(plans[index], 'the plan of a row');
       return { ...describeOutcome(plan, row), ...describeOfficer(plan, row) };

@@ -25,7 +25,7 @@ import {
 import { mutation } from '../../../core/commands/mutation';
 import type { PayloadField } from '../../../core/commands/payload';
 import { firstCluster } from '../first-cluster.mutations';
-import { membersSchema, tidied } from './listed-member';
+import { membersSchema, tidyMemberList } from './listed-member';
 import { inTurn, type Counts } from './progress.fields';
 import { enterRow, planRows, type CommonRowDetails, type Row } from './row';
 
@@ -198,5 +198,5 @@ export const RegisterEnterprises = mutation(
       'A coordinator enters the members of the association from its own list, with the people who act for them. If the list is sent again, new members are added and changed details are corrected; `memberListChanges` shows that beforehand. Former members are left out. If a member can’t be entered or is unclear, nothing is entered, and `userErrors` names each such member. The mandates are valid once another person has confirmed them.',
     input,
   },
-  { normalize: tidied, handle: importMembers, returns: [listedMembers] },
+  { normalize: tidyMemberList, handle: importMembers, returns: [listedMembers] },
 );

@@ -25,7 +25,10 @@ const detailsKey = (details: Details): string => JSON.stringify(fields.map((fiel
  * Loads the people without a mandate, and returns the function that finds a left-over person among them. Only a person
  * who was entered by the same request as the member counts, so that no namesake gets the mandate.
  */
-export async function leftPeople(people: ReadonlyMap<string, Details>, models: ReadModels): Promise<TakeLeftPerson> {
+export async function loadLeftoverPersonFinder(
+  people: ReadonlyMap<string, Details>,
+  models: ReadModels,
+): Promise<TakeLeftPerson> {
   const withoutMandate = await models.directory.peopleWithoutMandate();
   const byDetails = groupBy(withoutMandate, ({ id }) => detailsKey(people.get(id) ?? {}));
   const takenPeople = new Set<Entry>();

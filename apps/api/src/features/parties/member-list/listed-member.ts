@@ -48,7 +48,7 @@ export const membersSchema = nonEmptyListSchema(listedSchema, 2_000);
  * Cleans the rows of a list. It removes the blanks and invisible marks that come with copied cells, and brings
  * telephone numbers and e-mail addresses into one form.
  */
-export function tidied(data: JsonObject, ask: Ask): Promise<JsonObject> {
+export function tidyMemberList(data: JsonObject, ask: Ask): Promise<JsonObject> {
   const members = (data['members'] as readonly JsonObject[]).map((member) =>
     mapValues(member, (value) => (typeof value === 'string' ? visibleText(value) : value)),
   );

@@ -46,7 +46,7 @@ interface PlanArgs {
 }
 
 /** Plans all rows of a list. `nextNumber` is the next free member number. */
-export const planned = defineQuery({
+export const memberListPlans = defineQuery({
   waitsFor: [directory],
   latest: true,
   async answer(_viewer, { members, request }: PlanArgs, models) {

@@ -17,7 +17,7 @@ import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
 import { nextMemberNumber } from '../member-numbers.queries';
-import { leftPeople, type TakeLeftPerson } from './left-people';
+import { loadLeftoverPersonFinder, type TakeLeftPerson } from './left-people';
 
 /** A registered enterprise, with the details that a list may correct. */
 export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'memberNumber' | 'since'> {
@@ -87,7 +87,7 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   const byName = lookupBy(({ name }) => name && plain(name));
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
-    takeLeftPerson: await leftPeople(people, models),
+    takeLeftPerson: await loadLeftoverPersonFinder(people, models),
     officers: await loadOfficers(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),

@@ -15,7 +15,7 @@ import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
 import type { Differences } from './differences';
 import type { Listed } from './listed-member';
-import { planned, type Plan } from './plan.queries';
+import { memberListPlans, type Plan } from './plan.queries';
 
 export interface Row {
   /** The row's position in the list. */
@@ -30,7 +30,7 @@ export interface Row {
 
 /** Plans each row, and gives consecutive member numbers to the new members that have no registration number. */
 export async function planRows(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
-  const { plans, nextNumber } = await work.ask(planned, { members, request: work.idempotencyKey });
+  const { plans, nextNumber } = await work.ask(memberListPlans, { members, request: work.idempotencyKey });
   const rows: Row[] = [];
   let freeNumber = nextNumber;
   for (const [index, member] of members.entries()) {

@@ -8,7 +8,7 @@ import { type Money } from '../../../texts/formatter';
 import { type Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
-import { isZero, priced, subtract, sum, withoutSign } from '../../../parts/money/amounts';
+import { isZero, padToCurrencyDigits, subtract, sum, withoutSign } from '../../../parts/money/amounts';
 import { CostInputs } from '../cost-inputs';
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
@@ -63,7 +63,7 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
   const typedTexts = amountFields.map((name) => readText(form, name)).filter((text) => text.trim());
   const amounts = typedTexts.map((text) => format.read(text, { currency }));
   const areClear = amounts.every((amount) => typeof amount === 'string');
-  return areClear ? sum(amounts.map((amount) => priced({ amount, currency }))) : undefined;
+  return areClear ? sum(amounts.map((amount) => padToCurrencyDigits({ amount, currency }))) : undefined;
 }
 
 /**

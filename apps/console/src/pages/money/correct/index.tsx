@@ -4,11 +4,11 @@ import type { PageContent } from '../../../frame';
 import { formPage } from '../../../parts/page-content';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
-import { loadBook, namingOwner } from '../book';
+import { loadBook, withBookOwnerShown } from '../book';
 import { findFlaw, getItemWords } from '../items/item-words';
 import { correctedDocument } from './correct.query';
 import { correctBatchLine, correctOwnEntry, correctTransfer, correctWriteOff } from './entries';
-import { findCorrection, mayChangeAccount, mayCorrect } from './offer';
+import { findCorrectionFormName, mayChangeAccount, mayCorrect } from './offer';
 import { correctPayment } from './payment';
 
 const forms = {
@@ -24,7 +24,7 @@ export async function correctionPage(visit: MemberVisit, id: string): Promise<Pa
   const { node: item } = await visit.query(correctedDocument, { id });
   if (item?.__typename !== 'AccountItem') return undefined;
   const book = await loadBook(visit, item.book?.id);
-  const formName = findCorrection(item);
+  const formName = findCorrectionFormName(item);
   if (!formName || !mayChangeAccount(visit, book, item.party)) return undefined;
   const { name, kind } = getItemWords(visit, book, item);
   const entryDescription = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
@@ -32,10 +32,11 @@ export async function correctionPage(visit: MemberVisit, id: string): Promise<Pa
   if (!mayCorrect(visit, book, item)) {
     // Either the entry does not count, or another correction waits for approval.
     const reason = t(findFlaw(item)?.key ?? 'money.correct.waits');
-    return namingOwner(book, formPage(header, <Notice tone="wait">{reason}</Notice>));
+    return withBookOwnerShown(book, formPage(header, <Notice tone="wait">{reason}</Notice>));
   }
   const form = await forms[formName](visit, { book, item });
   return (
-    form && namingOwner(book, formPage({ ...header, note: `${entryDescription}. ${t('money.correct.help')}` }, form))
+    form &&
+    withBookOwnerShown(book, formPage({ ...header, note: `${entryDescription}. ${t('money.correct.help')}` }, form))
   );
 }

@@ -16,7 +16,7 @@ export const mayChangeAccount = ({ who }: MemberVisit, book: Book, party: { read
  * Returns the name of the form that corrects an item. Returns undefined for loans, reversals, and items that a joint
  * action has posted. It also does so for the difference between a payment and its bill, whose id ends with "_diff".
  */
-export function findCorrection({ kind, action, batch, categoryAccount, undoes, id }: Item) {
+export function findCorrectionFormName({ kind, action, batch, categoryAccount, undoes, id }: Item) {
   if (undoes || id.endsWith('_diff')) return undefined;
   if (kind === 'WRITE_OFF') return 'writeOff';
   if (batch) return 'batchLine';
@@ -36,7 +36,7 @@ export const mayCorrect = (visit: MemberVisit, book: Book, item: Item): boolean 
   mayChangeAccount(visit, book, item.party) &&
   !findFlaw(item) &&
   item.correction?.status !== 'ENTERED' &&
-  findCorrection(item) !== undefined;
+  findCorrectionFormName(item) !== undefined;
 
 export function CorrectButton({ itemId }: { readonly itemId: string }) {
   const { t, linkTo } = useMemberVisit();

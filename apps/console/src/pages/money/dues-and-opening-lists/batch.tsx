@@ -8,7 +8,7 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
-import { loadBook, namingOwner, withQuery, type Book } from '../book';
+import { loadBook, withBookOwnerShown, withQuery, type Book } from '../book';
 import { CorrectButton, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';
@@ -125,7 +125,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       {!leaverId && takeBackForm}
     </>,
   );
-  return namingOwner(book, page);
+  return withBookOwnerShown(book, page);
 }
 
 /** Says who entered the batch, and who approved or rejected it. */

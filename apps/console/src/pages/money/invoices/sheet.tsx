@@ -4,7 +4,7 @@ import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
 
 export const invoiceFields = graphql(`
@@ -148,7 +148,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
         price: {
           label: t('common.price'),
           value: ({ unitPrice }) =>
-            unitPrice === null ? null : priced({ amount: unitPrice, currency: total.currency }),
+            unitPrice === null ? null : padToCurrencyDigits({ amount: unitPrice, currency: total.currency }),
           place: 'brief',
         },
         tax: taxes.length > 0 && {

@@ -5,7 +5,7 @@ import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadBook, namingOwner, withQuery } from '../book';
+import { loadBook, withBookOwnerShown, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
 import { describeDays } from '../../../parts/money/entry-name';
@@ -129,7 +129,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       )}
     </>,
   );
-  return namingOwner(book, page);
+  return withBookOwnerShown(book, page);
 }
 
 /** Shows the details of the item. `Facts` leaves out the lines that have no value. */

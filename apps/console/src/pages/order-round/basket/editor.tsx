@@ -21,7 +21,7 @@ import type { Article } from '../fields.query';
 import { describeTiers } from '../prices/changes';
 import { comesInCases, isPositive, getListPrice, describePack } from '../words';
 import { joinWithDots } from '../../../texts/join';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import type { Check } from '../../../forms/define-form';
 import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
@@ -52,7 +52,8 @@ function Prices({ editing: { proof }, article }: Omit<LineProps, 'row'>) {
   const isProven = priceAlone && hasProvenPrice(proof, code);
   const saving = isProven ? new Decimal(priceAlone.amount).minus(price.amount).toFixed() : '0';
   const savingText =
-    isPositive(saving) && t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) });
+    isPositive(saving) &&
+    t('round.basket.less', { amount: format.exact(padToCurrencyDigits({ ...price, amount: saving })) });
   return (
     <small>
       <b>{format.exact(price)}</b> {joinWithDots(savingText, describeTiers(visit, article))}

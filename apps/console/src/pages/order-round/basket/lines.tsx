@@ -2,7 +2,7 @@ import { Table } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { ToFill } from './to-fill';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { hasProvenPrice, type Proof } from '../../../parts/prices-alone/proof';
 import { isPositive, shownCode } from '../words';
 import { articleColumn, quantityColumn } from '../article-lines';
@@ -45,11 +45,11 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
           ),
           note: ({ article }) => shownCode(visit, article),
         },
-        price: { label: t('common.price'), value: (line) => priced(line.unitPrice), place: 'brief' },
+        price: { label: t('common.price'), value: (line) => padToCurrencyDigits(line.unitPrice), place: 'brief' },
         alone: shopPrices &&
           lines.some(({ article }) => article.priceAlone) && {
             label: t('round.shopPrice'),
-            value: ({ article }) => article.priceAlone && priced(article.priceAlone),
+            value: ({ article }) => article.priceAlone && padToCurrencyDigits(article.priceAlone),
             note: ({ article }) =>
               article.priceAlone && !hasProvenPrice(shopPrices, article.code) && t('results.estimatedHelp'),
             place: 'brief',

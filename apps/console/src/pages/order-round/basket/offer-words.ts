@@ -1,5 +1,5 @@
 // Describes how an article differs between an older and a newer price list.
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { joinWithDots } from '../../../texts/join';
 import type { Visit } from '../../../visit';
 import type { Article } from '../fields.query';
@@ -14,7 +14,7 @@ function listDetails(visit: Visit, article: Article) {
     t('round.import.step', { step: format.number(step) }),
     unitDecimals > 0 && t('round.oneArticle.weighed'),
     `${t('round.sum.tax')} ${format.percent(taxRate)}`,
-    deposit && `${t('round.oneArticle.deposit')} ${format.exact(priced(deposit))}`,
+    deposit && `${t('round.oneArticle.deposit')} ${format.exact(padToCurrencyDigits(deposit))}`,
     depositTaxRate && `${t('round.oneArticle.depositTax')} ${format.percent(depositTaxRate)}`,
     describeTiers(visit, article),
   ];

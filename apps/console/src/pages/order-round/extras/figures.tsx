@@ -3,7 +3,7 @@
 // entered a figure, another officer has to accept it first.
 import { uniqBy } from 'es-toolkit';
 import { Card, Form, Hidden, Notice, Table } from '../../../components';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { joinWithDots } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { StaffProps, StaffRound } from '../staff/query';
@@ -18,7 +18,9 @@ function describeFigure(visit: MemberVisit, { kind, article, listPrice, taken, r
   if (kind === 'DIFFERENCE') return t('round.accept.difference', { taken: inUnit(taken), received: inUnit(received) });
   return joinWithDots(
     describePrice(visit, { ...article, unitPrice: getListPrice(article) }),
-    listPrice ? t('round.accept.listPrice', { price: format.exact(priced(listPrice)) }) : t('round.accept.unlisted'),
+    listPrice
+      ? t('round.accept.listPrice', { price: format.exact(padToCurrencyDigits(listPrice)) })
+      : t('round.accept.unlisted'),
   );
 }
 

@@ -1,9 +1,9 @@
 // Describes extras and the members that take them. An extra is an article that an officer entered with its own price.
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { joinWithDots } from '../../../texts/join';
 import type { Visit } from '../../../visit';
 
-type Price = Parameters<typeof priced>[0];
+type Price = Parameters<typeof padToCurrencyDigits>[0];
 
 interface Priced {
   readonly unit: string;
@@ -14,11 +14,11 @@ interface Priced {
 
 /** Describes a price, such as "ETB 4.50 per jar · plus 7% tax · Deposit ETB 0.15". */
 export function describePrice({ t, format }: Visit, { unit, unitPrice, taxRate, deposit }: Priced): string {
-  const price = unitPrice && Number(unitPrice.amount) > 0 && format.exact(priced(unitPrice));
+  const price = unitPrice && Number(unitPrice.amount) > 0 && format.exact(padToCurrencyDigits(unitPrice));
   return joinWithDots(
     price && t('round.extras.price', { price, unit }),
     price && Number(taxRate) > 0 && t('round.extras.tax', { percent: format.typedPercent(taxRate) }),
-    deposit && `${t('invoices.line.DEPOSIT')} ${format.exact(priced(deposit))}`,
+    deposit && `${t('invoices.line.DEPOSIT')} ${format.exact(padToCurrencyDigits(deposit))}`,
   );
 }
 

@@ -7,7 +7,7 @@ import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, Timeli
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
-import { isCoordinator, roundsTable } from '../list';
+import { actsAsCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, findAgreementVersion, type Agreement, getVersionStatusKey } from './agreement.query';
 import { articlePage } from './article';
@@ -155,7 +155,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   if (part === 'open') return openPage(visit, agreement);
   if (part) return undefined;
   const proposal = unlessWithheld(() => answer.proposals)?.find(({ subject }) => subject?.id === id);
-  const actions = isCoordinator(visit) && (
+  const actions = actsAsCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
         {t('round.import.title')}

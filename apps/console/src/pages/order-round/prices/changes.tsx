@@ -6,7 +6,7 @@ import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { joinWithDots } from '../../../texts/join';
 import { getListPrice, describePack } from '../words';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 
 const summaryDocument = graphql(`
   query PriceChanges($id: ID!) {
@@ -103,7 +103,7 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
     ...tiers
       .slice(1)
       .map(({ from, unitPrice }) =>
-        t('round.tier', { from: format.number(from), price: format.exact(priced(unitPrice)) }),
+        t('round.tier', { from: format.number(from), price: format.exact(padToCurrencyDigits(unitPrice)) }),
       ),
   );
 
@@ -114,7 +114,8 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
 function describeDetails(visit: Visit, article: Article | null, newName?: string): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
-  const shopPriceText = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
+  const shopPriceText =
+    article.priceAlone && `${t('round.shopPrice')} ${format.exact(padToCurrencyDigits(article.priceAlone))}`;
   const { name, step, weight, depositTaxRate } = article;
   const isRenamed = newName !== undefined && newName !== name;
   return joinWithDots(

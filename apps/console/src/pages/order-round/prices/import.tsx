@@ -21,7 +21,7 @@ import { bookValue } from '../../../parts/joint-actions/book';
 import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import { choicesAsInput, loadList, type LoadedList } from '../../../parts/lists/load-list';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
 import { findOwnCode } from '../../../texts/article-code';
@@ -88,7 +88,7 @@ const findArticleNumber = ({ aliases }: ListedArticle) => aliases?.find((alias) 
 
 /** The columns that show each article as it will be stored. */
 function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
-  const money = (amount: string) => format.exact(priced({ amount, currency }));
+  const money = (amount: string) => format.exact(padToCurrencyDigits({ amount, currency }));
   const multiplyPrice = (amount: string, quantity: string) =>
     money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
 

@@ -5,7 +5,7 @@ import { Badge, EmptyState, LinkButton, Table, type Column } from '../../../comp
 import type { Page } from '../../../page';
 import { idOfBook, type MemberVisit } from '../../../visit';
 import { loadNextRounds, NextRounds } from '../../../parts/rounds/next-rounds';
-import { isCoordinator, RoundsHeader } from '../list';
+import { actsAsCoordinator, RoundsHeader } from '../list';
 import { StatusBadge } from './agreement';
 import { loadAllAgreements, findAgreementVersion, getVersionStatusKey } from './agreement.query';
 
@@ -50,7 +50,7 @@ export const pricesPage: Page = async (visit) => {
   };
   // `visit.book` is set if the page is about a consortium. Only a consortium's next rounds are shown here, since the
   // association's next rounds are on the list of rounds.
-  const { next = [] } = visit.book && isCoordinator(visit) ? await loadNextRounds(visit) : {};
+  const { next = [] } = visit.book && actsAsCoordinator(visit) ? await loadNextRounds(visit) : {};
   const body = (
     <>
       <RoundsHeader stressesImport />

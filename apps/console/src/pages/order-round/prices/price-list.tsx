@@ -5,10 +5,10 @@ import { Card, LinkButton, loadPage, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
-import { isCoordinator } from '../list';
+import { actsAsCoordinator } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { getListPrice } from '../words';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadAllAgreements } from './agreement.query';
 import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
 import { editedRowsTable } from './edited-rows';
@@ -85,7 +85,7 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
         tax: { label: t('round.sum.tax'), value: (article) => format.percent(article.taxRate), place: 'brief' },
         alone: {
           label: t('round.shopPrice'),
-          value: (article) => article.priceAlone && priced(article.priceAlone),
+          value: (article) => article.priceAlone && padToCurrencyDigits(article.priceAlone),
           place: 'brief',
         },
         price: {
@@ -94,7 +94,8 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
           note: (article) =>
             joinWithDots(
               describeTiers(visit, article),
-              article.deposit && t('round.import.deposit', { amount: format.exact(priced(article.deposit)) }),
+              article.deposit &&
+                t('round.import.deposit', { amount: format.exact(padToCurrencyDigits(article.deposit)) }),
             ),
           place: 'key',
         },
@@ -117,7 +118,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
     <>
       {file?.path && <LinkButton href={file.path}>{t('round.import.original')}</LinkButton>}
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
-      {isCoordinator(visit) && (
+      {actsAsCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">
           {t('round.propose.title')}
         </LinkButton>

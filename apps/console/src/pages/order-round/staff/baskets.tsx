@@ -143,7 +143,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
 };
 
 /** Lists the members that have not answered, with a reminder to send to them. */
-export const silentPage: RoundPage = async (visit, round) => {
+export const unansweredMembersPage: RoundPage = async (visit, round) => {
   const { t, format, linkAs, address } = visit;
   const rows = await loadAnswers(visit, round, { status: 'NO_ANSWER' });
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;

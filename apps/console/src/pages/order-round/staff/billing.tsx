@@ -136,7 +136,7 @@ const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
  * Whether the viewer is one of those who record this round's invoices. The API lists that command in `viewerActions`
  * only for such people, even while the command is refused.
  */
-export const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
+export const recordsRoundInvoices = ({ viewerActions }: StaffRound): boolean =>
   viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
 function SupplierInvoices({ round }: StaffProps) {
@@ -149,7 +149,7 @@ function SupplierInvoices({ round }: StaffProps) {
   const latestByInvoice = new Map(validPapers.map((paper) => [paper.creditsId ?? paper.id, paper]));
   const voidablePapers = [...latestByInvoice.values()];
   const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
-  const mayCorrect = maySend(round, 'voidRoundInvoice') && isTreasurer(round);
+  const mayCorrect = maySend(round, 'voidRoundInvoice') && recordsRoundInvoices(round);
   const describePaper = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (

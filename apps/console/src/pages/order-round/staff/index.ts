@@ -3,7 +3,7 @@ import type { Page } from '../../../page';
 import { editPlacesPage } from '../places/edit';
 import { placesPage } from '../places/tab';
 import { extrasPage } from '../extras/page';
-import { basketsPage, silentPage } from './baskets';
+import { basketsPage, unansweredMembersPage } from './baskets';
 import { billingPage } from './billing';
 import { emptiesPage } from './empties';
 import { invoicePage } from './invoice';
@@ -23,7 +23,7 @@ import { invoiceCorrectionPage } from './invoice-correction';
 /** The pages by the part of the path that follows the round's id. Any other part shows the overview. */
 const pagesByPart: Record<string, RoundPage> = {
   baskets: basketsPage,
-  'no-answer': silentPage,
+  'no-answer': unansweredMembersPage,
   places: placesPage,
   'edit-places': editPlacesPage,
   meeting: meetingPage,

@@ -1,7 +1,7 @@
 // The fields for the lines of an invoice or a credit note.
 import { range } from 'es-toolkit';
 import { Card, FieldGroup, Hidden, Input, type Column } from '../../../components';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
 import { LinesTable } from './lines-table';
 import type { DraftLine } from './invoice.query';
@@ -48,7 +48,7 @@ export function ArticleLines({ lines, isCorrection = false, shownCode }: Article
   const describeAgreed = ({ received, article: { unit }, unitPrice }: DraftLine) =>
     t('round.invoice.agreed', {
       quantity: format.quantity({ value: received, unit }),
-      price: format.exact(priced(unitPrice)),
+      price: format.exact(padToCurrencyDigits(unitPrice)),
     });
   return (
     <LinesTable

@@ -3,7 +3,7 @@
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { EmptyState, Input, Row, Stack, Table } from '../../../components';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { linkToExtra } from '../extras/page';
 import { listLeftoverLines, tabPage, type RoundPage } from './head';
@@ -50,7 +50,7 @@ export const leftoversPage: RoundPage = async (visit, round) => {
         article: articleColumn(visit),
         price: {
           label: t('common.price'),
-          value: (line) => priced(orThrow(line.membersPrice, 'the price of received goods')),
+          value: (line) => padToCurrencyDigits(orThrow(line.membersPrice, 'the price of received goods')),
           place: 'brief',
         },
         left: quantityColumn(t('round.leftovers.left'), 'left'),

@@ -12,7 +12,7 @@ import { AssignPlace } from '../places/choice';
 import { isPositive } from '../words';
 import { CorrectBasketForm } from './basket-correction';
 import { subpage, type RoundPage } from './head';
-import { takesPrices } from './newer-prices';
+import { mayTakeNewerPrices } from './newer-prices';
 import { OtherArticles } from './other-articles';
 import type { StaffProps } from './query';
 import { TakeOutBasket } from './take-out';
@@ -112,7 +112,7 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
         round={await loadPriceChanges(visit, round.id, basket)}
         enterpriseId={enterpriseId}
         isFromPaper
-        mayAnswer={takesPrices(round)}
+        mayAnswer={mayTakeNewerPrices(round)}
         isEditing={isFromPaper}
       />
       <AssignPlace round={round} basket={basket} />

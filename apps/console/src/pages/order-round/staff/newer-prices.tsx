@@ -9,7 +9,7 @@ import type { NewerPrices, RoundPrices } from './newer-prices.query';
 import type { StaffProps, StaffRound } from './query';
 
 /** Whether the viewer is one of the officers who can switch the round to newer prices. */
-export const takesPrices = ({ viewerActions, phase }: StaffRound): boolean =>
+export const mayTakeNewerPrices = ({ viewerActions, phase }: StaffRound): boolean =>
   (phase === 'OPEN' || phase === 'CLOSED') && viewerActions.some(({ command }) => command === 'takeNewerPrices');
 
 /** Builds the address of the page that changes one article of the agreement, and then leads back to the round. */
@@ -72,7 +72,7 @@ function Offer({ round, prices }: Props) {
         </details>
       )}
       {refusal && <Notice tone="wait">{format.refusal(refusal)}</Notice>}
-      {!refusal && takesPrices(round) && (
+      {!refusal && mayTakeNewerPrices(round) && (
         <Form mutation="takeNewerPrices" values={values} submit={t('round.newPrices.take')} look="plain" />
       )}
     </Card>

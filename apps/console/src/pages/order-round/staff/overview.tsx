@@ -21,12 +21,12 @@ import { FiguresToAccept, waitsForAcceptance } from '../extras/figures';
 import { OwnTakings } from '../extras/takings';
 import { comesInCases, describePack, isPositive } from '../words';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
-import { priced } from '../../../parts/money/amounts';
-import { BillingCard, isTreasurer } from './billing';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
+import { BillingCard, recordsRoundInvoices } from './billing';
 import { HandOutsToConfirm } from './confirmation';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { InvoiceForm } from './invoice';
-import { linkToArticle, PricesOfRound, takesPrices } from './newer-prices';
+import { linkToArticle, PricesOfRound, mayTakeNewerPrices } from './newer-prices';
 import { loadRoundPrices } from './newer-prices.query';
 import { PlaceOrder, SkipOrder } from './place-order';
 import type { OrderLine, StaffProps, StaffRound } from './query';
@@ -67,7 +67,7 @@ function Corrections({ round, line: { article } }: StaffProps & { readonly line:
       {maySend(round, 'recordRoundReceipt') && (
         <CorrectLink href={linkTo('rounds', round.id, 'receipt')} name={article.name} />
       )}
-      {isTreasurer(round) && (
+      {recordsRoundInvoices(round) && (
         <a href={pricePage.pathname + pricePage.search} aria-label={`${t('round.price.correct')}: ${article.name}`}>
           {t('round.price.correct')}
         </a>
@@ -90,7 +90,7 @@ function Articles({ round }: StaffProps) {
   // An invoiced line shows the invoice's price. If that differs from the agreed price, a note has the agreed one.
   const describeAgreedPrice = ({ invoiced, unitPrice }: OrderLine) => {
     if (!invoiced || Number(invoiced.unitPrice.amount) === Number(unitPrice.amount)) return false;
-    return t('round.price.agreed', { price: format.exact(priced(unitPrice)) });
+    return t('round.price.agreed', { price: format.exact(padToCurrencyDigits(unitPrice)) });
   };
   return (
     <Table
@@ -104,7 +104,7 @@ function Articles({ round }: StaffProps) {
         article: articleColumn(visit, (line: OrderLine) => describePack(visit, line.article)),
         price: {
           label: t('common.price'),
-          value: (line) => priced((line.invoiced ?? line).unitPrice),
+          value: (line) => padToCurrencyDigits((line.invoiced ?? line).unitPrice),
           note: describeAgreedPrice,
           place: receivedAt ? 'brief' : 'wide-only',
         },
@@ -119,13 +119,13 @@ function Articles({ round }: StaffProps) {
           total: true,
           place: 'key',
         },
-        change: takesPrices(round) && {
+        change: mayTakeNewerPrices(round) && {
           label: t('mend.correct'),
           cell: ({ article }) => <CorrectLink href={linkToArticle(visit, round, article.code)} name={article.name} />,
           place: 'end',
         },
         correct: receivedAt !== null &&
-          (maySend(round, 'recordRoundReceipt') || isTreasurer(round)) && {
+          (maySend(round, 'recordRoundReceipt') || recordsRoundInvoices(round)) && {
             label: t('mend.correct'),
             cell: (line) => <Corrections round={round} line={line} />,
             place: 'end',
@@ -209,7 +209,7 @@ function ChangeRound({ round }: StaffProps) {
         </FoldedForm>
       )}
       <EditPlacesLink round={round} />
-      {takesPrices(round) && <a href={linkToArticle(visit, round)}>{t('round.newPrices.changeArticle')}</a>}
+      {mayTakeNewerPrices(round) && <a href={linkToArticle(visit, round)}>{t('round.newPrices.changeArticle')}</a>}
       {mayCancel && <FormWithReason title={t('mend.callOff')} mutation="cancelOrderRound" values={values} />}
     </Card>
   );

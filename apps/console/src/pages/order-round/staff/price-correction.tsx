@@ -9,7 +9,7 @@ import { readText } from '../../../forms/form-text';
 import { CorrectedInput, RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { EarlierPaper, earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { isTreasurer } from './billing';
+import { recordsRoundInvoices } from './billing';
 import { subpage, type RoundPage } from './head';
 import { invoicePage } from './invoice';
 import { invoiceCorrectionPage } from './invoice-correction';
@@ -184,7 +184,7 @@ export const priceCorrectionPage: RoundPage = async (visit, round) => {
   const { t, address, linkTo } = visit;
   const { id, order, agreement, receivedAt } = round;
   const article = order?.lines.find((line) => line.article.code === address.searchParams.get('article'))?.article;
-  if (!article || !receivedAt || !isTreasurer(round)) return undefined;
+  if (!article || !receivedAt || !recordsRoundInvoices(round)) return undefined;
   const invoicedArticle = await findInvoicedArticle(visit, id, article.code);
   // If no invoice has the article yet, the person records an invoice with the right price. If the invoice has a credit
   // note, the person corrects that credit note.

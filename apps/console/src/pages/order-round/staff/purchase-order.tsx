@@ -7,7 +7,7 @@ import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
 import { comesInCases, describeSums, isPositive } from '../words';
-import { priced } from '../../../parts/money/amounts';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { subpage, type RoundPage } from './head';
 import { OrderSums } from './place-order';
 import type { OrderLine, StaffRound } from './query';
@@ -42,7 +42,7 @@ function orderAsText(
   const { lines } = order;
   const subject = t('round.purchaseOrder.subject', { reference, association: nameOfBook(visit) });
   const writeLine = ({ article: { code, name, unit }, quantity, unitPrice }: OrderLine) =>
-    `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`;
+    `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(padToCurrencyDigits(unitPrice))}`;
   const rows = isLong(lines) ? [t('round.purchaseOrder.linesInFile', { count: lines.length })] : lines.map(writeLine);
   const sums = describeSums({ t, format }, order, ['deposits', 'freight', 'tax', 'total']).map((sum) => sum.join(': '));
   const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
@@ -71,7 +71,7 @@ function OrderedLines({ name, lines }: { readonly name: string; readonly lines: 
           value: (line) => (comesInCases(line.article) ? Number(line.cases) : null),
           place: 'brief',
         },
-        price: { label: t('common.price'), value: (line) => priced(line.unitPrice), place: 'brief' },
+        price: { label: t('common.price'), value: (line) => padToCurrencyDigits(line.unitPrice), place: 'brief' },
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
       }}
     />

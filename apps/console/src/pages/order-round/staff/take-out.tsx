@@ -3,7 +3,7 @@
 import { FoldedForm, SignedPaperInput } from '../../../components';
 import { useMemberVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
-import { isCoordinator } from '../list';
+import { actsAsCoordinator } from '../list';
 import { isPositive } from '../words';
 import type { StaffProps } from './query';
 
@@ -15,7 +15,7 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
   // After the delivery, the basket can be removed only once it is recorded that the member took nothing.
   const hasNoGoods = round.phase === 'ORDERED' || (isDelivered && !lines.some(({ taken }) => isPositive(taken ?? '0')));
   const isViewersOwnBasket = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-  if (status !== 'FILLED' || !hasNoGoods || !isCoordinator(visit) || isViewersOwnBasket) return null;
+  if (status !== 'FILLED' || !hasNoGoods || !actsAsCoordinator(visit) || isViewersOwnBasket) return null;
   return (
     <FoldedForm
       title={t('round.takeOut.title')}

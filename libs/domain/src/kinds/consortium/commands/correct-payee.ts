@@ -10,7 +10,7 @@ import { refusal } from '../refusals';
 import { sharesIssuedEvent } from '../rules/decisions';
 import type { Consortium } from '../state/consortium';
 import { consortiumCommand, type ConsortiumRule } from './consortium-command';
-import { loweredEvent } from './correct-shares';
+import { billLoweredEvent } from './correct-shares';
 
 interface Payee {
   readonly isPaidDirectly: boolean;
@@ -52,7 +52,7 @@ export const CorrectFoundersPayee = needsSecondPerson(
       const charges = findWrongCharges(consortium, data).sortBy((_charge, chargeId) => chargeId);
       const issuing = { decisionId, now, isHeld: !data.isPaidDirectly };
       const cancellations = [...charges].map(([chargeId, { shares }]) =>
-        loweredEvent(consortium, chargeId, shares, decisionId),
+        billLoweredEvent(consortium, chargeId, shares, decisionId),
       );
       const chargesByFounder = charges.groupBy(({ enterpriseId }) => enterpriseId);
       const newBills = [...chargesByFounder].map(([founderId, founderCharges]) => {

@@ -21,7 +21,7 @@ type SharesCorrected = Extract<ConsortiumEvent, { type: 'SharesCorrected' }>;
  * Builds the event that takes shares off a bill. What the member has paid counts for the shares that remain. If it has
  * paid 300 for 10 shares at 100, and 6 shares are removed, the bill falls to 400, of which 100 are unpaid.
  */
-export function loweredEvent(
+export function billLoweredEvent(
   consortium: Consortium,
   chargeId: string,
   removedShares: number,
@@ -50,7 +50,7 @@ function billLoweringEvents(consortium: Consortium, { enterpriseId, shares }: Co
   for (const [chargeId, charge] of correctableCharges(consortium, enterpriseId)) {
     const removedShares = Math.min(sharesToRemove, charge.shares);
     sharesToRemove -= removedShares;
-    if (removedShares > 0) events.push(loweredEvent(consortium, chargeId, removedShares, decisionId));
+    if (removedShares > 0) events.push(billLoweredEvent(consortium, chargeId, removedShares, decisionId));
   }
   return events;
 }

@@ -7,7 +7,7 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { notInOwnMatter } from '../../../joint-action/another-person';
-import { firstThatFit } from '../../../parts/appends';
+import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
 import { basketLinesSchema } from '../events/ordering';
@@ -51,7 +51,9 @@ function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
     listCountingBaskets(round).flatMap(({ lines }) => lines),
     ({ article }) => article,
   );
-  return firstThatFit(codes, (code) => (linesByArticle.get(code)?.length ?? 0) / 2 + 4).length === codes.length;
+  return (
+    takeItemsForOneAppend(codes, (code) => (linesByArticle.get(code)?.length ?? 0) / 2 + 4).length === codes.length
+  );
 }
 
 /** The corrected basket must be valid, have lines, and differ from the present one. */

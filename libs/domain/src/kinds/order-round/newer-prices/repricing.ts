@@ -6,7 +6,7 @@ import { ifSet, indexBy, lookUpFurther, money, type AssociationId, type StreamSt
 import { requireExisting } from '../../../framework/existing';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { priceListStream } from '../../../framework/streams';
-import { firstThatFit } from '../../../parts/appends';
+import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { LineChange } from '../events/newer-prices';
 import type { BasketLine } from '../events/ordering';
@@ -110,7 +110,7 @@ export function repricingEvents(round: Round, lists: Lists): RoundEvent[] {
   const { roundId, priceListId, currency } = round;
   const { formerListId, baskets } = round.repricing;
   const estimateSize = (basket: Basket) => 2 * (basket.lines.length + linesSetAside(basket).length);
-  const batch = firstThatFit([...baskets.valueSeq().take(mostInAppend)], estimateSize);
+  const batch = takeItemsForOneAppend([...baskets.valueSeq().take(mostInAppend)], estimateSize);
   return batch.map((basket, index) => {
     const { lines, changes } = reprice(basket, { lists, formerListId, priceListId });
     const { goods, limit } = basketValue(round, getOrThrow(lists, priceListId), lines);

@@ -2,7 +2,7 @@
 // the plan of who gets what. A step is the smallest quantity in which an article can be ordered, such as 0.5 kg.
 import { allocateQuantity, Decimal, orThrow, sumDecimalsBy } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { firstThatFit } from '../../../parts/appends';
+import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -173,7 +173,7 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
   if (!round.allotting) return [];
   const { of: stage, articles: codes, done } = round.allotting;
   const claimsByCode = collectClaims(round, codes.slice(done));
-  const batch = firstThatFit([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
+  const batch = takeItemsForOneAppend([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
   if (batch.length === 0) return [];
   const areGoodsLate = isPlanFixed(round);
   const takenByCode = areGoodsLate ? sumTakenQuantities(round) : undefined;

@@ -2,7 +2,7 @@
 // large round records them in several batches. The round can't change until all of them are recorded.
 import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { invoiceTotal } from '../../../invoices/content';
-import { firstThatFit } from '../../../parts/appends';
+import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
@@ -22,7 +22,7 @@ function listNextBatch(round: BilledRound, articles: Articles) {
   const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
   const freeLineCount = combineRecordedInvoices(round).freeLines.length;
   // The callback estimates how many lines a member's document has at most.
-  return firstThatFit(members.slice(done), ({ enterpriseId: member }) => {
+  return takeItemsForOneAppend(members.slice(done), ({ enterpriseId: member }) => {
     const articleCount = requireBasket(round, member).lines.length + (round.handOuts.get(member)?.size ?? 0);
     const emptiesCount = round.empties?.get(member)?.size ?? 0;
     const mostLinesTakenBack = round.bills.get(member)?.lines.length ?? 0;

@@ -1,6 +1,6 @@
 // Meter readings between uses, and corrections of wrong readings.
 import { accept, described, orThrow, type Command } from '@jointly/kernel';
-import { isBookkeeper, needsSecondPerson } from '../../../../authority';
+import { requiresBookkeeperRole, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { billEvents, useRefusal } from '../../rules/billing';
@@ -109,5 +109,6 @@ export const CorrectMeterReading = needsSecondPerson(
   // The second person must be a treasurer or coordinator who does not act for the enterprise of that use. Both rules
   // return a refusal, or undefined if they pass.
   (command, asset, known) =>
-    (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ?? isBookkeeper(command, asset, known),
+    (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ??
+    requiresBookkeeperRole(command, asset, known),
 );

@@ -3,7 +3,13 @@
 // an officer could gain by them.
 import { accept, described, ifSet, lookUpFurther, newId, optional } from '@jointly/kernel';
 import type { AssociationId, Command, JsonObject, PersonId, StreamState } from '@jointly/kernel';
-import { enterpriseRefusal, getRules, isBookkeeper, listOfficers, needsSecondPerson } from '../../../../authority';
+import {
+  enterpriseRefusal,
+  getRules,
+  requiresBookkeeperRole,
+  listOfficers,
+  needsSecondPerson,
+} from '../../../../authority';
 import type { AssociationLookups, MemberLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -163,14 +169,14 @@ export const RecordPastUse = needsSecondPerson(
     return !wrongUse.isFromLogbook || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
   },
   // The second person must be a treasurer or coordinator who acts for no enterprise that gains by the entry.
-  // `isBookkeeper` is a rule: it returns a refusal, or undefined if the person has one of these roles.
+  // `requiresBookkeeperRole` is a rule: it returns a refusal, or undefined if the person has one of these roles.
   (command, asset, known) => {
     // This rule also runs for the list of a person's approvals, where `lookupsOf` was not loaded. `lookUpFurther` has
     // the missing streams loaded.
     const streams = isInService(asset) ? lookUpBeneficiaries(asset, command.association, { ...command.data }) : {};
     return actsForAny(lookUpFurther(known, streams), ['lender', 'formerUser'], [command.actor])
       ? refusal('OWN_MATTER')
-      : isBookkeeper(command, asset, known);
+      : requiresBookkeeperRole(command, asset, known);
   },
 );
 
