@@ -50,7 +50,7 @@ it('The verifier’s report begins with a note if the log’s id differs from th
   expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
 
-it('linesOf reads an export that Windows saved as UTF-16', async () => {
+it('The verifier reads an export that Windows saved as UTF-16', async () => {
   const lines: string[] = [];
   const file = new Blob([Buffer.from('\ufeff{"a":"é"}\r\n\r\n{"b":1}', 'utf16le')]);
   for await (const line of readTrimmedLines(file, () => {})) lines.push(line);

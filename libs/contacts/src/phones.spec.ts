@@ -1,6 +1,6 @@
 import { countryOf, readPhoneNumbers } from '.';
 
-describe('phonesIn: a typed telephone number', () => {
+describe('readPhoneNumbers: a typed telephone number', () => {
   it.each([
     ['ET', '0911 00 01 01', '+251911000101'],
     ['ET', '911000104', '+251911000104'],
@@ -58,7 +58,7 @@ it('countryOf takes an association’s country from its locale, or else from its
   expect(countryOf({ timeZone: 'UTC', locale: null })).toBeUndefined();
 });
 
-it('phonesIn reads a Mexican number with the obsolete 1, and an Ivorian one without its leading zero', () => {
+it('readPhoneNumbers reads a Mexican number with the obsolete 1, and an Ivorian one without its leading zero', () => {
   expect(readPhoneNumbers('+52 1 55 1234 5678')).toEqual({ phones: ['+525512345678'] });
   expect(readPhoneNumbers('707123456', 'CI')).toEqual({ phones: ['+2250707123456'] });
 });

@@ -20,7 +20,7 @@ function ods(tables: string): Uint8Array {
 const row = (value: number, ofRow = '', ofCell = '') =>
   `<table:table-row ${ofRow}><table:table-cell office:value-type="float" office:value="${value}" ${ofCell}><text:p>${value}</text:p></table:table-cell></table:table-row>`;
 
-describe('sheetsOf', () => {
+describe('readWorkbookSheets', () => {
   it.each(['xls', 'ods'] as const)('gives the texts, numbers and days of an .%s file', async (type) => {
     const rows = [
       ['Élan', 4.125, '2026-02-01'],

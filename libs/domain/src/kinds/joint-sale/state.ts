@@ -95,7 +95,7 @@ interface VerificationOnly {
 export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly status: 'UNDERWAY' | 'CANCELLED';
   readonly openedAt: Instant;
-  /** The id of the opening event. No member knows it, so it can blur the published progress (`stepOf`). */
+  /** The id of the opening event. No member knows it, so it can blur the published progress (`calculateProgressStep`). */
   readonly openedIn: EventId;
   readonly promises: Map<EnterpriseId, readonly Promised[]>;
   /** The members whose harvest was lost, so that what is missing does not count against them. */
