@@ -44,7 +44,8 @@ function checkOwner(directory: string): Finding {
     return ok(`${directory} belongs to ${owner}.`);
   }
   const paths = dataDirectoryParts.map((part) => join(directory, part)).filter((path) => existsSync(path));
-  const foreignFile = uid === 0 ? undefined : paths.map((path) => findForeignFile(path, uid)).find(Boolean);
+  const belongsToRoot = uid === 0;
+  const foreignFile = belongsToRoot ? undefined : paths.map((path) => findForeignFile(path, uid)).find(Boolean);
   if (foreignFile) return failure(`${foreignFile} belongs to another user. Run: chown -R ${uid}:${gid} ${directory}`);
   return ok(`${directory} belongs to user ${uid}.`);
 }

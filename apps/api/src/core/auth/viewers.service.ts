@@ -126,17 +126,20 @@ export class Viewers {
     const stream = this.getIdentityStream(holder, association);
     const { executor } = this.installation;
     const asOf = await executor.head();
-    // Both states are read as of `asOf`, so no revision of the stream is required (`undefined`).
+    // Both states are read as of the same position in the log, whichever revision their streams have there.
+    const anyRevision = undefined;
+    const identity = await executor.load<IdentityState>(stream, anyRevision, asOf);
     // `codeFrom` is the person who handed out the code, if this login came from a sign-in code.
-    const { personId: person, codeFrom } = (await executor.load<IdentityState>(stream, undefined, asOf)).state;
+    const { personId: person, codeFrom } = identity.state;
     if (!person) return undefined;
-    const { state } = await executor.load<PersonState>(personStream(association, person), undefined, asOf);
+    const { state } = await executor.load<PersonState>(personStream(association, person), anyRevision, asOf);
     const { status, login, tokensEndedAt } = state;
     if (holder.session && hasSessionEnded(state, holder.session)) return undefined;
     if (tokensEndedAt && wasIssuedAtOrBefore(holder, tokensEndedAt)) return undefined;
     // After a login was corrected, the old login's identity stream still names the person for a moment. The person's
     // own state names the new login by then, so the old login gets no `signInBy` and is refused.
-    const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
+    const findRecorderOfLogin = () => (login?.identity === parseStreamId(stream).id ? login.by : undefined);
+    const signInBy = codeFrom ?? findRecorderOfLogin();
     return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;
   }
 

@@ -53,10 +53,10 @@ export interface ChangedEntity {
 }
 
 /**
- * Runs one command of a mutation. `part` is appended to the idempotency key, so that a second command of the same type
- * is not taken for a repeat of the first.
+ * Runs one command of a mutation. `keySuffix` is appended to the idempotency key, so that a second command of the same
+ * type is not taken for a repeat of the first.
  */
-export type SendCommand = (definition: NamedCommand, data: JsonObject, part?: string) => Promise<Outcome>;
+export type SendCommand = (definition: NamedCommand, data: JsonObject, keySuffix?: string) => Promise<Outcome>;
 
 /** A command definition; only its name is needed here. */
 type NamedCommand = Pick<AnyCommandDefinition, 'type'>;

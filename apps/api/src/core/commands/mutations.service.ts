@@ -1,4 +1,4 @@
-// Carries out the commands of a mutation.
+// Carries out the commands of a mutation, and builds its answer. Every mutation of the API passes through here.
 import { CommandBus } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import {
@@ -59,14 +59,14 @@ export class Mutations {
     input: Envelope,
     data: JsonObject,
     handle: MutationHandler,
-    { created, founds, within }: RunOptions = {},
+    { created: toCreatedId, founds: foundedIdField, within }: RunOptions = {},
   ): Promise<Answer> {
     const envelopeRefusals = inputRefusals(envelope, domainData(envelope, input));
     if (envelopeRefusals.length > 0) return toUndecidedAnswer(envelopeRefusals);
 
     // An association is founded by an operator. Operators belong to `platform`, which stands for the installation.
-    const sender = await this.viewers.identify(founds ? { ...context, association: platform } : context);
-    const association = founds ? (data[founds] as AssociationId) : sender.association;
+    const sender = await this.viewers.identify(foundedIdField ? { ...context, association: platform } : context);
+    const association = foundedIdField ? (data[foundedIdField] as AssociationId) : sender.association;
     if (await this.citesPaperOfOthers(context, sender, data)) return toUndecidedAnswer([paperOfOthersRefusal], within);
 
     const commands: CommandId[] = [];
@@ -74,12 +74,13 @@ export class Mutations {
       const mutationContext = this.createContext(context, input, { ...sender, association }, commands);
       const outcome = await handle(mutationContext, data);
       // Without an outcome there was nothing to do. The answer is then empty, and has no errors.
-      const answer = outcome ? this.toAnswer(context, association, outcome, data, created) : toUndecidedAnswer([]);
+      const answer = outcome
+        ? this.toAnswer(context, association, outcome, data, { toCreatedId })
+        : toUndecidedAnswer([]);
       // The operator who founds an association can't see its proposals, and there are none yet.
-      return { ...answer, commands: founds ? [] : commands };
+      return { ...answer, commands: foundedIdField ? [] : commands };
     } catch (error) {
-      if (error instanceof CommandRefused)
-        return this.toAnswer(context, association, error.outcome, data, undefined, within);
+      if (error instanceof CommandRefused) return this.toAnswer(context, association, error.outcome, data, { within });
       if (error instanceof MalformedCommand) return toUndecidedAnswer(error.refusals, within);
       throw error;
     }
@@ -88,7 +89,8 @@ export class Mutations {
   /** Whether the input refers to a paper that the sender has no right to. Knowing its hash gives no such right. */
   private async citesPaperOfOthers(context: RequestContext, sender: AssociationPerson, data: JsonObject) {
     const { association, person } = sender;
-    for (const sha256 of new Set(JSON.stringify(data).match(paperHashPattern))) {
+    const citedHashes = new Set(JSON.stringify(data).match(paperHashPattern));
+    for (const sha256 of citedHashes) {
       // People mostly cite what they have just uploaded. That is known without waiting for a read model.
       if (await hasHadPaper(person, sha256, this.installation.models.of(association))) continue;
       if (!(await this.queries.ask(context, mayCite, { person, sha256 }))) return true;
@@ -104,8 +106,8 @@ export class Mutations {
     commands: CommandId[],
   ): MutationContext {
     const createSend = (execute: Execute): SendCommand => {
-      return async ({ type }, data, part) => {
-        const idempotencyKey = part === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${part}`;
+      return async ({ type }, data, keySuffix) => {
+        const idempotencyKey = keySuffix === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${keySuffix}`;
         const outcome = await execute(toCommandRequest(context, { ...input, idempotencyKey }, sender, type, data));
         if (outcome.refusal) throw new CommandRefused(outcome);
         return outcome;
@@ -150,8 +152,7 @@ export class Mutations {
     association: AssociationId,
     outcome: Outcome,
     data: JsonObject,
-    toCreatedId?: CreatedId,
-    within?: string,
+    { toCreatedId, within }: { toCreatedId?: CreatedId | undefined; within?: string | undefined },
   ): Answer {
     const { commandId: command, stream, refusal, state } = outcome;
     // The outcome need not be that of the last command, and the token has to cover all of them.
@@ -159,7 +160,8 @@ export class Mutations {
     // The answers that this request has cached may be outdated by the command, so they are dropped.
     this.queries.renew(context);
     // A command that waits for another person's confirmation has created nothing yet.
-    const created = refusal || !toCreatedId || isOnlyUnconfirmed(state, command) ? null : toCreatedId(command, stream);
+    const hasCreated = !refusal && toCreatedId !== undefined && !isOnlyUnconfirmed(state, command);
+    const created = hasCreated ? toCreatedId(command, stream) : null;
     return {
       createdId: created,
       position,

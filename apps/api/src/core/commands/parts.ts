@@ -87,7 +87,8 @@ const fieldsOfPart = defineQuery({
     const { follows, entity, fieldsFromEvent, id } = request;
     const [visibleEntity] = entity ? await getEntityQuery(entity).answer(viewer, [id], models) : [];
     if (entity && !visibleEntity) return null;
-    const source = visibleEntity && !fieldsFromEvent ? visibleEntity : await findFirstEventData(request, models);
+    const entityHasFields = visibleEntity && !fieldsFromEvent;
+    const source = entityHasFields ? visibleEntity : await findFirstEventData(request, models);
     if (!source) return null;
     const followingFields = Object.entries(source).filter(([name]) => follows.includes(name));
     return Object.fromEntries(followingFields);
@@ -102,8 +103,8 @@ const maxEvents = 10;
 
 /** Returns the data of the first event that names both the part and its whole. */
 async function findFirstEventData({ id, field, follows }: PartRequest, models: ReadModels) {
-  // The search begins with the first event of the log (0).
-  const mentions = await models.history.mentions('THING', [id], 0, maxEvents);
+  const startOfLog = 0;
+  const mentions = await models.history.mentions('THING', [id], startOfLog, maxEvents);
   const candidates = mentions.map(({ sequence }) => {
     const { data } = eventAt(sequence, models).event;
     // Events name the joint action of a funding together with its kind.

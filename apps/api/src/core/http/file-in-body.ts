@@ -13,9 +13,13 @@ const base64Start = /"[A-Za-z0-9+/=\\]{1000}/;
  */
 function sizeWithoutFile(body: string): number {
   const namesFileField = /\b(file|bankFile)\b/.test(body);
-  const start = namesFileField ? body.search(base64Start) : -1;
-  const fileLength = start < 0 ? 0 : Math.max(0, body.indexOf('"', start + 1) - start);
-  return Buffer.byteLength(body) - fileLength;
+  const bodyBytes = Buffer.byteLength(body);
+  if (!namesFileField) return bodyBytes;
+  const openingQuote = body.search(base64Start);
+  if (openingQuote < 0) return bodyBytes;
+  const closingQuote = body.indexOf('"', openingQuote + 1);
+  if (closingQuote < 0) return bodyBytes;
+  return bodyBytes - (closingQuote - openingQuote);
 }
 
 /** Lets a request to `path` be as large as an uploaded PDF, if the request without its one file fits `bodyLimit`. */

@@ -32,9 +32,8 @@ export async function relayPage<Args extends PageArgs>(
 /** Cuts a page off before the cursor `until`. If it was read after a cursor (`from`), it has a previous page. */
 function cutBetween(page: Page, from?: string | null, until?: string | null): Page {
   const end = until ? page.edges.findIndex(({ cursor }) => cursor === until) : -1;
-  const { pageInfo, ...pageWithoutInfo } =
-    end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
-  return { ...pageWithoutInfo, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };
+  const cutPage = end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
+  return { ...cutPage, pageInfo: { ...cutPage.pageInfo, hasPreviousPage: Boolean(from) } };
 }
 
 const keepLast = (page: Page, count: number): Page =>

@@ -35,11 +35,16 @@ export async function eventsUpTo(id: string, upTo: number, { history }: ReadMode
 /** Lists the events to fold. An order round also needs those of its supply agreement, since it is counted there. */
 async function findEvents({ actionId, upTo }: PastMoment, models: ReadModels): Promise<number[]> {
   const ownEvents = await eventsUpTo(actionId, upTo, models);
-  const agreementId = ownEvents[0] && eventAt(ownEvents[0], models).event.data['agreementId'];
-  if (typeof agreementId !== 'string') return ownEvents;
-  return [...(await eventsUpTo(agreementId, upTo, models)), ...ownEvents].sort((first, second) => first - second);
+  const [firstSequence] = ownEvents;
+  if (!firstSequence) return ownEvents;
+  const { agreementId } = eventAt(firstSequence, models).event.data;
+  const isOrderRound = typeof agreementId === 'string';
+  if (!isOrderRound) return ownEvents;
+  const eventsOfAgreement = await eventsUpTo(agreementId, upTo, models);
+  return [...eventsOfAgreement, ...ownEvents].sort((first, second) => first - second);
 }
 
+/** Folds the events up to the moment. `history` has the states of their streams, and `queries` reads the documents. */
 async function foldAction(moment: PastMoment, models: ReadModels) {
   const history = new History();
   const action = new ActionInMemory();

@@ -117,9 +117,8 @@ export class Queries {
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
     const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded, context.past);
-    const answer = viewer.once(definition, JSON.stringify(args), () =>
-      this.bus.execute<Question<Args>, Answer>(question),
-    );
+    const cacheKey = JSON.stringify(args);
+    const answer = viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
     if (!limit) return answer;
     // Auditors and former members get only a part of the answer.
     const isByIds = Array.isArray(args);
@@ -159,10 +158,8 @@ export class Queries {
     // The client's token may come from another server, and be ahead of the position at which the person was found here.
     // The person's rights are then loaded as of the token's position.
     const isBehind = atLeast !== undefined && person.asOf !== undefined && person.asOf < atLeast;
-    const reader = await loadReader(
-      isBehind ? { ...person, asOf: atLeast } : person,
-      this.models.of(person.association),
-    );
+    const upToDatePerson = isBehind ? { ...person, asOf: atLeast } : person;
+    const reader = await loadReader(upToDatePerson, this.models.of(person.association));
     context.permitted = reader.viewer.permit?.scope;
     return { ...reader, atLeast, recorded };
   }

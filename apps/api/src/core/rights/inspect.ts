@@ -36,19 +36,23 @@ export const inspect = (viewer: Viewer, look: Look, models: ReadModels): Promise
  * @throws Fault FORBIDDEN
  */
 export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
-  const { actions } = findVisibleScope(viewer) ?? { actions: [] };
+  const scopeWithoutPermit: VisibleScope = { actions: [] };
+  // A scope without `actions` covers all joint actions.
+  const { actions: permittedActions } = findVisibleScope(viewer) ?? scopeWithoutPermit;
+  const isCovered = !permittedActions || permittedActions.includes(look.about ?? '');
   // A repeated command gets its first answer, even if the permit was revoked or narrowed within the minute. So a look
   // that the present permit does not cover is always sent as a new command.
-  if (actions && !actions.includes(look.about ?? '')) return inspect(viewer, look, models);
-  const minute = models.clock.now().slice(0, 16);
+  if (!isCovered) return inspect(viewer, look, models);
+  const minute = models.clock.now().slice(0, 'YYYY-MM-DDThh:mm'.length);
   const idempotencyKey = [look.at, look.view, look.about, minute].join(' ');
   return recordLook(viewer, look, idempotencyKey, models);
 }
 
 /** Like `inspectOnce`, for what follows from all joint actions at all times. @throws Fault FORBIDDEN */
 export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
-  if (!isFull(findVisibleScope(viewer) ?? {}))
-    throw forbidden('This needs an audit permit for all joint actions and all times.');
+  // A viewer without any scope is refused later, when the look is recorded.
+  const scope = findVisibleScope(viewer);
+  if (scope && !isFull(scope)) throw forbidden('This needs an audit permit for all joint actions and all times.');
   return inspectOnce(viewer, look, models);
 }
 

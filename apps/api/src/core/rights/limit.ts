@@ -27,7 +27,9 @@ export interface Limit {
 function findActionId({ association }: Viewer, document: object): string | undefined {
   for (const [field, value] of Object.entries(document)) {
     const isIdField = field === 'id' || field.endsWith('Id');
-    if (isIdField && typeof value === 'string' && actionStream(association, value)) return value;
+    if (!isIdField || typeof value !== 'string') continue;
+    const isIdOfAction = actionStream(association, value) !== undefined;
+    if (isIdOfAction) return value;
   }
   return undefined;
 }
@@ -81,7 +83,7 @@ export function limitOfFormer(
     // Arguments such as `actionId` are checked here. The thing named by `id` is checked in the answer instead.
     allows: (args) => opensAction({ ...args, id: undefined }),
     async opens(document) {
-      // The document is about its `partyId`, or else its `enterpriseId`, or else it may be an enterprise itself.
+      // The defaults form a chain. The document is about its `partyId`, or else its `enterpriseId`, or else its `id`.
       const { id, enterpriseId = id, partyId = enterpriseId, registeredAt, memberships } = document;
       if (ownEnterprises.includes(partyId as EnterpriseId)) return true;
       const isEnterprise = Boolean(memberships);

@@ -11,7 +11,10 @@ import type { OpensUnderPermit, Viewer } from './viewer';
 export function actionStream(association: AssociationId, id: string): StreamId | undefined {
   if (!/^[\w-]{1,80}$/.test(id)) return undefined;
   const stream = titledStream({ association, data: { id } });
-  return stream && !['association', 'cluster', 'network'].includes(parseStreamId(stream).category) ? stream : undefined;
+  if (!stream) return undefined;
+  // These three have titles too, but are no joint actions.
+  const isOtherTitledThing = ['association', 'cluster', 'network'].includes(parseStreamId(stream).category);
+  return isOtherTitledThing ? undefined : stream;
 }
 
 /**
@@ -21,18 +24,23 @@ export function actionStream(association: AssociationId, id: string): StreamId |
  */
 export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadModels): Promise<boolean> {
   const { association, log, history } = models;
-  if (scope.actions?.includes(id) === false) return false;
+  const namesOnlyOtherActions = scope.actions?.includes(id) === false;
+  if (namesOnlyOtherActions) return false;
   if (id === associationBook) return true;
   const stream = actionStream(association, id);
   const firstAndLastEvent = (stream && log.endsOf(stream)) ?? [];
   const [firstEventAt, lastEventAt] = firstAndLastEvent.map((body) => readLeafBody(body).recordedAt);
   if (!firstEventAt || !lastEventAt) return false;
   const { start, end } = scope;
-  if (end && end <= firstEventAt) return false;
-  if (!start || start <= lastEventAt) return true;
-  // The id is a consortium's if it is the id of its own book. That book stays in use after the consortium's last event.
-  if (id === bookOf(id)) return true;
-  return (await history.events.count({ about: id, start, end })) > 0;
+  const beganAfterPeriod = end && end <= firstEventAt;
+  if (beganAfterPeriod) return false;
+  const endedBeforePeriod = start && lastEventAt < start;
+  if (!endedBeforePeriod) return true;
+  // A consortium's book has the consortium's id, and stays in use after the consortium's last event.
+  const isConsortium = id === bookOf(id);
+  if (isConsortium) return true;
+  const mentionsInPeriod = await history.events.count({ about: id, start, end });
+  return mentionsInPeriod > 0;
 }
 
 /** Returns a function that checks an id against the permit and records the look. It does so once for each id. */
@@ -45,7 +53,8 @@ async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Pr
   if (!viewer.permit || !(await isOpenedBy(viewer.permit.scope, id, models))) return false;
   const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
   // A page asks several times. Looks at the same thing within one minute are one event.
-  const minute = models.clock.now().slice(0, 16);
-  const { refusal } = await sendLook(viewer, look, `${id} ${minute}`, models);
+  const minute = models.clock.now().slice(0, 'YYYY-MM-DDThh:mm'.length);
+  const idempotencyKey = `${id} ${minute}`;
+  const { refusal } = await sendLook(viewer, look, idempotencyKey, models);
   return !refusal;
 }

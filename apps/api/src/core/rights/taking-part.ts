@@ -52,8 +52,8 @@ export async function findPart(viewer: Viewer, models: ReadModels): Promise<Read
   const enterprises = await viewer.ownEnterprises();
   const hasEnterprises = enterprises.length > 0;
   const leftAt = hasEnterprises ? await findLeaving(enterprises, models) : undefined;
-  // At least one of their enterprises has not left.
-  if (hasEnterprises && leftAt === undefined) return fullReader;
+  const hasRemainingEnterprise = hasEnterprises && leftAt === undefined;
+  if (hasRemainingEnterprise) return fullReader;
   if (await hasOfficeOrCustody(viewer, models)) return fullReader;
   if (leftAt) return { ...fullReader, limit: limitOfFormer(viewer, enterprises, leftAt, models) };
   if (viewer.roles.includes('AUDITOR')) return { ...fullReader, limit: limitOfAuditor(viewer) };

@@ -127,12 +127,14 @@ export class Viewer {
    */
   async within(id: string): Promise<Viewer> {
     const book = bookOf(id);
-    const owner = id === book ? this.owner : await this.loadOwner(book);
+    const isBook = id === book;
+    const owner = isBook ? this.owner : await this.loadOwner(book);
     const viewerInBook = owner === this.owner ? this : this.with(owner, this.place);
     const viewer = await viewerInBook.withRolesIn(id);
     // The permit is used only if the roles are not enough, since each use is recorded in the log.
     if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
-    return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
+    const isOpenedByPermit = await this.access.opens?.(this, id);
+    return viewer.with(viewer.owner, viewer.place, isOpenedByPermit);
   }
 
   private async loadOwner(book: string): Promise<StreamState<ConsortiumState> | undefined> {
@@ -143,11 +145,13 @@ export class Viewer {
   private async withRolesIn(id: string): Promise<Viewer> {
     if (!this.isLimited) return this;
     const stream = titledStream({ association: this.association, data: { id } });
-    if (!stream) return this.with(this.owner, undefined);
+    const noPlace = undefined;
+    if (!stream) return this.with(this.owner, noPlace);
     const { state } = await this.models.load(stream);
     return this.with(this.owner, determinePlace(state, {}));
   }
 
+  /** Copies the viewer for another book, another joint action or cluster, or another verdict of the audit permit. */
   private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
     const { association, person, state, models, now, access } = this;
     return new Viewer(association, person, state, models, now, access, owner, place, isAuditing);

@@ -65,9 +65,12 @@ function isVisible(
   visibility: Visibility,
   whole: Readonly<Record<string, unknown>>,
 ): boolean {
-  if (managersOnly || (memberTotal && !visibility.totals)) return false;
-  if (sumOf === undefined || visibility.totals) return true;
-  return whole[sumOf.once] !== null && maySeeSum(whole[sumOf.parts] as Part[], visibility);
+  if (managersOnly) return false;
+  if (visibility.totals) return true;
+  if (memberTotal) return false;
+  if (sumOf === undefined) return true;
+  const arePartsFinal = whole[sumOf.once] !== null;
+  return arePartsFinal && maySeeSum(whole[sumOf.parts] as Part[], visibility);
 }
 
 const guardedFieldsCache = new Map<TProperties, readonly [string, TSchema][]>();
@@ -80,7 +83,8 @@ function listGuardedFields({ properties }: TSchema): readonly [string, TSchema][
 }
 
 function isGuarded(schema: TSchema): boolean {
-  if (schema.memberTotal ?? schema.managersOnly ?? schema.perEnterprise ?? schema.sumOf) return true;
+  const isRestricted = Boolean(schema.memberTotal ?? schema.managersOnly ?? schema.perEnterprise ?? schema.sumOf);
+  if (isRestricted) return true;
   if (schema.type === 'array') return isGuarded(schema.items as TSchema);
   return schema.type === 'object' && listGuardedFields(schema).length > 0;
 }

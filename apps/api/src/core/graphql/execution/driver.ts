@@ -28,6 +28,7 @@ export class SchemaDriver extends MercuriusDriver {
     const schema = await this.schemas.create(this.explorer.getAllCtors(), { skipCheck: true });
     const resolvers = this.explorer.explore() as Resolvers;
     for (const type of listObjectTypes(schema)) {
+      // A type inherits the resolvers of its interfaces, and its own resolvers override those.
       const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
       const fieldResolvers = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
       for (const [name, field] of Object.entries(type.getFields()))

@@ -39,8 +39,11 @@ export function formatErrors(result: FailedResult, context: MercuriusContext): F
  * interpreter gives up the object around the field. A compiled query goes on, and also reports errors whose paths are
  * missing from the data. The errors of a compiled query can be recognised by having no `nodes`.
  */
-const mayHaveSurplusErrors = ({ data, errors }: FailedResult): boolean =>
-  errors.length > 1 && errors.some(({ nodes, path = [] }) => !nodes && valueAt(data, path) === undefined);
+function mayHaveSurplusErrors({ data, errors }: FailedResult): boolean {
+  if (errors.length <= 1) return false;
+  const errorsOfCompiledQuery = errors.filter(({ nodes }) => !nodes);
+  return errorsOfCompiledQuery.some(({ path = [] }) => valueAt(data, path) === undefined);
+}
 
 const valueAt = (data: unknown, path: readonly (string | number)[]): unknown =>
   path.reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], data);
@@ -50,6 +53,7 @@ const inDocumentOrder = (errors: readonly GraphQLError[]): GraphQLError[] =>
   sortBy(errors, [
     ({ locations }) => locations?.[0]?.line,
     ({ locations }) => locations?.[0]?.column,
+    // The padding makes row 2 come before row 10.
     ({ path }) => path?.map((key) => String(key).padStart(9)).join(),
   ]);
 
@@ -106,7 +110,8 @@ function prepareStatus(
 export async function finishAnswer(answer: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
   const request = asRequest(context);
   if (requestsToInterpret.has(context)) replaceAnswer(answer, await execute(request.sent), context);
-  if (answer.data || !request.decided) return;
+  const hasLostPayload = !answer.data && request.decided !== undefined;
+  if (!hasLostPayload) return;
   const cause = causesOfMissingData.get(context);
   if (!cause) return;
   // A failed list has made the mutation's payload null. The client gets the payload with empty lists instead.

@@ -19,6 +19,9 @@ function readsItsOwnName({ name, resolve }: GraphQLField<unknown, unknown>): boo
   if (resolve?.name !== 'rootFieldResolver') return false;
   const readProperties: PropertyKey[] = [];
   const spy = new Proxy({}, { get: (_, property) => void readProperties.push(property) });
-  void resolve(spy, {}, undefined, undefined as never);
+  const noArgs = {};
+  const noContext = undefined;
+  const noInfo = undefined as never;
+  void resolve(spy, noArgs, noContext, noInfo);
   return readProperties.every((property) => property === name);
 }

@@ -52,7 +52,8 @@ export const graphqlOptions = (documentReader: DocumentReader, budget: WorkBudge
       await finishAnswer(execution, context);
       // An auditor gets accounts only for the period of their permit, whichever dates they ask for. The answer says so.
       const { start, end } = (context as unknown as RequestContext).permitted ?? {};
-      if (start ?? end) merge(execution, { extensions: { permittedPeriod: { start, end } } });
+      const isLimitedToPeriod = Boolean(start ?? end);
+      if (isLimitedToPeriod) merge(execution, { extensions: { permittedPeriod: { start, end } } });
     },
   },
   context: requestContext,

@@ -106,10 +106,11 @@ const copyWithGetters = (part: Values): Values => Object.defineProperties({}, Ob
 
 /** Returns the owner's id. `Query` has no id, so the sender's login and association are used for its fields. */
 function readOwnerId(owner: Values, ownerIdField: Field | undefined, context: RequestContext): string {
-  const ownerId = ownerIdField
-    ? (ownerIdField.resolve?.(owner, {}, context, undefined as never) ?? owner['id'])
-    : [context.holder.subject, context.association];
-  return String(ownerId);
+  if (!ownerIdField) return String([context.holder.subject, context.association]);
+  const noArgs = {};
+  const noInfo = undefined as never;
+  const computedId = ownerIdField.resolve?.(owner, noArgs, context, noInfo);
+  return String(computedId ?? owner['id']);
 }
 
 /**
@@ -135,7 +136,8 @@ function attachIds(field: Field, keyProperties: readonly string[], ownerIdField:
       const key = orThrow(getKeys()[index], 'the key of a part');
       // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their index.
       const isDuplicate = getKeys().indexOf(key) < index;
-      const identity = JSON.stringify([field.name, listIdentifyingArgs(args), key, isDuplicate ? index : false]);
+      const tieBreaker = isDuplicate ? index : false;
+      const identity = JSON.stringify([field.name, listIdentifyingArgs(args), key, tieBreaker]);
       return partId('part', readOwnerId(owner, ownerIdField, context), identity);
     };
     const partsWithIds = parts.map((part, index) => {

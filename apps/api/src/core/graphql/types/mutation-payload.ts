@@ -55,12 +55,18 @@ export type UserError = Static<typeof userErrorShape>;
 
 const userErrorsType = toOutputType([userErrorShape]);
 
+/** Joins "payments.3" and "amount" to "payments.3.amount". The result is null if both are empty. */
+function joinPath(within: string, field: string | undefined): string | null {
+  if (within && field) return `${within}.${field}`;
+  return within || field || null;
+}
+
 /** A refusal in the form of the API. @param within the path of the refused part in the input */
 export const userError = ({ code, message, field, values = {}, remedy }: Refusal, within = ''): UserError => ({
   code,
   message,
   remedy,
-  path: [within, field ?? ''].filter(Boolean).join('.') || null,
+  path: joinPath(within, field),
   values: Object.entries(values).map(([name, value]) => ({
     name,
     text: formatFigure(value),

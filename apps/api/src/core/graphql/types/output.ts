@@ -76,10 +76,13 @@ function linkedType({ type, many }: Link): FieldType {
 /** A property of a shape as a field. `says` is about this property, and `description` about the type of its value. */
 export function describeProperty(shape: TObject, property: string) {
   const schema: TSchema = orThrow(shape.properties[property], `the property ${property}`);
+  const isOptional = !shape.required?.includes(property);
+  // A sealed value is encrypted, and is null once it was erased.
+  const mayBeNull = Boolean(schema.nullable ?? schema.sealed);
   return {
     type: schema,
     description: schema.says ?? schema.description ?? '',
-    nullable: Boolean(schema.nullable ?? schema.sealed) || !shape.required?.includes(property),
+    nullable: mayBeNull || isOptional,
     sealed: schema.sealed ? (true as const) : undefined,
   };
 }
