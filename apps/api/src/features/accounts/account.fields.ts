@@ -64,7 +64,8 @@ export const memberStatement = defineField('Query', 'memberStatement', {
   async answer(viewer, requestedArgs, models): Promise<Connection<StatementLine>> {
     const args = await withinPermit(viewer, requestedArgs);
     const byDate = args.orderBy ? args.orderBy === 'DATE' : args.byDate === true;
-    const request = { ...inBook(args), latestFirst: (args.descending ?? args.latestFirst) === true, byDate };
+    const latestFirst = (args.descending ?? args.latestFirst) === true;
+    const request = { ...inBook(args), latestFirst, byDate };
     return pageToConnection(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });

@@ -31,8 +31,10 @@ function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
   const mistakeIds = new Set<string>();
   for (const item of items) {
     const { id, undoesId, status, amount } = item;
-    if (!undoesId || status !== 'POSTED' || amount.minor <= 0) continue;
-    if (originalDates.get(undoesId) === ownDate(item)) mistakeIds.add(id).add(undoesId);
+    const isPostedReversal = undoesId && status === 'POSTED' && amount.minor > 0;
+    if (!isPostedReversal) continue;
+    const hasDateOfOriginal = originalDates.get(undoesId) === ownDate(item);
+    if (hasDateOfOriginal) mistakeIds.add(id).add(undoesId);
   }
   return items.filter(({ id }) => !mistakeIds.has(id));
 }
@@ -50,7 +52,9 @@ function findCoverage(list: BankList, payments: readonly Payment[], args: BankRo
   const firstDay = days[0] ?? clock.now().slice(0, 'YYYY-MM-DD'.length);
   const lastRowDay = days.at(-1) ?? firstDay;
   // A balance from before the last row is not the closing one.
-  const statedBalance = !args.closingBalance && closing && closing.day >= lastRowDay ? closing : undefined;
+  const balanceAfterLastRow = closing && closing.day >= lastRowDay ? closing : undefined;
+  // A balance in the arguments replaces the one in the list.
+  const statedBalance = args.closingBalance ? undefined : balanceAfterLastRow;
   const period = {
     account: args.account ?? (isOfMessages ? 'MOBILE' : 'BANK'),
     firstDay,
@@ -78,6 +82,7 @@ interface ComparedAccount {
 /** Gives an entry of the book the form in which it is compared with the rows. */
 function toBookLine(item: MovingItem, { account, datedUntil }: ComparedAccount, models: ReadModels) {
   const { id: itemId, day, moved, status, kind, reference, reason } = item;
+  // `moved` has the minor units that the entry moved, by account of money.
   const isInAccount = account in moved;
   return {
     itemId,
@@ -101,6 +106,7 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
   const list = await readBankList(viewer, args, models);
   const payments = requirePayments(list);
   const bookFilter = inBook(args);
+  // `book` is the id of a consortium, or undefined for the association's own book.
   const { book } = bookFilter;
   const { period, statedBalance } = findCoverage(list, payments, args, models);
   const account = period.account.toLowerCase();
@@ -125,7 +131,8 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
 
   const ledgers = await models.accounts.balances({ ...bookFilter, datedUntil });
   const bookBalance = ledgers.find((ledger) => ledger.account === account)?.balance.minor ?? 0;
-  const isComparable = payments.length > 0 && !payments.some((row) => row.currency);
+  const hasForeignCurrency = payments.some((row) => row.currency);
+  const isComparable = payments.length > 0 && !hasForeignCurrency;
   const closingBalance = isComparable ? (args.closingBalance ?? statedBalance?.amount) : undefined;
   const listBalance = closingBalance ? parseAmount(closingBalance, list, 'closingBalance').minor : undefined;
   const difference = listBalance === undefined ? undefined : listBalance - bookBalance;

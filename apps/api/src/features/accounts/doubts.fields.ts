@@ -88,8 +88,11 @@ export const proposalDoubts = defineField(proposalShape, 'doubts', {
   async answer(viewer, { id }, models) {
     // The id of a proposal is "proposal_" and the id of the item that is proposed.
     const [item] = (await models.accounts.itemsById([id.replace('proposal_', '')])) as MovingItem[];
-    const isShown = item?.moved && item.status === 'ENTERED' && (await keepsBook(viewer, item.bookId));
-    return isShown ? findDoubts(toEntry(item, models), models) : null;
+    // Only an entry of money, a bill or a claim has `moved`. The status ENTERED means that it waits for approval.
+    const isWaitingEntry = item?.moved && item.status === 'ENTERED';
+    if (!isWaitingEntry) return null;
+    if (!(await keepsBook(viewer, item.bookId))) return null;
+    return findDoubts(toEntry(item, models), models);
   },
 });
 

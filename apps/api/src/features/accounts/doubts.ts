@@ -97,8 +97,9 @@ export async function findDoubts(entry: Entry, models: ReadModels) {
   const payments = day ? await accounts.paymentsLike(entry) : [];
   const bills = day && categoryAccount ? await accounts.billsLike(entry, categoryAccount) : [];
   const [replacedItem] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
-  const repeatedItem = [...payments, ...bills].find(
-    (item) => item.id !== replacesId && mayRepeat(entry, item, models) && !wasDoubtedBefore(item, replacedItem, models),
+  const candidates = [...payments, ...bills].filter(({ id }) => id !== replacesId);
+  const repeatedItem = candidates.find(
+    (item) => mayRepeat(entry, item, models) && !wasDoubtedBefore(item, replacedItem, models),
   );
 
   // A correction gives back the money of the entry that it replaces.

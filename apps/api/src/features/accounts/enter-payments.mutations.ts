@@ -87,7 +87,7 @@ const enterPayment: MutationHandler = async (context, data) => {
   const { counterpart, waitingId: waitingItemId } = (await context.ask(otherBook, { ...payment, party })) ?? {};
   const entry = await withFormerParty(context, { ...data, party, ...ifSet({ counterpart }) }, party.id);
   if (!waitingItemId) return context.send(EnterPayment, entry);
-  return allOrNothing(async ({ send }) => {
+  const replaceWaitingItem = allOrNothing(async ({ send }) => {
     await send(RejectItem, {
       party,
       ...ifSet({ book: payment.book }),
@@ -95,7 +95,8 @@ const enterPayment: MutationHandler = async (context, data) => {
       reason: 'It was entered by hand.',
     });
     return send(EnterPayment, entry);
-  })(context, data);
+  });
+  return replaceWaitingItem(context, data);
 };
 
 /** Enters a row as a party's payment, as a transfer or, if it has a category, as the book's own income or expense. */
@@ -121,7 +122,9 @@ const enterRow: MutationHandler = (context, { incomeCategory, expenseCategory, t
   }
   if (account) {
     const isExpense = (account as string).startsWith('expense');
-    return send(EnterIncomeOrExpense, { ...entry, isRefund: isExpense ? isIn : !isIn });
+    // An expense that comes in is a refund, and so is income that goes out.
+    const isRefund = isExpense ? isIn : !isIn;
+    return send(EnterIncomeOrExpense, { ...entry, isRefund });
   }
   return send(isIn ? EnterIncome : EnterExpense, { ...entry, category: incomeCategory ?? expenseCategory });
 };
@@ -170,10 +173,11 @@ export const enterPayments = defineMutation(
       const evidence = await storeCommonEvidence(sources, request, papers);
       // A bank's list is evidence only of the payments that it has. The photo of a cash sheet serves all payments.
       const isBankList = evidence && !sources.evidence;
-      const isListed = isBankList ? await request.ask(areListed, toListQuery(sources, payments)) : undefined;
+      const isListedByIndex = isBankList ? await request.ask(areListed, toListQuery(sources, payments)) : undefined;
       const getsCommonEvidence = (payment: PaymentInput, index: number) => {
         if (payment.evidence) return false;
-        return !isListed || (isListed[index] && !payment.correctedFrom);
+        if (!isListedByIndex) return true;
+        return isListedByIndex[index] && !payment.correctedFrom;
       };
       const items = payments.map((payment, index) => ({
         ...payment,

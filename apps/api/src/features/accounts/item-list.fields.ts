@@ -106,7 +106,8 @@ export const accountItems = defineField('Query', 'accountItems', {
     if (!orderBy) return pageToConnection(await read(args));
     // The read model has the items in the order of recording. That order also serves for PARTY if all items belong to
     // one party.
-    if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
+    const sortsOnePartyByName = orderBy === 'PARTY' && Boolean(partyId);
+    if (orderBy === 'RECORDED' || sortsOnePartyByName)
       return pageToConnection(await read(descending ? reversed(args) : args));
     if (orderBy === 'DATE' && !pastItems) return pageByDate(args, models);
     const items = await readToSort(read);
@@ -131,7 +132,9 @@ function loadPastItems(
  * more item than the page holds is read, to learn whether another page follows.
  */
 async function pageByDate(args: ItemsArgs, { accounts: queries, clock }: ReadModels): Promise<Connection<Item>> {
-  const page = { first: args.first + 1, backward: Boolean(args.descending) !== Boolean(args.backward) };
+  // A descending list that is read from its end is in ascending order again.
+  const readsLatestFirst = Boolean(args.descending) !== Boolean(args.backward);
+  const page = { first: args.first + 1, backward: readsLatestFirst };
   // A cursor is `[since, date]`, and the read model takes `[date, since]`.
   const after = args.after ? readCursor(args.after).toReversed() : undefined;
   const { items, total } = await queries.itemsByDate(page, toFilter(args, clock.now()), after);

@@ -21,14 +21,19 @@ export interface Item extends ItemDocument {
   readonly isPrepayment: boolean;
 }
 
+/** A member's notice that it has paid is stored as OPEN. Without a receipt, it is shown as LAPSED after 14 days. */
+function markLapsedNotice({ paymentNotice: notice }: ItemDocument, now: Instant) {
+  if (notice?.status !== 'OPEN' || !isLapsedNotice(notice, now)) return {};
+  return { paymentNotice: { ...notice, status: 'LAPSED' as const } };
+}
+
 /** Returns the function that adds to a stored item what the API computes, such as whether it is overdue at `now`. */
 export const itemAt =
   (now: Instant) =>
   (item: ItemDocument): Item => ({
     ...item,
     ...openInForeignCurrency(item),
-    ...(item.paymentNotice?.status === 'OPEN' &&
-      isLapsedNotice(item.paymentNotice, now) && { paymentNotice: { ...item.paymentNotice, status: 'LAPSED' } }),
+    ...markLapsedNotice(item, now),
     standing: standingAt(item, now),
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
     isPrepayment: isPrepayment(item.id),

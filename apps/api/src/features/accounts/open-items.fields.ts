@@ -68,8 +68,13 @@ export const payTo = defineField(itemShape, 'payTo', {
     'For what is owed to the association: the account to pay to, with `paymentReference`. Null for a consortium’s bill, and while members pay in cash.',
   type: associationShape.properties.paymentAccount,
   nullable: true,
-  resolve: async ({ paymentReference, bookId }: Item, { ask }) =>
-    paymentReference && !bookId ? (await ask(association, {})).paymentAccount : null,
+  async resolve({ paymentReference, bookId }: Item, { ask }) {
+    // Only a debt has a payment reference, and only an item of a consortium has a `bookId`.
+    const isOwedToAssociation = paymentReference && !bookId;
+    if (!isOwedToAssociation) return null;
+    const { paymentAccount } = await ask(association, {});
+    return paymentAccount;
+  },
 });
 
 const owedShape = defineDocument('Owed', 'What a member owes to the association’s own book.', {

@@ -1,4 +1,5 @@
-// Finds out whether a payment passes between two books, so that the other one gets its counterpart.
+// Finds out whether a payment passes between two books. A "book" is all accounts of the association or of one
+// consortium. Such a payment belongs in both books, so `enterPayments` asks here where the other book records it.
 import { accountStream, associationBook, findWaitingCounterpart, type AccountState } from '@jointly/domain';
 import { ifSet, type Instant, type Money } from '@jointly/kernel';
 import { consortia } from '@jointly/read-models';
@@ -19,18 +20,29 @@ export interface Paid extends PaymentOfBill {
 export const otherBook = defineQuery({
   waitsFor: [consortia],
   async answer({ association }, { party, book, direction, amount, paidAt }: Paid, models) {
+    // The other book is that of the party. Only the association and consortia keep one.
     const candidates = await models.consortia.naming(party.id);
     const partyConsortium = candidates.find(({ enterpriseId }) => enterpriseId === party.id);
-    const hasBook = partyConsortium !== undefined || party.id === associationBook;
-    // For the association in its own book, both sides of this comparison are undefined.
-    const isSameBook = partyConsortium?.id === book;
-    if (!hasBook || isSameBook) return null;
-    const ownerId = book ? (await models.consortia.consortiaById([book]))[0]?.enterpriseId : associationBook;
+    const partyKeepsBook = partyConsortium !== undefined || party.id === associationBook;
+    if (!partyKeepsBook) return null;
+
+    // Commands name a consortium's book by its id, and leave `book` out for the association's own.
+    const otherBookId = partyConsortium?.id;
+    if (otherBookId === book) return null;
+
+    // In the other book, the party of the payment is the owner of this book.
+    const isAssociationsBook = !book;
+    const [owningConsortium] = isAssociationsBook ? [] : await models.consortia.consortiaById([book]);
+    const ownerId = isAssociationsBook ? associationBook : owningConsortium?.enterpriseId;
     if (!ownerId) return null;
-    const { state } = await models.load<AccountState>(accountStream(association, party.id, book));
+    const ownerAsParty = { kind: isAssociationsBook ? 'BOOK' : 'MEMBER', id: ownerId };
+
+    const { state: account } = await models.load<AccountState>(accountStream(association, party.id, book));
+    // Money that comes in lowers what the party owes.
+    const changeOfDebt = direction === 'IN' ? -amount.minor : amount.minor;
     return {
-      counterpart: { party: { kind: book ? 'MEMBER' : 'BOOK', id: ownerId }, ...ifSet({ book: partyConsortium?.id }) },
-      waitingId: findWaitingCounterpart(state, direction === 'IN' ? -amount.minor : amount.minor, paidAt),
+      counterpart: { party: ownerAsParty, ...ifSet({ book: otherBookId }) },
+      waitingId: findWaitingCounterpart(account, changeOfDebt, paidAt),
     };
   },
 });

@@ -14,7 +14,9 @@ import { keepsBook } from './book-rights';
 export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
   const { text, file, book, dayOrder, decimalMark } = args;
   if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
-  if ((typeof text === 'string') === (typeof file === 'string')) throw badInput('Send either `text` or `file`.');
+  const hasText = typeof text === 'string';
+  const hasFile = typeof file === 'string';
+  if (hasText === hasFile) throw badInput('Send either `text` or `file`.');
   const { currency, timeZone } = await requireAssociation(models);
   const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {

@@ -45,13 +45,13 @@ async function paysAheadForRounds(enterprise: EnterpriseId, models: ReadModels) 
   const { entries } = await orderRounds.memberAnswers(enterprise, { first: searchLimit }, { status: 'FILLED' });
   if (entries.length === 0) return false;
   const rounds = await orderRounds.roundsById(entries.map(({ roundId }) => roundId));
-  if (rounds.some(({ billedAt, calledOffAt }) => billedAt === null && calledOffAt === null)) return true;
+  const hasUnbilledBasket = rounds.some(({ billedAt, calledOffAt }) => billedAt === null && calledOffAt === null);
+  if (hasUnbilledBasket) return true;
   const [member] = await directory.enterprisesById([enterprise]);
   const agreements = await orderRounds.agreementsById(rounds.map(({ agreementId }) => agreementId));
-  const requiresPrepayment = agreements.some(({ versions }) =>
-    versions.some(
-      ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.expiresAt > models.clock.now(),
-    ),
+  const currentVersions = agreements.flatMap(({ versions }) => versions).filter(({ status }) => status === 'CURRENT');
+  const requiresPrepayment = currentVersions.some(
+    ({ terms }) => terms.paidAhead && terms.expiresAt > models.clock.now(),
   );
   return requiresPrepayment && member?.membership === 'MEMBER';
 }
@@ -68,5 +68,6 @@ function isStillBilled({ response, demand, commitment, allocations }: Participan
   // After a wrong invoice was taken back, nothing is charged until the right one is recorded.
   const chargedAmount = sumAmounts(allocations);
   if (chargedAmount !== 0 || response === 'DECLINED') return false;
-  return commitment ? commitment.status === 'BINDING' : demand !== null && phasesBeforeOrder.includes(phase);
+  if (commitment) return commitment.status === 'BINDING';
+  return demand !== null && phasesBeforeOrder.includes(phase);
 }
