@@ -24,7 +24,8 @@ const moneyAccounts = ['bank', 'cash', 'mobile'];
  */
 export async function findCountedAmounts(event: RecordedEvent, steps: readonly Step[], models: ReadModels) {
   const approval = steps.find((step) => step.as === 'APPROVES');
-  const lacksApproval = !approval && steps.some((step) => step.as === 'OPENS' && !isBookkeeping(step.event));
+  const wasProposed = steps.some((step) => step.as === 'OPENS' && !isBookkeeping(step.event));
+  const lacksApproval = wasProposed && !approval;
   if (lacksApproval || isBookkeeping(event) || !countedTypes.test(event.type))
     return { countedAmount: null, moneyMoved: null };
   // The costs of a sale and of a joint run are corrected by entering them again, so only the change counts.
@@ -41,8 +42,9 @@ export async function findCountedAmounts(event: RecordedEvent, steps: readonly S
 
 /** Returns -1 for an event that takes something back, and otherwise 1. The reversal of a reversal restores it. */
 async function findSign({ type, data }: RecordedEvent, models: ReadModels): Promise<number> {
-  if (!data['undoes']) return type.endsWith('Voided') ? -1 : 1;
-  const [undoneMention] = await models.history.mentions('OPENS', [data['undoes'] as string]);
+  const undoneItemId = data['undoes'] as string | undefined;
+  if (!undoneItemId) return type.endsWith('Voided') ? -1 : 1;
+  const [undoneMention] = await models.history.mentions('OPENS', [undoneItemId]);
   if (!undoneMention) return -1;
   const signOfUndone = await findSign(eventAt(undoneMention.sequence, models).event, models);
   return -signOfUndone;
@@ -53,7 +55,8 @@ function sumMoneyMoved(event: RecordedEvent): number {
   const { type, data } = event as RecordedEvent<AccountEvent>;
   if (type !== 'ItemPosted') return 0;
   const movedMinor = sumBy(data.lines, ({ account, minor }) => (moneyAccounts.includes(account) ? minor : 0));
-  if (!data.book) return movedMinor;
+  const isInAssociationsBook = !data.book;
+  if (isInAssociationsBook) return movedMinor;
   // The posting is in a consortium's book. It moves the association's money only if its counterpart is in the
   // association's book, and then in the opposite direction.
   const isWithAssociation = data.counterpart && !data.counterpart.book;

@@ -52,8 +52,10 @@ export async function loadDecisionSteps(events: readonly NumberedEvent[], { hist
 function selectStepsAround(ownStep: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
   const stepsBefore = steps.filter(({ sequence }) => sequence < ownStep.sequence).slice(-maxSteps);
   const stepsAfter = steps.filter(({ sequence }) => sequence > ownStep.sequence).slice(0, maxSteps);
-  const earlier = ownStep.as === 'OPENS' ? [] : stepsSinceProposal(stepsBefore.reverse());
-  return earlier ? [...earlier, ownStep, ...stepsUntilEnd(stepsAfter)] : [];
+  const earlierSteps = ownStep.as === 'OPENS' ? [] : stepsSinceProposal(stepsBefore.reverse());
+  const hasProposal = earlierSteps !== undefined;
+  if (!hasProposal) return [];
+  return [...earlierSteps, ownStep, ...stepsUntilEnd(stepsAfter)];
 }
 
 /**
@@ -77,6 +79,7 @@ const listRejectedIds = (event: RecordedEvent): string[] =>
     .map(({ id }) => id);
 
 function completesApproval({ event }: Step, id: string): boolean {
+  // The table gives the id of the proposal that an event approves, or a list of such ids.
   const approvedIds = [lookUp(allProposals.approved, event)].flat();
   return approvedIds.includes(id);
 }

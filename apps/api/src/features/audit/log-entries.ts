@@ -97,7 +97,7 @@ export async function loadLogEntries(
   return mapAsync(eventsWithSteps, async ({ sequence, event, steps, change }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
     const next = () => findEventByNumber(sequence + 1, models);
-    const { summary, values } = writeSentence(asEntered(event, change), {
+    const { summary, values } = writeSentence(withProposerAsActor(event, change), {
       ...surroundings,
       proposal: proposals[0],
       next,
@@ -203,7 +203,7 @@ async function loadDecisions(events: readonly NumberedEvent[], loadedEvents: Loa
 }
 
 /** Returns the event with the change's proposer as its actor, so that its sentence does not name the approver. */
-function asEntered(event: RecordedEvent, changeSteps: readonly Step[]): RecordedEvent {
+function withProposerAsActor(event: RecordedEvent, changeSteps: readonly Step[]): RecordedEvent {
   const [proposal] = changeSteps;
   if (!proposal || event.type.endsWith('Approved')) return event;
   return { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } };
@@ -211,9 +211,8 @@ function asEntered(event: RecordedEvent, changeSteps: readonly Step[]): Recorded
 
 function listShownSteps(sequence: number, steps: readonly Step[], change: readonly Step[]): Step[] {
   // The system posts a cost once it is approved. That posting is no second approval, so it is left out.
-  const ownSteps = withoutLaterUndoing(steps, sequence).filter(
-    ({ event }) => event.type !== 'ItemPosted' || personWhoActed(event),
-  );
+  const isPostingBySystem = ({ event }: Step) => event.type === 'ItemPosted' && !personWhoActed(event);
+  const ownSteps = withoutLaterUndoing(steps, sequence).filter((step) => !isPostingBySystem(step));
   if (change.length === 0) return ownSteps;
   // The steps of the change replace the event's own steps, except those that later commands have added.
   const approvalId = change.at(-1)?.event.metadata.commandId;

@@ -61,13 +61,15 @@ class EntriesArgs extends PageArgs {
 
 /** Converts the arguments to a filter. Its period is cut to the permit's, so that it reveals nothing outside that. */
 function toEventFilter({ aboutId, personId, topics, type, start, end }: EntriesArgs, scope: VisibleScope): EventFilter {
+  const startWithinPermit = start ? latest(start, scope.start ?? start) : scope.start;
+  const endWithinPermit = end ? earliest(end, scope.end ?? end) : scope.end;
   return {
     about: aboutId ?? undefined,
     actor: personId ?? undefined,
     topic: topics ?? undefined,
     type: type ? [type] : undefined,
-    start: start && scope.start ? latest(start, scope.start) : (start ?? scope.start),
-    end: end && scope.end ? earliest(end, scope.end) : (end ?? scope.end),
+    start: startWithinPermit,
+    end: endWithinPermit,
   };
 }
 
@@ -81,10 +83,10 @@ export const logEntries = defineField('Query', 'logEntries', {
   async answer(viewer, args, models) {
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
     const filter = { ...toEventFilter(args, scope), withoutBookkeeping: args.withoutBookkeeping };
-    const request = {
-      ...pageRequest(args),
-      backward: Boolean(args.descending ?? args.latestFirst) !== Boolean(args.backward),
-    };
+    const isDescending = Boolean(args.descending ?? args.latestFirst);
+    // A descending list that is read from its end is in ascending order again.
+    const readsLatestFirst = isDescending !== Boolean(args.backward);
+    const request = { ...pageRequest(args), backward: readsLatestFirst };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
     const entries = await loadLogEntries(sequences, { scope, models });
     const total = args.after ? null : await models.history.events.count(filter);
@@ -112,9 +114,8 @@ export const logEntry = defineField('Query', 'logEntry', {
     const entry = orThrow(entries[0], 'the entry of an event that the viewer may read');
     // Each access by an auditor is recorded with what it is about, and a permit for named joint actions allows only
     // those. So the access is recorded under the permitted joint action that the event mentions, if there is one.
-    const permittedId = log.scope.actions?.find((id) =>
-      JSON.stringify([listPermitIds(event), event.data]).includes(id),
-    );
+    const isMentioned = (id: string): boolean => JSON.stringify([listPermitIds(event), event.data]).includes(id);
+    const permittedId = log.scope.actions?.find(isMentioned);
     await inspectOnce(viewer, { at: 'HISTORY', about: permittedId ?? entry.within?.id }, models);
     return entry;
   },
@@ -192,7 +193,8 @@ async function listSubjects(scope: VisibleScope, models: ReadModels) {
   const members = scope.actions ? [] : (await models.directory.enterprises(wholeList)).entries;
   const { start, end } = scope;
   // If the permit names no joint actions, one query without `about` finds the actors of the whole log.
-  const actors = await mapAsync(scope.actions ?? [undefined], (about) => events.actors({ about, start, end }));
+  const aboutAnything = undefined;
+  const actors = await mapAsync(scope.actions ?? [aboutAnything], (about) => events.actors({ about, start, end }));
   const actorNames = await loadNames(actors, scope, models);
   return {
     actions: actions.map(({ id, title }) => ({ id, name: title })),

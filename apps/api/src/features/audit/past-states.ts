@@ -55,7 +55,8 @@ async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   for (const [index, sequence] of sequences.entries()) {
     const event = requireEvent(sequence, log.models);
     // Other streams, such as that of a joint action's funding, can have the same id.
-    states = event.stream === stream ? history.add(event) : { before: states.after, after: states.after };
+    const unchangedStates: typeof states = { before: states.after, after: states.after };
+    states = event.stream === stream ? history.add(event) : unchangedStates;
     if (index % foldedAtOnce === 0) await nextTurn();
   }
   return states;
@@ -115,12 +116,14 @@ const asInStatement = (ledger: LedgerDocument): LedgerDocument =>
  * Returns an account's key and its row. The row of a party's or a joint action's account shows the owner's id and the
  * group of accounts. The row of any other account shows only the group, as its name.
  */
-function toAccountRow({ account, balance }: LedgerDocument) {
+function toAccountRow({ account, balance }: LedgerDocument): [key: string, row: object] {
   const group = groupOfAccount(account);
   const isCategory = group.startsWith('INCOME_') || group.startsWith('EXPENSE_');
   // The owner's id follows the last colon, as in "party:enterprise_4f2a". An account without a colon has no owner.
-  const owner = isCategory ? undefined : account.split(':').slice(1).at(-1);
-  return [account, { account: owner ?? group, group: owner && group, balance }] as const;
+  const hasOwner = !isCategory && account.includes(':');
+  if (!hasOwner) return [account, { account: group, group: undefined, balance }];
+  const ownerId = account.slice(account.lastIndexOf(':') + 1);
+  return [account, { account: ownerId, group: ownerId && group, balance }];
 }
 
 /**
@@ -141,7 +144,8 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
     events: (page) => models.indicators.sources(factKinds, subject, page),
     totals: (upTo) => sumUpResults(subject, upTo, log),
     async around(sequence, asOf) {
-      const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
+      const associationStates = await foldStream(associationStream(association), sequence, log);
+      const { rules } = associationStates.after as ActiveAssociation;
       const pastFigures = new PastFigures();
       const obligations: RecordedFact[] = [];
       const addFact = (fact: RecordedFact): void => {
@@ -150,7 +154,8 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
       };
       const stateAt = (moment: Instant) => {
         const figures = sumUpFigures(pastFigures.at(moment));
-        const records = reliability.view(foldFacts(folds.reliability, obligations), moment, reliabilityRules(rules));
+        const reliabilityState = foldFacts(folds.reliability, obligations);
+        const records = reliability.view(reliabilityState, moment, reliabilityRules(rules));
         return { ...figures, reliability: toReliabilityRows(records) };
       };
 

@@ -26,13 +26,16 @@ function toLabel(field: string): string {
 /** Matches ids of events, and hashes in hexadecimal or in Base64 (43 characters). They say nothing to people. */
 const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.test(text);
 
+/** Returns what is shown of one value, or undefined if the value is left out. A sealed value is an encrypted one. */
 function toContent(
   { field, type, value }: TypedValue,
   names: Names,
   openSealed?: OpenSealed,
 ): ValueContent | undefined {
-  if (type === 'REFERENCE')
-    return names.has(value as string) ? { subjectId: String(value), text: names.get(value as string) } : undefined;
+  if (type === 'REFERENCE') {
+    const id = value as string;
+    return names.has(id) ? { subjectId: id, text: names.get(id) } : undefined;
+  }
   // A state has no schema, so only the field's name shows that "ETB" is a currency and not a code.
   if (/currency$/i.test(field)) return { type: 'TEXT', text: String(value) };
   if (!isSealed(value)) return isTechnical(String(value)) ? undefined : { text: String(value) };

@@ -80,27 +80,37 @@ async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const limit = scope.end ? earliest(now, addMilliseconds(scope.end, -1)) : now;
   const moment = earliest(requestedTime ?? now, limit);
   const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
-  const [lastSequence = 0] = (await models.history.events.find({ end: addMilliseconds(moment, 1) }, page)).entries;
+  const untilMomentInclusive = { end: addMilliseconds(moment, 1) };
+  const { entries } = await models.history.events.find(untilMomentInclusive, page);
+  const [lastSequence = 0] = entries;
   return { asOf: moment, last: lastSequence };
 }
 
 const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
   sequence && isWithin(log.scope, readRecordingTime(sequence, log)) ? sequence : null;
 
+/**
+ * Finds the numbers of three events of the subject: its last one up to the log's event `upTo` (`sequence`), the one
+ * before that, and the next one. Each is undefined if there is no such event.
+ */
+async function findEventsAround(subject: Replayed, upTo: number, log: VisibleLog) {
+  const latestTwo = await subject.events({ first: 2, after: upTo + 1, backward: true });
+  const [sequence, previous] = latestTwo.entries;
+  // If the moment is before the permit's period, the next event is the subject's first one within that period.
+  const lastBeforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
+  const following = await subject.events({ first: 1, after: Math.max(upTo, lastBeforePeriod) });
+  const [next] = following.entries;
+  return { sequence, previous, next };
+}
+
 /** Returns the subject's state at the requested moment, what its last event changed, and the events to step to. */
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const { asOf, last: lastSequence } = await findMoment(args, log);
-  // These are the subject's last event until the moment, and the one before it.
-  const [sequence, previous] = (await subject.events({ first: 2, after: lastSequence + 1, backward: true })).entries;
-  // If the moment is before the permit's period, the next event is the subject's first one within that period.
-  const lastSequenceBeforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
-  const [next] = (await subject.events({ first: 1, after: Math.max(lastSequence, lastSequenceBeforePeriod) })).entries;
+  const { sequence, previous, next } = await findEventsAround(subject, lastSequence, log);
 
-  const {
-    before,
-    after,
-    atMoment = after,
-  } = sequence ? await subject.around(sequence, asOf) : { before: {}, after: {} };
+  const statesBeforeFirstEvent: Awaited<ReturnType<Replayed['around']>> = { before: {}, after: {} };
+  const states = sequence ? await subject.around(sequence, asOf) : statesBeforeFirstEvent;
+  const { before, after, atMoment = after } = states;
   const totals = sequence ? await subject.totals?.(lastSequence, asOf) : {};
   const { fields, cut } = listState({ ...atMoment, ...totals });
   const changes = compareStates(before, after);

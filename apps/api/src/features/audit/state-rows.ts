@@ -1,5 +1,6 @@
 // Lists the state of any aggregate as rows, and compares two states. A single value is one row, and so is each entry of
 // a list or a map. For example, `{ title, lots: [a, b] }` has three rows: one for `title` and two for `lots`.
+// An auditor's replay shows these rows. States contain both native collections and those of Immutable.js.
 import { isCollection, isKeyed } from 'immutable';
 import { listChanges, type FieldChange, type TypedValue } from '@jointly/domain';
 import { groupBy, isSealed } from '@jointly/kernel';
@@ -38,12 +39,16 @@ function isComposed(value: unknown): value is object {
 }
 
 /** The entries of a map of any kind. Undefined for other values. */
-const asEntries = (value: object): [string, unknown][] | undefined =>
-  isKeyed(value) || value instanceof Map ? ([...(value as Iterable<unknown>)] as [string, unknown][]) : undefined;
+function asEntries(value: object): [string, unknown][] | undefined {
+  const isMap = isKeyed(value) || value instanceof Map;
+  return isMap ? ([...(value as Iterable<unknown>)] as [string, unknown][]) : undefined;
+}
 
 /** The items of a list or a set of any kind. Undefined for other values. */
-const asItems = (value: object): unknown[] | undefined =>
-  Array.isArray(value) || isCollection(value) || value instanceof Set ? [...(value as Iterable<unknown>)] : undefined;
+function asItems(value: object): unknown[] | undefined {
+  const hasItems = Array.isArray(value) || isCollection(value) || value instanceof Set;
+  return hasItems ? [...(value as Iterable<unknown>)] : undefined;
+}
 
 const shownEntries = (value: object) => Object.entries(value).filter(([name]) => !hiddenFields.has(name));
 
@@ -55,7 +60,11 @@ function toRows(state: object, path = ''): Row[] {
     if (entries) return entries.map(([key, value]) => ({ field, key, value }));
     const items = asItems(value);
     if (!items) return toRows(value, `${field}.`);
-    return items.map((value, index) => ({ field, key: typeof value === 'string' ? value : `#${index}`, value }));
+    return items.map((item, index) => {
+      // A text, such as an id, is its own key. Other items are known by their place.
+      const key = typeof item === 'string' ? item : `#${index}`;
+      return { field, key, value: item };
+    });
   });
 }
 
@@ -65,8 +74,9 @@ const maxValues = 40;
 function toPlain(value: unknown): unknown {
   if (!isComposed(value)) return value;
   const entries = asEntries(value)?.map(([name, value]) => ({ name, value }));
-  const items = (entries ?? asItems(value))?.slice(0, maxValues).map(toPlain);
-  return items ?? Object.fromEntries(shownEntries(value).map(([name, fieldValue]) => [name, toPlain(fieldValue)]));
+  const items = entries ?? asItems(value);
+  if (items) return items.slice(0, maxValues).map(toPlain);
+  return Object.fromEntries(shownEntries(value).map(([name, fieldValue]) => [name, toPlain(fieldValue)]));
 }
 
 /** Gives each value its type, such as MONEY. `listChanges` does that when it compares the field with nothing. */

@@ -38,13 +38,17 @@ type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost
  * stored totals.
  */
 async function readRealised(subject: Scope, { indicators }: ReadModels): Promise<Realised[]> {
-  if (!subject.action && !subject.enterprise)
-    return (await indicators.savingsByAction()).flatMap(({ actionId: id, sums }) =>
+  const isWholeAssociation = !subject.action && !subject.enterprise;
+  if (isWholeAssociation) {
+    const storedTotals = await indicators.savingsByAction();
+    return storedTotals.flatMap(({ actionId, sums }) =>
       savingsFigures(sums).flatMap(({ realised, ...comparison }) =>
-        realised ? { ...comparison, ...realised, id } : [],
+        realised ? { ...comparison, ...realised, id: actionId } : [],
       ),
     );
-  return Object.values(await indicators.state('savings', subject))
+  }
+  const savingLines = Object.values(await indicators.state('savings', subject));
+  return savingLines
     .filter(({ stage }) => stage === 'REALISED')
     .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
 }
@@ -63,9 +67,10 @@ async function sumByComparison(lines: readonly Realised[], log: VisibleLog) {
   const names = await loadNames(uniq(idsOf(lines)), log.scope, log.models);
   const comparisons = groupBy(sortBy(lines, [comparisonKey]), comparisonKey);
   return [...comparisons.values()].map((linesOfComparison) => {
-    const parts = [...groupBy(linesOfComparison, ({ id }) => id)].map(([id, part]) => ({
+    const linesById = groupBy(linesOfComparison, ({ id }) => id);
+    const parts = [...linesById].map(([id, linesOfPart]) => ({
       of: { id, name: names.get(id) ?? null },
-      ...sumLines(part),
+      ...sumLines(linesOfPart),
     }));
     // All lines of one comparison have the same basis and class.
     const firstLine = orThrow(linesOfComparison[0], 'the first line of a comparison');

@@ -40,21 +40,30 @@ export const tracedResultFields = {
   ),
 };
 
-/** Groups the result lines by joint action or, within one, by member. The association's own lines have the key ''. */
+/** The key for the association's own lines, which name no member. They count in the total, but are no part. */
+const associationsKey = '';
+
+/** Groups the result lines by joint action or, within one, by member. */
 async function readParts(subject: Scope, { results }: ReadModels): Promise<ReadonlyMap<string, readonly ResultLine[]>> {
-  if (!subject.action && !subject.enterprise)
-    return new Map((await results.linesByAction()).map((lines) => [lines[0]?.action.id ?? '', lines]));
+  const isWholeAssociation = !subject.action && !subject.enterprise;
+  if (isWholeAssociation) {
+    const linesOfEachAction = await results.linesByAction();
+    return new Map(linesOfEachAction.map((lines) => [lines[0]?.action.id ?? associationsKey, lines]));
+  }
   const lines = await results.lines(subject);
-  return groupBy(lines, ({ action, enterprise }) => (subject.action ? (enterprise ?? '') : action.id));
+  if (subject.action) return groupBy(lines, ({ enterprise }) => enterprise ?? associationsKey);
+  return groupBy(lines, ({ action }) => action.id);
 }
 
+/** Returns the total and its parts, for the query `savingTrace`. A part whose amounts are all zero is left out. */
 export async function traceResults(subject: Scope, { scope, models }: VisibleLog) {
   const { currency } = await requireAssociation(models);
   const addUp = (lists: readonly (readonly ResultLine[])[]) => pick(addUpLists(lists, currency), amountNames);
   const byPart = await readParts(subject, models);
   const sums = [...byPart]
     .map(([id, lines]) => ({ id, sum: addUp([lines]) }))
-    .filter(({ id, sum }) => id !== '' && Object.values(sum).some(({ minor }) => minor !== 0));
+    .filter(({ id }) => id !== associationsKey)
+    .filter(({ sum }) => Object.values(sum).some(({ minor }) => minor !== 0));
   const names = await loadNames(idsOf(sums), scope, models);
   const parts = sums.map(({ id, sum }) => ({ of: { id, name: names.get(id) ?? null }, ...sum }));
   return {
