@@ -52,7 +52,9 @@ async function createEnterpriseGrant(viewer: Viewer, id: EnterpriseId, models: R
   const grant = newGrant(viewer, { kind: 'ENTERPRISE', id }, models);
   const mandate = await findMandate(viewer, [id], models);
   if (mandate) return { ...grant, under: mandate };
-  if (!viewer.seesMembers || (await models.directory.enterprisesById([id])).length === 0) throw notFound('enterprise');
+  if (!viewer.seesMembers) throw notFound('enterprise');
+  const [enterprise] = await models.directory.enterprisesById([id]);
+  if (!enterprise) throw notFound('enterprise');
   return grant;
 }
 

@@ -13,6 +13,9 @@ const copyCookieName = (association: string): string => `session-${association}`
  */
 const freshSeconds = 60;
 
+/** A session's cookie lasts for 180 days. */
+const sessionSeconds = 180 * 86_400;
+
 /** The cookies of a browser in one association: its session, and the token of its last write. */
 export class Cookies {
   /** The consistency token of the last write. Answers include everything up to it. */
@@ -40,7 +43,8 @@ export class Cookies {
    * before the failure. If the read models lag behind, the cookie is renewed, so that it does not expire meanwhile.
    */
   noteErrors(errors: Answer['errors'] = []): void {
-    for (const { extensions: { code, consistencyToken } = {} } of errors) {
+    for (const { extensions = {} } of errors) {
+      const { code, consistencyToken } = extensions;
       if (typeof consistencyToken === 'string') this.noteWrite(consistencyToken);
       else if (code === 'PROJECTION_BEHIND' && this.written) this.noteWrite(this.written);
     }
@@ -48,7 +52,7 @@ export class Cookies {
 
   /** Stores the session for the association with this id, and a copy of it for the page "My day". */
   remember(id: string, session: string): void {
-    const longLived = { ...this.options, maxAge: 180 * 86_400 };
+    const longLived = { ...this.options, maxAge: sessionSeconds };
     this.reply.setCookie('session', session, { ...longLived, path: `/${id}` });
     this.reply.setCookie(copyCookieName(id), session, { ...longLived, path: myDayPath });
   }

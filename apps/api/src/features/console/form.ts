@@ -40,8 +40,8 @@ interface FormReading extends FormReader {
 /** The position of a field: its path, the fields beside it, and the input type that contains them. */
 interface FieldPosition {
   readonly path: string;
-  readonly beside: Tree;
-  readonly within: string;
+  readonly siblings: Tree;
+  readonly parentTypeName: string;
 }
 
 /**
@@ -51,7 +51,8 @@ interface FieldPosition {
 export async function readForm(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
   const unclear: FormReading['unclear'] = [];
   const rows: FormReading['rows'] = new Map();
-  const input = await readObject(type, buildTree(form), { ...reading, unclear, rows }, '');
+  const rootPath = '';
+  const input = await readObject(type, buildTree(form), { ...reading, unclear, rows }, rootPath);
   const findField = (inputPath: string): string => toFormPath(inputPath, rows);
   return { input, unclear, findField };
 }
@@ -92,13 +93,13 @@ async function readObject(
   path: string,
 ): Promise<object> {
   const fields = Object.values(type.getFields());
-  const locate = (name: string): FieldPosition => ({
+  const positionOf = (name: string): FieldPosition => ({
     path: path ? `${path}.${name}` : name,
-    beside: filled,
-    within: type.name,
+    siblings: filled,
+    parentTypeName: type.name,
   });
   const values = await Promise.all(
-    fields.map((field) => readValue(field, field.type, filled[field.name], reading, locate(field.name))),
+    fields.map((field) => readValue(field, field.type, filled[field.name], reading, positionOf(field.name))),
   );
   const object: Record<string, unknown> = {};
   for (const [index, { name }] of fields.entries()) {
@@ -115,8 +116,11 @@ async function readValue(
   reading: FormReading,
   position: FieldPosition,
 ): Promise<unknown> {
-  // A required list that was not filled in is sent as an empty list. The mutation decides whether that is allowed.
-  if (filled === undefined) return isRequiredInputField(field) && isListType(getNullableType(type)) ? [] : undefined;
+  if (filled === undefined) {
+    // A required list that was not filled in is sent as an empty list. The mutation decides whether that is allowed.
+    const isRequiredList = isRequiredInputField(field) && isListType(getNullableType(type));
+    return isRequiredList ? [] : undefined;
+  }
   if (isNonNullType(type)) return readValue(field, type.ofType, filled, reading, position);
   if (isListType(type)) return readList(field, type.ofType, filled, reading, position);
   // A file for a text field, such as a spreadsheet to import, is sent as Base64. Other files are stored as documents.
@@ -126,7 +130,8 @@ async function readValue(
   if (files.every((file) => file instanceof File)) return reading.keep(files);
   if (!isInputObjectType(type)) return readScalar(type.name, filled as string | Tree, reading, position);
   const object = await readObject(type, filled as Tree, reading, position.path);
-  return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;
+  if (isRequiredInputField(field)) return object;
+  return isLeftEmpty(type, object) ? undefined : object;
 }
 
 /** Reads the rows of a list, and leaves out the empty rows. */
@@ -149,8 +154,11 @@ async function readList(
   );
   const isFilled = (value: unknown): boolean => value !== undefined && !reading.isBlank(value, getNamedType(type).name);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
-  for (const [index, [key]] of filledRows.entries())
-    reading.rows.set(`${position.path}.${index}`, `${position.path}.${key}`);
+  for (const [indexInInput, [keyInForm]] of filledRows.entries()) {
+    const inputPath = `${position.path}.${indexInInput}`;
+    const formPath = `${position.path}.${keyInForm}`;
+    reading.rows.set(inputPath, formPath);
+  }
   return values.filter(isFilled);
 }
 
@@ -181,7 +189,7 @@ function readScalar(type: string, filled: string | Tree, reading: FormReading, p
     return undefined;
   };
   const readDecimal = (text: string, expected: Expected) =>
-    noteIfUnclear(reading.decimal(text, expected, position.within));
+    noteIfUnclear(reading.decimal(text, expected, position.parentTypeName));
   // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
     const [suffix, text] = Object.entries(filled)[0] as [string, string];
@@ -194,7 +202,7 @@ function readScalar(type: string, filled: string | Tree, reading: FormReading, p
 }
 
 /** Describes the figure that a decimal field expects, from the sibling fields `unit`, `currency` and `isSigned`. */
-const expectedFigureAt = ({ beside: { unit, currency, isSigned } }: FieldPosition): Expected => ({
+const expectedFigureAt = ({ siblings: { unit, currency, isSigned } }: FieldPosition): Expected => ({
   ...(isSigned !== undefined && { isSigned: true }),
   ...(typeof unit === 'string' && { unit }),
   ...(typeof currency === 'string' && { currency }),

@@ -16,7 +16,8 @@ export function answeringEarly(http: FastifyInstance): (server: Server, associat
   const untilImporting = (association: string, form: FormData, mutationResult: Promise<Sent>) =>
     new Promise<Sent>((resolve, reject) => {
       let isAnswered = false;
-      const stopListening = onImporting(association, form.get('idempotencyKey') as string, () => {
+      const idempotencyKey = form.get('idempotencyKey') as string;
+      const stopListening = onImporting(association, idempotencyKey, () => {
         isAnswered = true;
         resolve({ refused: [] });
       });

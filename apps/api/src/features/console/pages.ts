@@ -69,9 +69,12 @@ function addPageRoute(
     // A form that is sent without a session is answered before its body is read, since that could be very long.
     onRequest: async (request, reply) => {
       const { association } = request.params;
-      if (request.method !== 'POST' || association === undefined) return undefined;
-      const grant = await sessions.holderOf(request.cookies['session'], association);
-      return grant ? undefined : answer(request, reply.header('connection', 'close'));
+      const needsSession = request.method === 'POST' && association !== undefined;
+      if (!needsSession) return undefined;
+      const session = await sessions.holderOf(request.cookies['session'], association);
+      // If this hook sends no answer, Fastify reads the body and calls the handler.
+      if (session) return undefined;
+      return answer(request, reply.header('connection', 'close'));
     },
     handler: (request, reply) => answer(request, reply, takesAnyOrigin),
   });

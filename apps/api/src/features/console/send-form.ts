@@ -35,17 +35,23 @@ interface ParsedForm {
   readonly placeInForm: (refusal: Refusal) => Refusal;
 }
 
+/** Stores an attached document (a "paper"), which can be a photo of each page, and returns the reference to it. */
 type Store = (files: readonly File[]) => Promise<Evidence>;
 
 /** Returns the function with which a page sends a form as a mutation. */
 export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies: Cookies, store: Store): Server['act'] {
   return async (mutation, form, reader) => {
-    // A list that many members signed shows their telephone numbers. It is marked, so that fewer people may open it.
-    const keep: Store = async (files) => (form.has('isSignedList') ? asSignedList(await store(files)) : store(files));
+    const keep: Store = async (files) => {
+      const evidence = await store(files);
+      // A list that many members signed shows their telephone numbers. It is marked, so that fewer people may open it.
+      return form.has('isSignedList') ? asSignedList(evidence) : evidence;
+    };
     const parsed = await readOrRefuse(findInputType(schema, mutation), form, { ...reader, keep });
     if ('refused' in parsed) return parsed;
 
-    const response = await ask(writeDocument(schema, mutation), { input: parsed.input }).catch(answerIncompleteForm);
+    const response = await ask(writeMutationText(schema, mutation), { input: parsed.input }).catch(
+      answerIncompleteForm,
+    );
     const { data, errors = [] } = response as MutationResponse;
     if (!data) return { refused: errors.map(({ message, extensions: { code } }) => refuseForm({ code, message })) };
 
@@ -77,10 +83,15 @@ type SendBid = (link: BidLink, bid: JsonObject | undefined, scan: Buffer | undef
 export const sendingBids =
   (schema: GraphQLSchema, send: SendBid): Server['bid'] =>
   async (link, form, reader) => {
-    if (!form) return send(link, undefined, undefined);
+    if (!form) {
+      // A call without a form withdraws the bid.
+      const noBid = undefined;
+      const noScan = undefined;
+      return send(link, noBid, noScan);
+    }
     let scan: Buffer | undefined;
     const keep: Store = async (files) => {
-      scan = await joinPaper(files);
+      scan = await joinFiles(files);
       if (scan.length > maxScanBytes) throw new Fault('PAYLOAD_TOO_LARGE', 'The paper is larger than 5 MB.', 413);
       return buildPaperReference(scan);
     };
@@ -88,10 +99,12 @@ export const sendingBids =
     const parsed = await readOrRefuse(type, form, { ...reader, keep });
     if ('refused' in parsed) return parsed.refused;
     // GraphQL's errors are ignored here, because the bid's own schema reports what is missing or wrong.
-    const bid = coerceInputValue(parsed.input, type, () => undefined) as object;
+    const ignoreError = () => undefined;
+    const bid = coerceInputValue(parsed.input, type, ignoreError) as object;
     const answer = await send(link, domainData(bidSchema, bid), scan);
     // The answer is a list of refusals, or a receipt.
-    return 'map' in answer ? answer.map(parsed.placeInForm) : answer;
+    const isRefusalList = 'map' in answer;
+    return isRefusalList ? answer.map(parsed.placeInForm) : answer;
   };
 
 /** Stores each document once, even if it is attached to many rows. */
@@ -99,11 +112,11 @@ export function storingOnce(keep: (paper: Buffer) => Promise<Evidence>): Store {
   const stored = new Map<File, Promise<Evidence>>();
   return (files) => {
     const firstFile = orThrow(files[0], 'the first file of a document');
-    return getOrAdd(stored, firstFile, () => joinPaper(files).then(keep));
+    return getOrAdd(stored, firstFile, () => joinFiles(files).then(keep));
   };
 }
 
-const joinPaper = async (files: readonly File[]): Promise<Buffer> =>
+const joinFiles = async (files: readonly File[]): Promise<Buffer> =>
   joinedPaper(await Promise.all(files.map(async (file) => Buffer.from(await file.arrayBuffer()))));
 
 const findInputType = (schema: GraphQLSchema, mutation: string) =>
@@ -113,7 +126,7 @@ const findInputType = (schema: GraphQLSchema, mutation: string) =>
  * Writes the GraphQL text of a mutation, with all that pages need of its payload. Only some payloads have the id of a
  * new thing, the number of imported rows, or a secret.
  */
-function writeDocument(schema: GraphQLSchema, mutation: string): string {
+function writeMutationText(schema: GraphQLSchema, mutation: string): string {
   const mutationField = orThrow(schema.getMutationType()?.getFields()[mutation], `the mutation ${mutation}`);
   const payload = getNamedType(mutationField.type) as GraphQLObjectType;
   const fields = payload.getFields();
@@ -138,7 +151,8 @@ function adaptInvalidInput(refusal: Refusal & { readonly path: string }): Refusa
   // Several telephone numbers are typed into one field, so a path such as "phones.1" is cut to "phones".
   const [phoneFieldPath] = /^.*[pP]hones?\b/.exec(path) ?? [];
   if (phoneFieldPath) return { ...refusal, code: 'NOT_A_PHONE', path: phoneFieldPath };
-  return { ...refusal, values: [{ name: 'why', text: message.replace(/^\S+ /, '') }] };
+  const messageWithoutPath = message.replace(/^\S+ /, '');
+  return { ...refusal, values: [{ name: 'why', text: messageWithoutPath }] };
 }
 
 /** Reads a form. Returns refusals instead if a typed text is unclear or an attached document is unsuitable. */

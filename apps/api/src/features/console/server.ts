@@ -55,7 +55,8 @@ function createAsk(grant: SessionGrant | undefined, { http, request, reply, cook
     const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true, past };
     // `reply.graphql` runs no mutation for a GET request. But opening a page may set the language of a person's
     // messages, so that one mutation is run through `http.graphql`.
-    const runner = String(document).includes('done: chooseMessages(') ? http : reply;
+    const setsMessageLanguage = String(document).includes('done: chooseMessages(');
+    const runner = setsMessageLanguage ? http : reply;
     const answer = (await runner.graphql(document, context, variables)) as Answer;
     cookies.noteErrors(answer.errors);
     return answer;
@@ -72,11 +73,14 @@ export async function serverFor(
 ): Promise<Server> {
   const association = request.params.association ?? '';
   const cookies = new Cookies(association, request, reply, secure);
+  // The grant says who is signed in, and in which association. It is undefined without a valid session.
   const grant = await sessions.holderOf(request.cookies['session'], association);
   // `cookies.written` is the consistency token of the browser's last write. A restore from a backup makes earlier
   // tokens invalid, so a token that is refused is ignored.
-  if (grant && cookies.written && 'refusal' in tokens.decode(grant.association, cookies.written))
-    cookies.written = undefined;
+  if (grant && cookies.written) {
+    const decodedToken = tokens.decode(grant.association, cookies.written);
+    if ('refusal' in decodedToken) cookies.written = undefined;
+  }
   const renewedCookie = grant && sessions.renewed(grant, request.headers['user-agent']);
   if (renewedCookie) cookies.remember(association, renewedCookie);
 
@@ -98,7 +102,8 @@ export async function serverFor(
     ask,
     act: sendingForms(http.graphql.schema, ask, cookies, store),
     readList(kind, list) {
-      budget.spend(holderOfSession(requireGrant()), costOfList(list.content.length), true);
+      const isPage = true;
+      budget.spend(holderOfSession(requireGrant()), costOfList(list.content.length), isPage);
       return readListInThread(kind, list).catch((error: unknown) => {
         if (error instanceof UnreadableTable) return { reason: error.reason };
         throw error;

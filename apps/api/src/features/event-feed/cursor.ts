@@ -54,10 +54,11 @@ export class Cursors {
     return encodeCursor([this.association, sequence, shortenLeaf(leaf), ...restoreNumbers]);
   }
 
-  /** The sequence of the cursor's event; undefined if this log lacks it. @throws Fault BAD_USER_INPUT */
+  /** Returns the number of the cursor's event, or undefined if this log lacks it. @throws Fault BAD_USER_INPUT */
   find(cursor: string): number | undefined {
     const { sequence, mark } = this.read(cursor);
-    return shortenLeaf(this.leafAt(sequence)) === mark ? sequence : undefined;
+    const isSameEvent = shortenLeaf(this.leafAt(sequence)) === mark;
+    return isSameEvent ? sequence : undefined;
   }
 
   /** The error for a cursor that `find` does not find, once this server has caught up. */
@@ -98,7 +99,8 @@ export class Cursors {
     // The beginning of the log is the only place without an event, and so without a mark.
     const isBeginning = sequence === 0;
     const hasMark = mark !== '';
-    if (isBeginning === hasMark) throw badCursor();
+    if (isBeginning && hasMark) throw badCursor();
+    if (!isBeginning && !hasMark) throw badCursor();
     if (!rest.every(isPositiveNumber)) throw badCursor();
     // The remaining numbers are pairs of a restore's sequence and its epoch.
     const restores: Restore[] = [];

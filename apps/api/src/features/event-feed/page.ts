@@ -20,7 +20,8 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   const { association, mayRead } = reader;
   const { first, types } = args;
   // While the server is still copying the log, the end of its copy is not the end of the feed. So the request waits.
-  if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], 0n, maxWaitMs);
+  const anyPosition = 0n;
+  if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], anyPosition, maxWaitMs);
   const start = args.after ? await resolveCursor(args.after, models) : 0;
   // The size is read first, so that the cursors know of every restore up to it.
   const size = models.log.sizeOf(association);

@@ -23,6 +23,8 @@ class PartyNamesArgs {
 
 const wholeList = { first: 1_000_000 };
 
+const maxWaitMs = 2_000;
+
 export const partyNames = defineField('Query', 'partyNames', {
   description:
     'The names and member numbers of enterprises, and then the names of suppliers. Only for a program whose key has the scope NAMES.',
@@ -35,7 +37,7 @@ export const partyNames = defineField('Query', 'partyNames', {
     if (!scopes?.includes('NAMES')) throw forbidden('This needs a program’s key with the scope NAMES.');
     const { directory: parties, status, head } = models.of(association);
     // The directory first catches up with the log, so that it knows every party that the feed has mentioned.
-    await status.waitFor([directory.name], await head(), 2_000);
+    await status.waitFor([directory.name], await head(), maxWaitMs);
     const enterprises = ids ? await parties.enterprisesById(ids) : (await parties.enterprises(wholeList)).entries;
     const suppliers = ids ? await parties.suppliersById(ids) : (await parties.suppliers(wholeList)).entries;
     return [...enterprises, ...suppliers];

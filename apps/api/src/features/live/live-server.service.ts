@@ -48,8 +48,8 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
   onApplicationBootstrap(): void {
     const fastify = this.http.httpAdapter.getInstance<FastifyInstance>();
     fastify.server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
-      const status = this.refusalOf(request);
-      if (status) return refuse(stream, status);
+      const refusalStatus = this.refusalOf(request);
+      if (refusalStatus !== undefined) return refuse(stream, refusalStatus);
       this.protocol ??= this.start(fastify);
       const { protocol } = this;
       this.upgrades.handleUpgrade(request, stream, head, (ws) => this.open(protocol, ws, request));
@@ -59,8 +59,9 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
   onModuleDestroy(): void {
     for (const timer of this.timers) clearInterval(timer);
     this.upgrades.close();
+    const closeWithinMs = 1_000;
     for (const { socket } of this.connections)
-      socket.close(closeCodes.stopping, 'This server is stopping. Connect again.', 1_000);
+      socket.close(closeCodes.stopping, 'This server is stopping. Connect again.', closeWithinMs);
   }
 
   /**

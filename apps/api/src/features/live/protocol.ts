@@ -1,5 +1,6 @@
 // Handles the steps of the graphql-ws protocol. `admit` checks the token of a new connection, `prepare` validates a
-// subscription, `watch` starts it, and `read` answers it each time that it may have changed.
+// subscription, `watch` starts it, and `read` answers it each time that it may have changed. A subscriber is a person
+// with a token, or a program whose token is the secret of its key. A `Watch` is one running subscription.
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { orThrow } from '@jointly/kernel';
@@ -67,11 +68,12 @@ export class Protocol {
   checkToken({ socket, subscriber }: Connection): void {
     const { verifier } = this.parts.installation;
     if (!subscriber || !socket.isOpen) return;
-    if (isKeySecret(subscriber.token) || verifier.known(subscriber.token)) return;
+    const isProgram = isKeySecret(subscriber.token);
+    if (isProgram || verifier.known(subscriber.token)) return;
     verifier.verify(subscriber.token).catch((error: unknown) => this.drop(socket, error));
   }
 
-  /** Closes the connection with the error's message as the reason. */
+  /** Closes the connection with the error's message as the reason. It returns false, by which `onConnect` refuses. */
   drop(socket: Socket, error: unknown): false {
     const { status, message } = this.faultOf(error, randomUUID());
     const isTemporary = status === 429 || status >= 500;
@@ -86,7 +88,8 @@ export class Protocol {
   private async admit(connection: Connection, params: Readonly<Record<string, unknown>>): Promise<boolean> {
     const { socket, headers } = connection;
     const header = (name: string): string | undefined => {
-      const value = Object.entries(params).find(([key]) => key.toLowerCase() === name)?.[1] ?? headers[name];
+      const [, paramValue] = Object.entries(params).find(([key]) => key.toLowerCase() === name) ?? [];
+      const value = paramValue ?? headers[name];
       return typeof value === 'string' ? value : undefined;
     };
     const token = readBearerToken(header('authorization'));
@@ -115,7 +118,8 @@ export class Protocol {
     const { query, variables: variableValues, operationName } = payload;
     const { schema, budget } = this.parts;
     try {
-      const document = this.documents.read(query, () => budget.spend(subscriber.holder, query.length));
+      const chargeForParsing = () => budget.spend(subscriber.holder, query.length);
+      const document = this.documents.read(query, chargeForParsing);
       // The work budget is charged once, and not for later answers. Otherwise it would show how much others write.
       budget.spend(subscriber.holder, costOfDocument(document));
       return { schema, document, variableValues, operationName, contextValue: subscriber };
@@ -136,7 +140,8 @@ export class Protocol {
     }
     const { watches } = subscriber;
     const read: Read = (cursor) => this.read(subscriber, args, cursor);
-    const watch: Watch = new Watch(cost, read, this.turns, () => watches.delete(watch));
+    const onEnd = () => watches.delete(watch);
+    const watch: Watch = new Watch(cost, read, this.turns, onEnd);
     watches.add(watch);
     return watch;
   }

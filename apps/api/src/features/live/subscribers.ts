@@ -1,4 +1,5 @@
-// Knows who is connected, and tells their subscriptions when they may be outdated.
+// Knows who is connected, and tells their subscriptions when they may be outdated. A "beat" is the periodic check for
+// that.
 import { sumBy } from 'es-toolkit';
 import type { Installation, TokenHolder } from '@jointly/installation';
 import type { AssociationId } from '@jointly/kernel';
@@ -43,14 +44,17 @@ export class Subscribers {
     if (connections.size >= quota.connections)
       throw new Fault('RATE_LIMITED', `You have ${quota.connections} connections already. Close one of them.`, 429);
     this.audiences.set(subscriber.association, audience);
-    audience.byId.set(subscriber.id, connections.add(subscriber));
+    connections.add(subscriber);
+    audience.byId.set(subscriber.id, connections);
   }
 
   remove(subscriber: Subscriber): void {
-    const byId = this.audiences.get(subscriber.association)?.byId;
-    byId?.get(subscriber.id)?.delete(subscriber);
-    if (byId?.get(subscriber.id)?.size === 0) byId.delete(subscriber.id);
-    if (byId?.size === 0) this.audiences.delete(subscriber.association);
+    const audience = this.audiences.get(subscriber.association);
+    if (!audience) return;
+    const connections = audience.byId.get(subscriber.id);
+    connections?.delete(subscriber);
+    if (connections?.size === 0) audience.byId.delete(subscriber.id);
+    if (audience.byId.size === 0) this.audiences.delete(subscriber.association);
   }
 
   /** @throws Fault RATE_LIMITED */
@@ -76,7 +80,7 @@ export class Subscribers {
   async beat(): Promise<void> {
     const { models, tokens } = this.installation;
     for (const [association, audience] of this.audiences) {
-      const minute = models.clock.now().slice(0, 16);
+      const minute = models.clock.now().slice(0, 'YYYY-MM-DDThh:mm'.length);
       const seen = `${models.log.sizeOf(association)} ${minute}`;
       const hasChanged = seen !== audience.seen;
       if (hasChanged) {

@@ -19,7 +19,11 @@ const restFactor = { idle: 1, busy: 50 };
 /** The server is busy if other work took this share of the last rest. */
 const busyUtilization = 0.2;
 
-const rest = (milliseconds: number): Promise<void> => pause(milliseconds, undefined, { ref: false });
+/** Waits for some time. With `ref: false`, the timer does not keep the process alive. */
+function rest(milliseconds: number): Promise<void> {
+  const noResult = undefined;
+  return pause(milliseconds, noResult, { ref: false });
+}
 
 /**
  * A queue for the work of subscriptions. It runs jobs in short turns, in the order in which they came, and rests

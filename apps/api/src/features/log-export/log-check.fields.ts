@@ -40,11 +40,13 @@ export async function continueCheck(
   const lastSequence = Math.min(size, startingProgress.tree.size + maxEventsPerRequest);
   let { tree } = startingProgress;
   for (const row of log.rows(association, tree.size + 1, lastSequence)) {
-    if (row.sequence !== tree.size + 1 || findFaultInRow(association, row)) break;
+    const isNextInOrder = row.sequence === tree.size + 1;
+    if (!isNextInOrder || findFaultInRow(association, row)) break;
     tree = withLeaf(tree, row.leaf);
     if (tree.size % eventsInStep === 0) await nextTurn();
   }
-  if (tree.size < lastSequence) return { ...startingProgress, tree, faultAt: tree.size + 1 };
+  const hasStoppedEarly = tree.size < lastSequence;
+  if (hasStoppedEarly) return { ...startingProgress, tree, faultAt: tree.size + 1 };
   const hasOtherRoot = tree.size === size && !Buffer.from(calculateTreeRoot(tree)).equals(root);
   return { ...startingProgress, tree, ...(hasOtherRoot && { faultAt: size }) };
 }

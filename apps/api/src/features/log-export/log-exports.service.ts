@@ -82,6 +82,7 @@ export class LogExports {
    * @throws Fault FORBIDDEN, RATE_LIMITED
    */
   async send(context: RequestContext, reply: FastifyReply): Promise<FastifyReply> {
+    // The cost of an empty export is charged first, so that a refused request costs something too.
     this.budget.spend(context.holder, exportCost(0));
     const { events: eventCount, readContents } = await this.queries
       .ask(context, contentsOfExport, {})
@@ -105,9 +106,11 @@ export class LogExports {
 /** Yields the lines of the export. Each figure follows the event at which it was calculated. */
 function* generateLines({ trees, scope, figures }: Contents, { log, signingKey }: AllReadModels): Generator<string> {
   const origin = { logId: log.identity.logId, epoch: log.identity.restoreEpoch };
+  const ignoreProgress = () => {};
   for (const tree of trees) {
-    for (const record of evidenceInTree(log, tree, () => {}, { signingKey })) {
-      // The download breaks off. The log of the server says why.
+    for (const record of evidenceInTree(log, tree, ignoreProgress, { signingKey })) {
+      // `record.is` names the kind of a record, such as an event or a signed checkpoint.
+      // An unreadable event breaks the download off. The log of the server says why.
       if (record.is === 'unreadable')
         throw new Error(`Event ${record.sequence} of ${record.association}: ${record.says}.`);
       if (record.is !== 'event') {
