@@ -55,7 +55,8 @@ const lineOfUnknownParty = defineQuery({
 function inBookOfBatch(command: { readonly type: string }) {
   const handle: MutationHandler = ({ send }, data) => {
     const book = bookOf(data['batchId'] as string);
-    return send(command, { ...data, ...(book !== associationBook && { book }) });
+    // A command without `book` is for the association's own book.
+    return send(command, book === associationBook ? { ...data } : { ...data, book });
   };
   return { omit: ['book'] as const, handle };
 }
@@ -75,7 +76,8 @@ export const batchMutations = [
       const chosenIds = new Set(data['memberIds'] as string[]);
       const lines = [...chosenIds].map((id) => ({ party: { kind: 'MEMBER', id } }));
       const { index } = await work.ask(lineOfUnknownParty, { ...data, lines });
-      if (index >= 0 && !(await isRepeat(work, ProposeCharges, data)))
+      const hasUnknownParty = index >= 0;
+      if (hasUnknownParty && !(await isRepeat(work, ProposeCharges, data)))
         throw unknownId('member or supplier', `memberIds.${index}`);
       const members = await work.ask(payersOfDues, data);
       const isForAll = members.length > 0 && members.every(({ id }) => chosenIds.has(id));
@@ -86,7 +88,8 @@ export const batchMutations = [
     creates,
     handle: async (work, data) => {
       const { index } = await work.ask(lineOfUnknownParty, data);
-      if (index >= 0 && !(await isRepeat(work, ProposeOpeningList, data)))
+      const hasUnknownParty = index >= 0;
+      if (hasUnknownParty && !(await isRepeat(work, ProposeOpeningList, data)))
         throw unknownId('member or supplier', `lines.${index}.party`);
       return work.send(ProposeOpeningList, data);
     },

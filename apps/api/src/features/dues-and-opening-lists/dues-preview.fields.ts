@@ -54,7 +54,8 @@ const duesPreviewShape = defineDocument('DuesPreview', 'What a run of dues would
 
 /** The present members of the association or, in a consortium's book, the holders of its shares. */
 async function findPayers(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
-  const joinedAtByHolder = book === null ? undefined : await models.consortia.holdersSince(book);
+  const isAssociationsBook = book === null;
+  const joinedAtByHolder = isAssociationsBook ? undefined : await models.consortia.holdersSince(book);
   const enterprises = joinedAtByHolder
     ? await models.directory.enterprisesById([...joinedAtByHolder.keys()])
     : (await models.directory.enterprises(wholeList, { membership: 'MEMBER' })).entries;
@@ -99,14 +100,16 @@ export const duesPreview = defineField('Query', 'duesPreview', {
   waitsFor: payersOfDues.waitsFor,
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const book = toStoredBook(args.book) ?? undefined;
+    // The association's own book is stored as null.
+    const book = toStoredBook(args.book);
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
     const { currency } = orThrow(await models.directory.association(), 'the association');
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [inputRefusal] = inputRefusals(termsSchema, terms);
     if (inputRefusal || amounts.some((amount) => amount && amount.currency !== currency))
       throw badInput(inputRefusal?.message ?? `All amounts must be in ${currency}.`);
-    const { state } = await models.load<Batches>(batchStream(viewer.association, book));
-    return toPreview(computeDues(terms, await findPayers(book ?? null, models), state), currency);
+    const { state: earlierBatches } = await models.load<Batches>(batchStream(viewer.association, book ?? undefined));
+    const payers = await findPayers(book, models);
+    return toPreview(computeDues(terms, payers, earlierBatches), currency);
   },
 });

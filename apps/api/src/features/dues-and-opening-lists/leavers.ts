@@ -19,7 +19,9 @@ export async function findChargesAfterLeaving(models: ReadModels, memberId?: str
     ? await models.directory.enterprisesById([memberId])
     : (await models.directory.enterprises(wholeList, { membership: 'FORMER' })).entries;
   const leavers = enterprises.filter(({ membership }) => membership === 'FORMER');
-  const runs = leavers.length > 0 ? await models.batches.inBook(null, 'DUES', 'CHARGES') : [];
+  if (leavers.length === 0) return [];
+  const associationsOwnBook = null;
+  const runs = await models.batches.inBook(associationsOwnBook, 'DUES', 'CHARGES');
   return flatMapAsync(runs, async ({ id, status, dues, proposalId }) => {
     if (status !== 'APPROVED') return [];
     const { periodStartsAt, periodEndsAt } = orThrow(dues, 'the period of a run of dues');
@@ -28,9 +30,10 @@ export async function findChargesAfterLeaving(models: ReadModels, memberId?: str
       leavers.filter((leaver) => hadLeftBy(leaver, periodStartsAt)).map((leaver) => leaver.id),
     );
     const lines = await models.batches.lines(id);
-    return lines
-      .filter(({ kind, isReversed, partyId }) => kind !== 'PAYABLE' && !isReversed && idsGoneBeforePeriod.has(partyId))
-      .map((line) => ({ ...line, isWaiting: proposalId !== null }));
+    const standingCharges = lines.filter(({ kind, isReversed }) => kind !== 'PAYABLE' && !isReversed);
+    const chargesOfLeavers = standingCharges.filter(({ partyId }) => idsGoneBeforePeriod.has(partyId));
+    const isWaiting = proposalId !== null;
+    return chargesOfLeavers.map((line) => ({ ...line, isWaiting }));
   });
 }
 

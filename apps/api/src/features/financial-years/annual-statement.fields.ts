@@ -1,7 +1,7 @@
 // Builds the annual statement of a book, and the figures that a second person checks before approving a closing. A
 // "cut" selects the entries whose accounting date is before the cut's `until`. The figures of a year are computed from
 // two cuts, one at its start (`opening`) and one at its end (`closing`). For a closed year, a cut also leaves out the
-// entries that were recorded after the year was closed.
+// entries that were recorded after the year was closed. Apart from cuts, a "closing" is the record that closed a year.
 import { balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, subtractMoney } from '@jointly/kernel';
@@ -103,15 +103,14 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     };
 
     const balances = await loadBalancesBetween(book, cuts);
-    const previousBalances = await separateDebtsFromCredits(
-      book,
-      await loadBalancesBetween(book, previousCuts),
-      previousCuts,
-    );
-    const sections = buildSections(book, await separateDebtsFromCredits(book, balances, cuts), previousBalances);
+    const previousBalances = await loadBalancesBetween(book, previousCuts);
+    const previousSplitBalances = await separateDebtsFromCredits(book, previousBalances, previousCuts);
+    const splitBalances = await separateDebtsFromCredits(book, balances, cuts);
+    const sections = buildSections(book, splitBalances, previousSplitBalances);
     // A closing that still waits for approval has a cash count too.
     const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;
     const closingWithCount = closing ?? proposedClosing;
+    const bothYears = { ...year, previousStartsAt: previousCuts.opening.until, closing };
     return {
       year: describeYear(book, year),
       closing,
@@ -119,7 +118,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       ...sections,
       ...(await withNames(sections, book.id, closing, models)),
       ...(await readSigners(closing, models)),
-      ...(await readSavedInYear(book, { ...year, previousStartsAt: previousCuts.opening.until, closing }, models)),
+      ...(await readSavedInYear(book, bothYears, models)),
       reducedByMediators: {
         amount: money(await book.queries.mediated(cuts), book.currency),
         previous: money(await book.queries.mediated(previousCuts), book.currency),

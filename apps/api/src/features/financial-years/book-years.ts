@@ -74,8 +74,9 @@ export async function readBook(id: string, models: ReadModels) {
 
 /** Returns the financial year that ends at `endsAt`, or the present year without it. @throws Fault BAD_USER_INPUT */
 export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | null): FinancialYear {
-  const year = yearAt(endsAt ? momentBefore(endsAt) : now);
-  if (!endsAt || year.endsAt === endsAt) return year;
+  if (!endsAt) return yearAt(now);
+  const year = yearAt(momentBefore(endsAt));
+  if (year.endsAt === endsAt) return year;
   // The end of the financial year may have been changed since a year was reopened. Its old closing still has its dates.
   const formerClosing = years.closings.findLast((closing) => closing.endsAt === endsAt);
   if (formerClosing) return { startsAt: formerClosing.startsAt, endsAt };
@@ -116,6 +117,7 @@ export function describeAccount(book: Book, account: string, amount: Money): Acc
   // The name of an account has up to three parts, such as "bank" or "party:enterprise_4f2a".
   const [name, id = null, actionId = null] = account.split(':');
   const accountClass = group === 'SUPPLIERS' ? 'LIABILITY' : classInStatement(account);
-  const partyId = name === 'party' && group !== 'OTHER_PARTIES' ? id : null;
+  const isOfMemberOrSupplier = name === 'party' && group !== 'OTHER_PARTIES';
+  const partyId = isOfMemberOrSupplier ? id : null;
   return { account, group, number: accountNumber(book, group), class: accountClass, partyId, actionId, amount };
 }

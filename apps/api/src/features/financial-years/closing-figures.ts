@@ -17,11 +17,21 @@ export async function closingFigures(event: RecordedEvent, models: ReadModels): 
   return event.type === 'YearClosingProposed' ? totalsOfYear(event, models) : [];
 }
 
+/** Presents figures as changed fields that had no earlier value. */
+function asNewFields(figures: Parameters<typeof listChanges>[1]): FieldChange[] {
+  const noEarlierValues = {};
+  const noSchemas = {};
+  return listChanges(noEarlierValues, figures, noSchemas);
+}
+
 /** The day on which an entry will count, if its own year is closed. */
 async function firstOpenDay(event: RecordedEvent, { accounts }: ReadModels): Promise<FieldChange[]> {
-  const years = await accounts.yearsOfBook(toStoredBook(bookOfCommand(event.data))).years();
+  const book = toStoredBook(bookOfCommand(event.data));
+  const years = await accounts.yearsOfBook(book).years();
   const firstOpenAt = standingClosings(years).at(-1)?.endsAt;
-  return firstOpenAt && getAccountingDate(event) < firstOpenAt ? listChanges({}, { firstOpenAt }, {}) : [];
+  if (!firstOpenAt) return [];
+  const isInClosedYear = getAccountingDate(event) < firstOpenAt;
+  return isInClosedYear ? asNewFields({ firstOpenAt }) : [];
 }
 
 /** The year's totals and the cash in the books, as they are now. */
@@ -33,5 +43,5 @@ async function totalsOfYear(event: RecordedEvent, models: ReadModels): Promise<F
   const balances = await loadBalancesBetween(book, cutsOfYear(proposed, book.years));
   const { income, expenses, surplus } = buildSections(book, balances);
   const totals = { yearIncome: income.total, yearExpenses: expenses.total, yearSurplus: surplus };
-  return listChanges({}, { cashInBooks, cashDifference, ...totals }, {});
+  return asNewFields({ cashInBooks, cashDifference, ...totals });
 }

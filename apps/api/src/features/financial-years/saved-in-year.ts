@@ -22,7 +22,8 @@ interface TwoYears {
  * closed keeps the formula of that release. The closing of such a year has no `showsResults`.
  */
 export async function readSavedInYear(book: Book, years: TwoYears, models: ReadModels): Promise<SavedInYear> {
-  const read = years.closing && !years.closing.showsResults ? readRecordedSavings : readResults;
+  const wasClosedByEarlierRelease = years.closing && !years.closing.showsResults;
+  const read = wasClosedByEarlierRelease ? readRecordedSavings : readResults;
   const figures = await read(book, years, models);
   const membersSaved = figures.membersSaved.filter(
     ({ amount, previous }) => amount.minor !== 0 || previous.minor !== 0,
@@ -56,7 +57,7 @@ async function readResults(book: Book, years: TwoYears, { results }: ReadModels)
 /** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
 async function readRecordedSavings(book: Book, years: TwoYears, { periods }: ReadModels): Promise<SavedInYear> {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
-  // What was recorded at the very end of a year counts in it.
+  // What was recorded at the very end of a year counts in it, so both limits are moved by one millisecond.
   const period = { from: later(years.previousStartsAt, 1), until: later(years.endsAt, 1) };
   const changes = (await periods.savingChanges(scope, period)).filter(
     ({ basis, baselineCost }) => basis !== campaignSales && baselineCost.currency === book.currency,

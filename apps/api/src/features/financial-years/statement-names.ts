@@ -12,11 +12,11 @@ type Sections = Record<(typeof sectionNames)[number], StatementSection>;
 /** The same sections with the names of their rows, and the name of the book. */
 export async function withNames(sections: Sections, book: string, closing: Closing | null, models: ReadModels) {
   const ownerId = book === associationBook ? models.association : book;
-  const rowIds = sectionNames
-    .flatMap((name) => sections[name].rows)
-    .flatMap(({ actionId, categoryAccount }) =>
-      categoryAccount ? categoryKey(book, categoryAccount) : (actionId ?? []),
-    );
+  const allRows = sectionNames.flatMap((name) => sections[name].rows);
+  const rowIds = allRows.flatMap(({ actionId, categoryAccount }) => {
+    if (categoryAccount) return categoryKey(book, categoryAccount);
+    return actionId ?? [];
+  });
   const texts = await models.history.texts.of([ownerId, ...rowIds], closing?.sequence);
   const titles = new Map(texts.filter(({ edited }) => edited === 'TITLE').map(({ id, text }) => [id, text]));
   const nameRows = ({ rows, ...totals }: StatementSection): StatementSection => ({
@@ -43,11 +43,14 @@ async function nameBefore(personId: string, sequence: number, models: ReadModels
     const { event } = eventAt(earlierSequence, models);
     const nameInEvent = event.data['name'];
     // A proposed correction counts only once it is confirmed.
-    if (event.type === 'CorrectionConfirmed') name = proposedName;
-    else if (isSealed(nameInEvent)) {
-      if (event.type === 'CorrectionProposed') proposedName = sealedAt(nameInEvent, event);
-      else name = sealedAt(nameInEvent, event);
+    if (event.type === 'CorrectionConfirmed') {
+      name = proposedName;
+      continue;
     }
+    // Names are stored encrypted ("sealed"). An event without such a field does not change the name.
+    if (!isSealed(nameInEvent)) continue;
+    if (event.type === 'CorrectionProposed') proposedName = sealedAt(nameInEvent, event);
+    else name = sealedAt(nameInEvent, event);
   }
   return models.name(name);
 }

@@ -56,10 +56,12 @@ const maxOpenItems = 20_000;
 async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocument[]> {
   const filter = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
   const { entries } = await models.accounts.items(wholeList, filter);
-  if (id !== associationBook) return entries.filter(({ isReserved }) => isReserved);
+  const isConsortiumsBook = id !== associationBook;
+  if (isConsortiumsBook) return entries.filter(({ isReserved }) => isReserved);
   // In the association's book, a member's payment is also kept for the next bill, unless it is to be refunded.
   const refunds = new Set(await refundable(entries, models));
-  return entries.filter((item) => item.isReserved || (item.partyId.startsWith('enterprise_') && !refunds.has(item)));
+  const isKeptForNextBill = (item: ItemDocument) => item.partyId.startsWith('enterprise_') && !refunds.has(item);
+  return entries.filter((item) => item.isReserved || isKeptForNextBill(item));
 }
 
 /** @throws Fault FORBIDDEN */
@@ -86,7 +88,11 @@ export const bookSummary = defineField('Query', 'bookSummary', {
     const receivables = findOpenSum('ASSOCIATION');
     const owedToParties = findOpenSum('PARTY');
     // This is what the annual statement shows as owed by parties.
-    const debtsInStatement = sum([...(await book.queries.debtsApart(cut)).values()]);
+    const debtsByAccount = await book.queries.debtsApart(cut);
+    const debtsInStatement = sum([...debtsByAccount.values()]);
+    // The parties' net balance is their debts less their credits, so the debts less that balance are all credits.
+    const netBalanceOfParties = sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES');
+    const creditsInStatement = debtsInStatement - netBalanceOfParties;
     const paidInAdvance = sumBy(advances, ({ open }) => open.minor);
     const figures = {
       money: sumGroups('BANK', 'CASH', 'MOBILE'),
@@ -95,9 +101,8 @@ export const bookSummary = defineField('Query', 'bookSummary', {
       settledNextYear: debtsInStatement - receivables,
       payables: owedToParties - paidInAdvance,
       paidInAdvance,
-      // The parties' net balance is their debts less their credits, so the debts less that balance are all credits.
       // The credits that are not open any more have paid bills of a later year.
-      paidForNextYear: debtsInStatement - owedToParties - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
+      paidForNextYear: creditsInStatement - owedToParties,
       // Loans and reserves are credit balances, which the ledger has below zero.
       loans: -sumGroups('LOANS'),
       reserves: -sumGroups('RESERVES'),
@@ -146,8 +151,10 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
     const { permitted: args, book } = await openBook(viewer, requestedArgs, models);
     const openItems = await findOpenItems(book, args, models);
     if (openItems.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
-    const debts = openItems.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
-    const debtsByParty = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
+    const sideThatIsOwed = args.inFavourOf ?? 'ASSOCIATION';
+    const debts = openItems.filter(({ inFavourOf }) => inFavourOf === sideThatIsOwed);
+    const agesAsOf = earliest(args.periodEndsAt ?? book.now, book.now);
+    const debtsByParty = agedDebts(debts, agesAsOf);
     return pageToConnection({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
   },
 });

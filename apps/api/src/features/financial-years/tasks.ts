@@ -8,7 +8,9 @@ export const findYearsToClose = inKeptBooks(async (bookId, { models }) => {
   const id = bookId ?? associationBook;
   const book = await readBook(id, models);
   const { closed: closingsInForce, now, yearAt, currency } = book;
-  const momentInYear = closingsInForce.at(-1)?.endsAt ?? momentBefore(yearAt(now).startsAt);
+  // A year's `endsAt` is the first moment of the next year.
+  const afterLastClosedYear = closingsInForce.at(-1)?.endsAt;
+  const momentInYear = afterLastClosedYear ?? momentBefore(yearAt(now).startsAt);
   // `wasKept` says whether the book already had entries in that year.
   const { endsAt, wasKept } = describeYear(book, yearAt(momentInYear));
   // The input only serves to find out whether the viewer may close the year, so the cash count is a placeholder.

@@ -99,11 +99,12 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   async answer(viewer, args, models): Promise<AccountAmount[]> {
     const { permitted: permittedArgs, book } = await openBook(viewer, args, models);
     const { periodStartsAt, periodEndsAt } = permittedArgs;
-    const until = periodStartsAt ?? earliest(book.yearAt(book.now).startsAt, periodEndsAt ?? book.now);
+    const openingAt = periodStartsAt ?? earliest(book.yearAt(book.now).startsAt, periodEndsAt ?? book.now);
     // `balancesCounting` adds up all postings before a moment. `balancesOfYear` then moves the income and expenses of
     // earlier years into the account for earlier results.
-    const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
-    const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
+    const beforeYear = await book.queries.balancesCounting(book.yearAt(openingAt).startsAt);
+    const beforePeriod = await book.queries.balancesCounting(openingAt);
+    const balances = balancesOfYear(beforeYear, beforePeriod);
     return [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency)));
   },
 });

@@ -101,8 +101,11 @@ export const findingById = defineField('Query', 'finding', {
 export const isUnknownFinding = defineQuery({
   waitsFor: [findings],
   latest: true,
-  answer: async (viewer, id: string, models) =>
-    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((finding) => hasId(finding, id)),
+  async answer(viewer, id: string, models) {
+    if (!viewer.isCoordinatorOrTreasurer) return false;
+    const allFindings = await models.findings.all();
+    return !allFindings.some((finding) => hasId(finding, id));
+  },
 });
 
 /** Loads the events behind a finding. An auditor's access was recorded already, when the finding itself was read. */
@@ -119,17 +122,20 @@ type WaitingProposal = Pick<ProposalDocument, 'kind' | 'since'> & { readonly pur
  * `sequences` has the numbers of the events behind the finding.
  */
 function isAbout({ kind, since, purchaseId }: WaitingProposal, { rule, parts, sequences }: Finding): boolean {
-  if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
+  const isProposalAmongEvents = sequences.includes(since);
+  if (rule === 'SPLIT_PURCHASES') return isProposalAmongEvents;
   // Any other warning is about a baseline that is far above earlier prices. The finding's first part is that baseline.
   const highBaseline = orThrow(parts[0], 'the first part of a finding');
-  return highBaseline.actionId === purchaseId && (kind === 'AWARD' || sequences.includes(since));
+  if (highBaseline.actionId !== purchaseId) return false;
+  return kind === 'AWARD' || isProposalAmongEvents;
 }
 
 /** Lists the warnings for a proposal. The viewer gets a warning only if they see the totals of each purchase in it. */
 const warningsOn = defineQuery({
   waitsFor: [findings],
   async answer(viewer, proposal: WaitingProposal, models) {
-    if (viewer.permit && !viewer.hasOfficeAnywhere) return [];
+    const isOnlyAuditor = viewer.permit && !viewer.hasOfficeAnywhere;
+    if (isOnlyAuditor) return [];
     const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
     if (!(await seesTotals(proposal.purchaseId))) return [];
     const warnings = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
@@ -154,7 +160,9 @@ export const proposalWarnings = defineField(proposalShape, 'warnings', {
   type: [warningShape],
   cost: 100,
   async resolve({ kind, since, status, purchaseId }: ProposalDocument, { ask }): Promise<object[]> {
-    if (status !== 'OPEN' || !purchaseId || (kind !== 'AWARD' && kind !== 'BASELINE')) return [];
+    if (status !== 'OPEN' || !purchaseId) return [];
+    const canHaveWarnings = kind === 'AWARD' || kind === 'BASELINE';
+    if (!canHaveWarnings) return [];
     return ask(warningsOn, { kind, since, purchaseId });
   },
 });

@@ -44,7 +44,8 @@ const maxCauses = 6;
  */
 function findApproval(numberedEvent: NumberedEvent, models: ReadModels): number | undefined {
   const approval = findApprovedChange(numberedEvent, models);
-  return approval?.sequence === numberedEvent.sequence - 1 ? approval.sequence : undefined;
+  const followsApprovalDirectly = approval?.sequence === numberedEvent.sequence - 1;
+  return followsApprovalDirectly ? approval.sequence : undefined;
 }
 
 /** Follows an automatic event back to what a person did, and returns that event's number. Null if no person did. */
@@ -57,8 +58,10 @@ async function findCause(
   const numberedEvent = { sequence, event: loadedEvents.get(sequence) };
   const { actor, causationId } = numberedEvent.event.metadata;
   if (actor !== systemActor) return findApproval(numberedEvent, models) ?? sequence;
-  const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
-  return cause && cause.sequence < sequence ? findCause(cause.sequence, loadedEvents, models, stepsLeft - 1) : null;
+  if (stepsLeft <= 0) return null;
+  const [cause] = await models.history.mentions('EVENT', [causationId]);
+  if (!cause || cause.sequence >= sequence) return null;
+  return findCause(cause.sequence, loadedEvents, models, stepsLeft - 1);
 }
 
 /**
@@ -73,12 +76,16 @@ export async function describeLines(lines: readonly ReviewLine[], models: ReadMo
   const entries = indexBy(await loadLogEntries([...sequences], { scope: {}, models }, loadedEvents), 'since');
   const lineDetails = lines.map((line, index) => {
     const entry = entries.get(line.since);
+    // A paper is an attached photo or PDF.
     // A correction shows the paper of the entry that it replaces. The dismissal of a notice shows the notice's paper.
     if (line.paper && entry?.papers.length === 0) Object.assign(entry, { papers: [line.paper] });
     // A line that a person entered is its own cause, which is not shown.
     const causeSequence = causes[index];
-    const cause = causeSequence && causeSequence !== line.since ? entries.get(causeSequence) : undefined;
-    const purpose = line.purpose ?? (unseal(line.sealedPurpose, models) || entry?.within?.name);
+    const isOwnCause = causeSequence === line.since;
+    const cause = causeSequence && !isOwnCause ? entries.get(causeSequence) : undefined;
+    // A line without a text of its own gets the name of what its event belongs to.
+    const subjectName = entry?.within?.name;
+    const purpose = line.purpose ?? (unseal(line.sealedPurpose, models) || subjectName);
     return { since: line.since, entry, cause: cause ?? null, purpose: purpose ?? null };
   });
   return indexBy(lineDetails, 'since');

@@ -26,7 +26,8 @@ const paymentsBetweenPauses = 1_000;
 
 function readText(item: CheckedPayment, models: ReadModels): Payment {
   const text = models.name(item.correctedFrom ?? item.reference) ?? '';
-  return { item, text, references: item.inFavourOf === 'PARTY' ? findPaymentReferences(text) : [] };
+  const isMoneyIn = item.inFavourOf === 'PARTY';
+  return { item, text, references: isMoneyIn ? findPaymentReferences(text) : [] };
 }
 
 /** Returns a map from the id of each misdirected payment to the id of the other member that its text names. */
@@ -42,7 +43,8 @@ export async function findMisdirected(items: readonly CheckedPayment[], models: 
       const owners = findOwners(payment);
       // The number of a bill is surer than a name, since a relative may pay from their own account.
       const namedId = owners[0] ?? findOtherMember(payment);
-      if (namedId && !owners.some((id) => isExpectedPayer(payment, id))) namedMembers.set(payment.item.id, namedId);
+      const namesOwnBill = owners.some((id) => isExpectedPayer(payment, id));
+      if (namedId && !namesOwnBill) namedMembers.set(payment.item.id, namedId);
     }
   }
   return namedMembers;
@@ -60,7 +62,8 @@ function createNameChecker(parties: readonly KnownParty[]): (payment: Payment) =
     return (partiesById.get(id) ?? []).some(({ name }) => {
       const words = significantWords(name);
       const wordsInText = words.filter((word) => textWords.has(word));
-      return words.length > 0 && wordsInText.length >= Math.min(2, words.length);
+      const wordsNeeded = Math.min(2, words.length);
+      return words.length > 0 && wordsInText.length >= wordsNeeded;
     });
   };
   return (payment) => {
@@ -70,6 +73,7 @@ function createNameChecker(parties: readonly KnownParty[]): (payment: Payment) =
   };
 }
 
+/** Whether the text has the payment reference of the very bill that the payment settles. */
 const paysNamedBill = ({ item, references }: Payment): boolean =>
   references.length > 0 && item.settlesId !== null && references.includes(makePaymentReference(item.settlesId));
 

@@ -1,5 +1,6 @@
 // The review of the money, for officers and for auditors of a period. It lists the entries by which money left the
-// books or a claim was given up. A line has `marks` if something about it deserves a look.
+// books or a claim was given up. A line has `marks` if something about it deserves a look. A line's
+// `routine` is null unless the line is of an everyday kind, which the totals show apart from the groups.
 import { ArgsType, PickType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
@@ -94,8 +95,11 @@ const lineConnection = connectionType(lineShape);
  * Whether a line belongs to the field `review`. Programs rely on this selection, so the lines that are known only from
  * the ledger appear in `fullReview` alone.
  */
-const isInShortReview = ({ marks, kind, isOfLedgerOnly }: ReviewLine): boolean =>
-  !isOfLedgerOnly && (marks.length > 0 || (kind !== 'OTHER' && kind !== 'PURCHASE'));
+function isInShortReview({ marks, kind, isOfLedgerOnly }: ReviewLine): boolean {
+  if (isOfLedgerOnly) return false;
+  if (marks.length > 0) return true;
+  return kind !== 'OTHER' && kind !== 'PURCHASE';
+}
 
 /** @throws Fault FORBIDDEN */
 export const review = defineField(accessShape, 'review', {

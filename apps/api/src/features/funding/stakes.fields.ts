@@ -30,6 +30,7 @@ interface Holder {
   readonly lines: readonly ResultLine[];
 }
 
+/** Adds up what the member was asked to invest, less what it has not paid. Other lines have no amount `invested`. */
 const sumPaidIn = (lines: readonly ResultLine[]): number =>
   sumBy(lines, ({ amounts: { invested, unpaid = 0, writtenOff = 0 } }) =>
     invested === undefined ? 0 : invested - unpaid - writtenOff,
@@ -53,15 +54,19 @@ async function valueInAsset({ enterprise, actionId, lines }: Holder, models: Rea
   if (asset.status !== 'SHARED') return 0;
   // Only payments for fundings that reached their target count. What a cancelled funding did not return is lost.
   const reachedFundings = (await models.fundings.ofAction(actionId)).filter(({ outcome }) => outcome === 'REACHED');
-  const paidMinor = sumPaidIn(lines.filter(({ action }) => reachedFundings.some(({ id }) => id === action.part)));
+  // In the line of a contribution, `action.part` is the id of the funding.
+  const linesOfReachedFundings = lines.filter(({ action }) => reachedFundings.some(({ id }) => id === action.part));
+  const paidMinor = sumPaidIn(linesOfReachedFundings);
   const { acquisition, shares } = asset;
   if (!acquisition) return paidMinor;
   const issuedShares = sharesIssued(asset);
-  if (issuedShares > 0) return calculateShare(calculateBookValue(acquisition), shares.get(enterprise, 0), issuedShares);
+  const bookValue = calculateBookValue(acquisition);
+  const ownShares = shares.get(enterprise) ?? 0;
+  if (issuedShares > 0) return calculateShare(bookValue, ownShares, issuedShares);
   // Without shares, the member's part is what it paid, divided by what all members were asked to pay, or by the price
   // if that is higher. Dividing by what all members have paid would show the member when a competitor pays.
   const calledMinor = sumBy(reachedFundings, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
-  return calculateShare(calculateBookValue(acquisition), paidMinor, Math.max(calledMinor, acquisition.price.minor));
+  return calculateShare(bookValue, paidMinor, Math.max(calledMinor, acquisition.price.minor));
 }
 
 async function valueInConsortium({ enterprise, actionId }: Holder, models: ReadModels): Promise<number> {
@@ -97,7 +102,8 @@ export const stakes = defineField(enterpriseShape, 'stakes', {
     if (!(await viewer.sees(enterpriseId))) return null;
     const { start } = await requireScope(viewer, { enterpriseId }, models);
     // Stakes are present values, so an auditor whose permit has a start or an end gets none.
-    const isLimitedInTime = Boolean(start ?? permittedMoment(viewer, {}));
+    const permitEnd = permittedMoment(viewer, {});
+    const isLimitedInTime = Boolean(start ?? permitEnd);
     return isLimitedInTime ? null : listStakes(enterpriseId as EnterpriseId, models);
   },
 });

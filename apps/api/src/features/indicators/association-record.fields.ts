@@ -36,7 +36,8 @@ interface LocalYear {
 /** The period of `count` months that begins with the month `first`. January is 0, and the January before is -12. */
 function monthSpan({ year, timeZone }: LocalYear, { first, count }: { first: number; count: number }): Period {
   // The local 1 January is found from a day in June, because June is in the same year in every time zone.
-  const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
+  const dayInJune = instant(Date.UTC(year, 5));
+  const january = localTime(dayInJune, timeZone).with({ month: 1, day: 1 });
   const startOfMonth = (monthsAfterJanuary: number): Instant =>
     instant(january.add({ months: monthsAfterJanuary }).startOfDay().epochMilliseconds);
   return { from: startOfMonth(first), until: startOfMonth(first + count) };
@@ -87,8 +88,12 @@ export const record = defineField('Query', 'associationRecord', {
     const { start, end } = viewer.isAuditing ? await inspect(viewer, { at: 'FIGURES' }, models) : {};
     const { timeZone } = await requireAssociation(models);
     const now = models.clock.now();
-    const isShown = ({ from, until }: Period): boolean =>
-      until <= now && (!start || from >= start) && (!end || until <= end);
+    const isShown = ({ from, until }: Period): boolean => {
+      const isOver = until <= now;
+      const startsWithinPermit = !start || from >= start;
+      const endsWithinPermit = !end || until <= end;
+      return isOver && startsWithinPermit && endsWithinPermit;
+    };
     const year = args.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
     const localYear = { year, timeZone };
     const quarters = quartersOfYear.map((months) => monthSpan(localYear, months)).filter(isShown);

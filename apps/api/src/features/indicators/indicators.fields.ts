@@ -62,8 +62,9 @@ export const participationRate = defineField('Query', 'participationRate', {
     const permittedScope = await requireScope(viewer, { clusterId: clusterId ?? null }, models);
     const from = permittedScope.start ? latest(start, permittedScope.start) : start;
     const until = limitToPermit(viewer, end);
-    const members = clusterId && (await models.directory.enterprises(wholeList, { clusterId })).entries;
-    const memberIds = members ? idsOf(members) : undefined;
+    const clusterMembers = clusterId ? await models.directory.enterprises(wholeList, { clusterId }) : undefined;
+    // Without a list of ids, all members are counted.
+    const memberIds = clusterMembers ? idsOf(clusterMembers.entries) : undefined;
     return (await models.indicators.participationRate({ from, until }, memberIds)).figure;
   },
 });

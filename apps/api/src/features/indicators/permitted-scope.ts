@@ -11,8 +11,8 @@ import type { ScopeArgs } from './scope.args';
 
 /**
  * Checks the viewer's rights, and returns the scope, which says whose figures are added up. The figures of one
- * enterprise are for viewers who may see that enterprise. The totals of all members are for people with a role. @throws
- * Fault
+ * enterprise are for viewers who may see that enterprise. The totals of all members are for people with a role.
+ * @throws Fault
  */
 export async function requireScope(person: Viewer, args: ScopeArgs, models: ReadModels): Promise<Scope> {
   const { enterpriseId, actionId, clusterId } = args;
@@ -25,7 +25,8 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
     ...(actionId && { action: actionId }),
   };
   // Auditors see the period that their permit covers, and `inspect` records what they look at.
-  if (viewer.isAuditing || (viewer.permit && !viewer.seesTotals)) {
+  const hasOnlyPermit = viewer.permit && !viewer.seesTotals;
+  if (viewer.isAuditing || hasOnlyPermit) {
     const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
     return { ...scope, ...ifSet({ start }) };
   }
@@ -57,6 +58,7 @@ export const visibleFigure = <Figure extends Participation>(
   { enterprise }: Scope,
   figure: Figure,
 ): Figure => {
-  const maySeeMembers = viewer.seesMembers || viewer.permit || enterprise !== undefined;
+  const isAboutOneEnterprise = enterprise !== undefined;
+  const maySeeMembers = viewer.seesMembers || viewer.permit || isAboutOneEnterprise;
   return { ...figure, members: maySeeMembers ? figure.members : [] };
 };

@@ -28,7 +28,8 @@ const onlyOfficers =
 async function limitTimesToPermit(person: Viewer, args: ResultsArgs, times: ResultTimes): Promise<ResultTimes> {
   const { actionId, book, clusterId, enterpriseId } = args;
   // Roles that are limited to other clusters do not count. Without a filter, no limited role counts.
-  const viewer = await person.withRightsIn(actionId ?? book ?? clusterId ?? '');
+  const narrowestFilter = actionId ?? book ?? clusterId ?? '';
+  const viewer = await person.withRightsIn(narrowestFilter);
   if (viewer.isCoordinatorOrTreasurer) return times;
   return withinPermit(
     person,
@@ -41,21 +42,28 @@ async function limitTimesToPermit(person: Viewer, args: ResultsArgs, times: Resu
 async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels): Promise<Scope> {
   const { clusterId, book, kind, actionId, enterpriseId } = args;
   const memberScope = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
-  if (!(clusterId ?? book ?? kind ?? actionId)) return memberScope;
+  const filtersActions = Boolean(clusterId ?? book ?? kind ?? actionId);
+  if (!filtersActions) return memberScope;
   if (clusterId) await requireCluster(clusterId, models);
   if (actionId) await requireAction(actionId, models);
   const cluster = clusterId ? await findClusterScope(await person.within(clusterId), clusterId, models) : {};
-  const matchesFilters = (action: ActionRef): boolean =>
-    kindOfAction(action) !== null &&
-    (!kind || kindOfAction(action) === kind) &&
-    (!book || bookOf(action.id) === book) &&
-    (!actionId || action.id === actionId);
-  return { ...memberScope, action: idsOf((await models.results.actions(cluster.action)).filter(matchesFilters)) };
+  const matchesFilters = (action: ActionRef): boolean => {
+    const isJointAction = kindOfAction(action) !== null;
+    if (!isJointAction) return false;
+    if (kind && kindOfAction(action) !== kind) return false;
+    if (book && bookOf(action.id) !== book) return false;
+    return !actionId || action.id === actionId;
+  };
+  const candidates = await models.results.actions(cluster.action);
+  return { ...memberScope, action: idsOf(candidates.filter(matchesFilters)) };
 }
 
 async function requireAction(id: string, { association, load }: ReadModels): Promise<void> {
   const stream = actionStream(association, id);
-  if (!stream || (await load(stream)).revision < 0) throw notFound('joint action');
+  if (!stream) throw notFound('joint action');
+  const { revision } = await load(stream);
+  const hasNoEvents = revision < 0;
+  if (hasNoEvents) throw notFound('joint action');
 }
 
 /**
@@ -82,21 +90,26 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
 export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {
   const { timeZone, currency } = await requireAssociation(models);
   const isOwnEnterprise = args.enterpriseId && (await viewer.actsFor(args.enterpriseId));
-  const permitEnd = viewer.isCoordinatorOrTreasurer || isOwnEnterprise ? undefined : viewer.permit?.scope.end;
+  const needsNoPermit = viewer.isCoordinatorOrTreasurer || isOwnEnterprise;
+  const permitEnd = needsNoPermit ? undefined : viewer.permit?.scope.end;
   // The default period is the 12 months up to `now`. For an auditor, `now` is at most the last moment of the permit.
   // The end of a permit is exclusive, so its last moment is a millisecond earlier.
-  const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
+  const lastPermittedMoment = permitEnd ? later(permitEnd, -1) : undefined;
+  const now = lastPermittedMoment ? earliest(lastPermittedMoment, models.clock.now()) : models.clock.now();
   const times = await limitTimesToPermit(viewer, args, chooseTimes(args, timeZone, now));
   const { periodStartsAt: start, periodEndsAt: end } = times;
   // A period that lies wholly outside the permit has shrunk to a single moment.
   if (viewer.permit && start === end)
     throw badInput('An auditor must ask within the permit’s period.', { field: args.end ? 'end' : 'periodEndsAt' });
-  const { from, until } = requirePeriod({ start, end, isAsRecorded: Boolean(args.end) }, maxYears * 366);
+  const isAsRecorded = Boolean(args.end);
+  const maxDays = maxYears * 366;
+  const { from, until } = requirePeriod({ start, end, isAsRecorded }, maxDays);
+  const lastMomentOfPeriod = later(until, -1);
   return {
     scope: await findScope(viewer, args, models),
     enterprises: await listEnterprises(args, models),
     period: { from, until },
-    asOf: args.end ? later(until, -1) : times.asOf,
+    asOf: isAsRecorded ? lastMomentOfPeriod : times.asOf,
     // The months of ten years take long to list, and few questions need them.
     listMonthEnds: once(() => [...listMonthEnds(from, until, timeZone)]),
     currency,
@@ -114,10 +127,9 @@ async function readLines({ scope, period, asOf, permitEnd }: ResultsQuestion, { 
   if (!permitEnd) return lines;
   const linesAtPermitEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
   // Lines without a kind of joint action are those of dues.
-  return [
-    ...lines.filter(({ action }) => kindOfAction(action)),
-    ...linesAtPermitEnd.filter(({ action }) => !kindOfAction(action)),
-  ];
+  const linesOfJointActions = lines.filter(({ action }) => kindOfAction(action));
+  const linesOfDues = linesAtPermitEnd.filter(({ action }) => !kindOfAction(action));
+  return [...linesOfJointActions, ...linesOfDues];
 }
 
 export async function readSheet(question: ResultsQuestion, models: ReadModels): Promise<ResultSheet> {
@@ -128,8 +140,10 @@ export async function readSheet(question: ResultsQuestion, models: ReadModels): 
       return question.listMonthEnds();
     },
     lines: await readLines(question, models),
-    membersBefore: memoize((end: Instant) =>
-      listMembersBefore(enterprises, asOf ? earliest(end, later(asOf, 1)) : end),
-    ),
+    membersBefore: memoize((end: Instant) => {
+      // `asOf` is inclusive and `end` is exclusive, so `asOf` is moved by one millisecond.
+      const knownUntil = asOf ? earliest(end, later(asOf, 1)) : end;
+      return listMembersBefore(enterprises, knownUntil);
+    }),
   };
 }

@@ -17,14 +17,17 @@ export function chooseTimes(args: ResultsArgs, timeZone: string, now: Instant): 
     .add({ days: 1 })
     .startOfDay();
   const periodEndsAt = args.periodEndsAt ?? instant(nextDay.epochMilliseconds);
-  const firstDay = localTime(later(periodEndsAt, -1), timeZone).with({ day: 1 }).subtract({ months: 11 }).startOfDay();
+  const lastMoment = localTime(later(periodEndsAt, -1), timeZone);
+  const firstOfLastMonth = lastMoment.with({ day: 1 });
+  const firstDay = firstOfLastMonth.subtract({ months: 11 }).startOfDay();
   const periodStartsAt = args.periodStartsAt ?? instant(firstDay.epochMilliseconds);
   return { periodStartsAt, periodEndsAt, ...(args.asOf && { asOf: args.asOf }) };
 }
 
 /** Reads the arguments `start` and `end`, which ask for a period as it was known at its end. */
 function recordedTimes({ start, end, periodStartsAt, periodEndsAt, asOf }: ResultsArgs): ResultTimes {
-  if (start && end && !periodStartsAt && !periodEndsAt && !asOf) return { periodStartsAt: start, periodEndsAt: end };
+  const hasOtherTime = Boolean(periodStartsAt || periodEndsAt || asOf);
+  if (start && end && !hasOtherTime) return { periodStartsAt: start, periodEndsAt: end };
   const message =
     'Give start and end together, and no other time. Or use periodStartsAt, periodEndsAt and asOf instead.';
   throw badInput(message, { field: start ? 'end' : 'start' });

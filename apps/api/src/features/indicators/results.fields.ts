@@ -79,8 +79,10 @@ export const results = defineField('Query', 'results', {
     const question = await permitQuestion(viewer, args, models);
     const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
     const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
-    // With `known`, the details count by when they happened. With `args.end`, they count by when they were recorded.
-    const detailOptions = { currency, members, ...(!args.end && { known: { asOf } }) };
+    // With `args.end`, the details count by when they were recorded. Otherwise the option `known` makes them count by
+    // when they happened.
+    const isAsRecorded = Boolean(args.end);
+    const detailOptions = isAsRecorded ? { currency, members } : { currency, members, known: { asOf } };
     const loadSheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
@@ -130,8 +132,9 @@ async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | '
   const { start, ...scope } = await requireScope(viewer, subject, models);
   const end = permittedMoment(viewer, {});
   const { currency } = await requireAssociation(models);
-  const isInPeriod = (time: string) => (!start || time >= start) && (!end || time < end);
-  const lines = (await models.results.lines(scope)).filter(({ at }) => isInPeriod(at));
+  const isBeforeStart = (time: string) => start && time < start;
+  const isAfterEnd = (time: string) => end && time >= end;
+  const lines = (await models.results.lines(scope)).filter(({ at }) => !isBeforeStart(at) && !isAfterEnd(at));
   const members = subject.enterpriseId
     ? [subject.enterpriseId]
     : listMembersBefore(await listEnterprises(subject, models), end ?? later(models.clock.now(), 1));
@@ -156,9 +159,10 @@ export const resultsInAction = defineField(JointAction, 'results', {
     if (!args.enterpriseId && viewer.seesTotals) {
       const row = await readRow(viewer, { actionId }, models);
       if (viewer.seesMembers) return row;
-      // The total of a small group would show whose bill was reduced or written off. `participants` is a ratio, and its
-      // `k` is the number of members that took part.
-      return row.participants.k < smallestGroup ? null : { ...row, account: null };
+      // `participants` is a ratio, and its `k` is the number of members that took part.
+      const participantCount = row.participants.k;
+      // The total of a small group would show whose bill was reduced or written off.
+      return participantCount < smallestGroup ? null : { ...row, account: null };
     }
     const enterpriseId = args.enterpriseId ?? (await viewer.ownEnterprises())[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;

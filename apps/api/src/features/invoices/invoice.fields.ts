@@ -55,7 +55,8 @@ async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: Invoic
   const where = actionId ? { actionId } : ifSet({ book: book ?? defaultBook });
   if (seesMembers) return { ...where, ...ifSet({ enterpriseId }) };
   const ownEnterprises = await viewer.ownEnterprises();
-  return { ...where, enterpriseId: enterpriseId ? ownEnterprises.filter((id) => id === enterpriseId) : ownEnterprises };
+  const visibleEnterprises = enterpriseId ? ownEnterprises.filter((id) => id === enterpriseId) : ownEnterprises;
+  return { ...where, enterpriseId: visibleEnterprises };
 }
 
 /** The invoices with these ids that the viewer may see. */

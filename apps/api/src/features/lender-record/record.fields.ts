@@ -45,13 +45,15 @@ async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModel
 async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: ReadModels) {
   const { state } = await models.load<LenderRecordState>(lenderRecordStream(viewer.association, enterpriseId));
   if (state.status === 'ABSENT') return undefined;
-  // `shownTo` is the id of the consortium to which the member shows the record.
-  const maySee =
-    (await viewer.sees(enterpriseId)) || (state.shownTo && (await belongsTo(viewer, state.shownTo, models)));
+  // A member can show its record to one consortium.
+  const { shownTo: consortiumId } = state;
+  const seesEnterprise = await viewer.sees(enterpriseId);
+  const maySee = seesEnterprise || (consortiumId && (await belongsTo(viewer, consortiumId, models)));
   if (!maySee) return undefined;
   // The identity can't be decrypted once the enterprise is erased.
-  const text = models.name(sealedAt(state.issued.data.identity, state.issued));
-  return text ? { ...state, identity: JSON.parse(text) as Identity } : undefined;
+  const encryptedIdentity = sealedAt(state.issued.data.identity, state.issued);
+  const identityJson = models.name(encryptedIdentity);
+  return identityJson ? { ...state, identity: JSON.parse(identityJson) as Identity } : undefined;
 }
 
 const formatPublicKey = ({ log, signingKey }: ReadModels) =>
