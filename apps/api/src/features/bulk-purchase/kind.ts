@@ -35,7 +35,8 @@ export const purchaseKind: Kind = {
   dueAt: purchaseDueAt,
   supplierOf: async ({ id }: ActionDocument, models) => {
     const award = (await models.bulkPurchases.purchase(id))?.award;
-    return award?.approvalsOutstanding === 0 ? award.supplierId : undefined;
+    const isAwardApproved = award?.approvalsOutstanding === 0;
+    return isAwardApproved ? award.supplierId : undefined;
   },
   steps: listPurchaseSteps,
   tasks: [findPurchaseSteps, findMissingAnswers],

@@ -26,9 +26,11 @@ export const openAndInvite: MutationHandler = async ({ send, ask }, data) => {
   let outcome = await send(OpenBulkPurchaseAgain, data);
   const purchaseId = parseStreamId(outcome.stream).id;
   const members = await ask(invitedMembers, { id: data['previousPurchaseId'] as string });
-  // A request that is repeated later may find other members, so the ids become part of the idempotency key (the third
-  // argument of `send`). Members that are invited already are skipped.
-  for (const enterpriseIds of chunk(members, mostInvitedAtOnce))
-    outcome = await send(InviteEnterprises, { purchaseId, enterpriseIds }, enterpriseIds.join());
+  for (const enterpriseIds of chunk(members, mostInvitedAtOnce)) {
+    // A request that is repeated later may find other members, so the ids become part of the idempotency key.
+    // Members that are invited already are skipped.
+    const idempotencyKeyPart = enterpriseIds.join();
+    outcome = await send(InviteEnterprises, { purchaseId, enterpriseIds }, idempotencyKeyPart);
+  }
   return outcome;
 };

@@ -51,7 +51,7 @@ interface Disclosed {
 export const seesTotals = (viewer: Viewer, { disclosure }: Disclosed): boolean =>
   viewer.seesTotals || disclosure === 'OPEN';
 
-/** The purchase without the totals that the viewer may not see. */
+/** Returns the purchase without the totals that the viewer may not see. `visiblePart` hides a document's fields. */
 const visibleTo = (viewer: Viewer, action: ActionDocument): ActionDocument =>
   visiblePart({ totals: seesTotals(viewer, action) }, bulkPurchaseShape, action);
 
@@ -79,24 +79,23 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
   args: BulkPurchasesArgs,
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<ActionDocument>> {
-    const cacheKey = `view ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const { first, backward, after, clusterId, phases } = args;
+    const pageKey = `${first} ${backward} ${after ?? ''}`;
+    const filterKey = `${clusterId ?? ''} ${phases?.join() ?? ''}`;
+    const cacheKey = `view ${viewer.seesTotals} ${pageKey} ${filterKey}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
-      const { clusterId, phases } = args;
       const filter = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
       const purchases = await models.bulkPurchases.actions(pageRequest(args), filter);
       return pageToConnection(purchases, (action) => visibleTo(viewer, action));
     });
     // Offices in a consortium, limited roles and permits give rights in single purchases.
+    const hasLimitedRoleOrPermit = viewer.isLimited || viewer.permit !== undefined;
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
-    const idsToCheck = page.nodes
-      .filter((action) => viewer.isLimited || viewer.permit !== undefined || belongsToConsortium(action))
-      .map(({ id }) => id);
+    const idsToCheck = idsOf(page.nodes.filter((action) => hasLimitedRoleOrPermit || belongsToConsortium(action)));
     if (idsToCheck.length === 0) return page;
     const purchasesById = indexBy(await purchasesShownTo(viewer, idsToCheck, models), 'id');
-    return withNodes(
-      page,
-      page.nodes.map((action) => purchasesById.get(action.id) ?? action),
-    );
+    const checkedPurchases = page.nodes.map((action) => purchasesById.get(action.id) ?? action);
+    return withNodes(page, checkedPurchases);
   },
 });
 
@@ -112,7 +111,8 @@ export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsSh
   async answer(viewer, { id }, models): Promise<PurchaseDocument> {
     const purchase = await models.bulkPurchases.purchase(id);
     if (!purchase) throw notFound('bulk purchase');
-    return visiblePart({ totals: seesTotals(await viewer.withRightsIn(id), purchase) }, purchaseDetailsShape, purchase);
+    const maySeeTotals = seesTotals(await viewer.withRightsIn(id), purchase);
+    return visiblePart({ totals: maySeeTotals }, purchaseDetailsShape, purchase);
   },
 });
 
@@ -147,11 +147,14 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
     const viewer = await person.withRightsIn(args.id);
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
-    const readVisibleParts = async (page: PageArgs) =>
-      maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await loadOwnParts(viewer, args.id, models), page);
-    const toVisiblePart = (part: ParticipantDocument) =>
-      visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
+    const maySeeTotals = viewer.seesTotals || isOpenToMembers;
+    const readVisibleParts = async (page: PageArgs) => {
+      if (maySeeAllParts) return readParts(args.id, page, models);
+      return pageAmong(await loadOwnParts(viewer, args.id, models), page);
+    };
+    const toVisiblePart = (part: ParticipantDocument) => visiblePart({ totals: maySeeTotals }, participantShape, part);
     if (!args.orderBy) return pageToConnection(await readVisibleParts(args), toVisiblePart);
+    // With `orderBy`, the page is chosen by the members' names, so all parts are read first.
     const { entries: allParts } = await readVisibleParts({ first: wholeList.first });
     const partsByMember = indexBy(allParts, 'enterpriseId');
     const members = await pageByName([...partsByMember.keys()], args, models);
@@ -170,11 +173,14 @@ export const participant = defineField(bulkPurchaseShape, 'part', {
   async answer(person, { id, enterpriseId }, models): Promise<ParticipantDocument | null> {
     const viewer = await person.withRightsIn(id);
     const isOpenToMembers = await isDisclosed(viewer, id, models);
-    if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
+    const maySeePart = !enterpriseId || isOpenToMembers || (await viewer.sees(enterpriseId));
+    if (!maySeePart) return null;
     const part = enterpriseId
       ? await models.bulkPurchases.participant(id, enterpriseId as EnterpriseId)
       : (await loadOwnParts(viewer, id, models))[0];
-    return part ? visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part) : null;
+    if (!part) return null;
+    const maySeeTotals = viewer.seesTotals || isOpenToMembers;
+    return visiblePart({ totals: maySeeTotals }, participantShape, part);
   },
 });
 
@@ -240,7 +246,8 @@ export const uninvoiced = defineField(bulkPurchaseShape, 'uninvoiced', {
     const state = await loadPurchase(id, models);
     if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return [];
     // `invoices` is an immutable map, so `delete` returns a copy without that invoice.
-    return uninvoicedLines({ ...state, invoices: state.invoices.delete(without ?? '') });
+    const countedInvoices = state.invoices.delete(without ?? '');
+    return uninvoicedLines({ ...state, invoices: countedInvoices });
   },
 });
 
@@ -253,11 +260,11 @@ const maxSuppliers = 100;
 export async function partsOfPurchase(id: string, models: ReadModels) {
   const state = await loadPurchase(id, models);
   const suppliers = await models.directory.suppliers({ first: maxSuppliers });
-  const supplierId = idsOf(suppliers.entries.filter(({ status }) => status === 'ACTIVE'));
-  if (state.status === 'ABSENT') return { supplierId };
+  const activeSupplierIds = idsOf(suppliers.entries.filter(({ status }) => status === 'ACTIVE'));
+  if (state.status === 'ABSENT') return { supplierId: activeSupplierIds };
   const { baselines, offers, deliveries, invoices, conflicts } = state;
   return {
-    supplierId,
+    supplierId: activeSupplierIds,
     baselineId: [...baselines.keys()],
     offerId: [...offers.keys()],
     deliveryId: [...deliveries.keys()],

@@ -64,7 +64,9 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
     const compute = () => calculateVisibleQuote(state, member, wantedQuantity, maySeeTotals);
     // Only the quote for the member's stated quantity is cached.
-    const memberQuote = quantity ? compute() : getOrAdd(getQuoteCache(state), `${member} ${maySeeTotals}`, compute);
+    const isForStatedQuantity = !quantity;
+    const cacheKey = `${member} ${maySeeTotals}`;
+    const memberQuote = isForStatedQuantity ? getOrAdd(getQuoteCache(state), cacheKey, compute) : compute();
     if (!memberQuote) return null;
     const prepayment = await calculatePrepayment(state, member, memberQuote.present.total, viewer, models);
     return { ...memberQuote, prepayment };
@@ -83,7 +85,8 @@ async function calculatePrepayment(
   { load, clock }: ReadModels,
 ) {
   const { terms, thresholdMet, purchaseId } = purchase;
-  if (!terms.prepayment || thresholdMet !== undefined) return null;
+  const hasReachedThreshold = thresholdMet !== undefined;
+  if (!terms.prepayment || hasReachedThreshold) return null;
   // The member's account shows whether it has paid well enough to be spared the prepayment.
   const account = terms.prepayment.waivedForGoodRecord
     ? await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId)))

@@ -31,6 +31,7 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
   // A baseline is the price that members would pay if they bought alone.
   OPEN: ({ baselines }) => [baselines.isEmpty() && 'declareBaseline'],
   POOLED: ({ tender, baselines }) => [
+    // `tender.move` is a change of the deadline for bids.
     !tender?.move?.wereLinksSent && 'recordLinksSent',
     'recordBidDeadlineTold',
     'remindSuppliers',
@@ -41,10 +42,14 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
   TENDERING: () => ['openBids', 'awardDirectly'],
   COMMITTING: () => ['confirmPurchase', 'leaveOutUnpaid'],
   ORDERED: () => ['recordDelivery'],
-  DELIVERING: ({ deliveries }) => [
-    deliveries.some(({ inspection }) => !inspection) ? 'inspectDelivery' : 'recordDelivery',
-  ],
-  SETTLING: ({ invoices }) => [invoices.some(({ voided }) => !voided) ? 'enterPayments' : 'recordInvoice'],
+  DELIVERING: ({ deliveries }) => {
+    const awaitsInspection = deliveries.some(({ inspection }) => !inspection);
+    return [awaitsInspection ? 'inspectDelivery' : 'recordDelivery'];
+  },
+  SETTLING: ({ invoices }) => {
+    const hasInvoice = invoices.some(({ voided }) => !voided);
+    return [hasInvoice ? 'enterPayments' : 'recordInvoice'];
+  },
 };
 
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
@@ -62,9 +67,11 @@ export async function listPurchaseSteps(id: string, models: ReadModels, { phase 
  */
 async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   const { invoices } = await loadPurchase(id, models);
-  const failedCorrections = invoices.filter(({ corrects = '', voided, approval }) => {
-    const isOriginalVoided = invoices.get(corrects)?.voided;
-    return isOriginalVoided && voided && approval === 'AWAITED';
+  // `invoices` is an immutable map from ids to invoices. Its `filter` returns such a map too.
+  const failedCorrections = invoices.filter(({ corrects: originalId = '', voided, approval }) => {
+    const isOriginalVoided = invoices.get(originalId)?.voided;
+    const wasNeverApproved = approval === 'AWAITED';
+    return isOriginalVoided && voided && wasNeverApproved;
   });
   if (failedCorrections.isEmpty()) return false;
   const invoicesInOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
@@ -89,7 +96,8 @@ export const findPurchaseSteps: FindTasks = async (search) => {
       // `AbsorbExcessCost` only for other invoices, so a trial of that command shows whether an officer has to act. The
       // trial sets `asLoss`, so that its result does not depend on the money in the reserve.
       const refusal = await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models);
-      if (!refusal) return [{ command: 'absorbExcessCost', dueAt: null, subjectId: id }];
+      const hasExcessCost = !refusal;
+      if (hasExcessCost) return [{ command: 'absorbExcessCost', dueAt: null, subjectId: id }];
     }
     return findNextSteps([action], search);
   });
@@ -127,7 +135,9 @@ async function findExpectedAnswer(
     return hasValidDemand ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
   }
   if (!commitment) return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
-  if (search.models.clock.now() < commitmentsCloseAt) return undefined;
+  const areCommitmentsOpen = search.models.clock.now() < commitmentsCloseAt;
+  if (areCommitmentsOpen) return undefined;
   // Once commitments are closed, only a member whose price rose above its maximum may commit again.
-  return { definition: MakeCommitment, dueAt: answersUntil(await loadPurchase(id, search.models)) ?? null };
+  const purchase = await loadPurchase(id, search.models);
+  return { definition: MakeCommitment, dueAt: answersUntil(purchase) ?? null };
 }

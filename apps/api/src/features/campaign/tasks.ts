@@ -16,9 +16,9 @@ export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campa
  */
 export async function listCampaignSteps(id: string, models: ReadModels, document: CampaignDocument): Promise<Steps> {
   const { ended, isFunding, budget, proposedBudget } = document;
-  // `document.open` has the ids of the account items that are still unpaid.
-  const paymentStep = document.open.length > 0 && 'enterPayments';
-  if (ended) return [paymentStep];
+  const unpaidItemIds = document.open;
+  const hasUnpaidItems = unpaidItemIds.length > 0;
+  if (ended) return [hasUnpaidItems && 'enterPayments'];
   if (isFunding) return ['closeFunding'];
   if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
   const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
@@ -27,8 +27,9 @@ export async function listCampaignSteps(id: string, models: ReadModels, document
   if (!isRaised && costs.length === 0) return ['openFunding'];
   const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
   // The costs must also reach half of the budget, since a small cost is more likely a deposit than the whole bill.
-  const isSpent = hasAllCosts && 2 * sumAmounts(costs) >= sumAmounts(budget.lines);
-  return isSpent ? [paymentStep || 'endCampaign'] : ['recordCampaignCost', paymentStep];
+  const isSpent = hasAllCosts && sumAmounts(costs) >= sumAmounts(budget.lines) / 2;
+  if (!isSpent) return ['recordCampaignCost', hasUnpaidItems && 'enterPayments'];
+  return [hasUnpaidItems ? 'enterPayments' : 'endCampaign'];
 }
 
 /** Finds an officer's next step in each campaign. `findFundingTasks` covers the campaigns that are raising money. */

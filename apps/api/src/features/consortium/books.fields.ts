@@ -48,8 +48,10 @@ const latestBooks = defineQuery({
 /** Reads a registered consortium's net assets from its books, and records them in its stream. They limit payouts. */
 export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
   const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
+  if (!netAssets) return;
   // A repeated request may find other net assets, so the amount becomes part of the idempotency key.
-  if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets }, `${netAssets.minor}`);
+  const idempotencyKeyPart = `${netAssets.minor}`;
+  await send(NoteNetAssets, { consortiumId, netAssets }, idempotencyKeyPart);
 }
 
 /** Whether a meeting of the consortium still has to decide something. */

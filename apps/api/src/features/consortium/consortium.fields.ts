@@ -47,7 +47,8 @@ async function findVisibility(
   const holdings = await models.consortia.capTable(id);
   // A role that is limited to other joint actions does not count here.
   const { seesMembers } = await viewer.within(id);
-  const seesEverything = seesMembers || isOfficer || visibleParts(holdings, { own }).length > 0;
+  const isOwner = visibleParts(holdings, { own }).length > 0;
+  const seesEverything = seesMembers || isOfficer || isOwner;
   return { own, all: seesEverything };
 }
 
@@ -99,12 +100,14 @@ function limitMeetingToViewer(visibility: Visibility, document: MeetingDocument)
   const meeting = { ...document, items: document.items.map((item) => withoutOpenVotes(visibility, item)) };
   if (visibility.all) return meeting;
   const visibleMeeting = visiblePart(visibility, meetingShape, meeting);
-  return { ...visibleMeeting, minutes: null, items: visibleMeeting.items.filter(({ ballots }) => ballots.length > 0) };
+  const itemsWithOwnBallot = visibleMeeting.items.filter(({ ballots }) => ballots.length > 0);
+  return { ...visibleMeeting, minutes: null, items: itemsWithOwnBallot };
 }
 
 /** Hides other members' choices on an agenda item until the votes are counted. */
 function withoutOpenVotes({ own = [] }: Visibility, item: MeetingDocument['items'][number]) {
-  if (item.result) return item;
+  const areVotesCounted = Boolean(item.result);
+  if (areVotesCounted) return item;
   const ballots = item.ballots.map((ballot) =>
     own.includes(ballot.enterpriseId) ? ballot : { ...ballot, choice: null },
   );
@@ -134,8 +137,9 @@ export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], mo
 /** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
 export async function partsOfConsortium(id: string, models: ReadModels) {
   const state = await loadConsortium(id, models);
-  const meetingsById = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
-  const allMeetings = meetingsById.map(([meetingId, { opened, items }]) => ({ meetingId, opened, items }));
+  // `state.meetings` and a meeting's `items` are immutable maps. Spreading such a map gives pairs of id and value.
+  const meetingPairs = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
+  const allMeetings = meetingPairs.map(([meetingId, { opened, items }]) => ({ meetingId, opened, items }));
   const begunMeetings = allMeetings.filter(({ opened }) => opened);
   const comingMeetings = allMeetings.filter(({ opened }) => !opened);
   const meetings = [...begunMeetings.slice(-meetingsChecked), ...comingMeetings.slice(0, meetingsChecked)];
@@ -178,8 +182,9 @@ export const delegates = defineField(consortiumShape, 'delegates', {
     const mandates = await flatMapAsync(holdings, ({ enterpriseId }) =>
       models.directory.mandatesOfEnterprise(enterpriseId),
     );
-    const people = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now())).map(({ personId }) => personId);
-    return peopleShownTo(viewer, uniq(people), models);
+    const presentMandates = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now()));
+    const delegateIds = uniq(presentMandates.map(({ personId }) => personId));
+    return peopleShownTo(viewer, delegateIds, models);
   },
 });
 

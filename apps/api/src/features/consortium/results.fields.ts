@@ -58,7 +58,8 @@ async function readYear(book: Book, year: FinancialYear, isBookkeeper: boolean, 
   // The consortium itself is a joint action with the same id as its book. It is left out of the members' totals.
   const actionIds = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
   const lines = await results.lines({ action: actionIds }, { period: { from: year.startsAt, until: year.endsAt } });
-  const showsMembersTotals = isBookkeeper || (year.endsAt <= book.now && totalsHideMembersParts(lines));
+  const hasYearEnded = year.endsAt <= book.now;
+  const showsMembersTotals = isBookkeeper || (hasYearEnded && totalsHideMembersParts(lines));
   const membersTotals = showsMembersTotals
     ? addUpForMembers(lines, book.currency)
     : { bought: null, sold: null, membersSaved: null };
@@ -74,8 +75,10 @@ export const consortiumYears = defineField(consortiumShape, 'years', {
   waitsFor: [...waitsFor, consortia, facts],
   async answer(viewer, { id }, models) {
     const state = await loadConsortium(id, models);
-    if (state.status === 'ABSENT' || !state.enterpriseId) return [];
-    if (!(await consortiumVisibility(viewer, id, models)).all) return [];
+    const isRegistered = state.status !== 'ABSENT' && Boolean(state.enterpriseId);
+    if (!isRegistered) return [];
+    const visibility = await consortiumVisibility(viewer, id, models);
+    if (!visibility.all) return [];
     const book = await readBook(id, models);
     const isBookkeeper = await keepsBook(viewer, id);
     const presentYear = book.yearAt(book.now);

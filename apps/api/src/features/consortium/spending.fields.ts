@@ -70,8 +70,10 @@ export const consortiumSpending = defineField(consortiumShape, 'spending', {
   waitsFor: [accounts, consortia, directory],
   async answer(viewer, { id }, models) {
     const state = await loadConsortium(id, models);
+    // A consortium gets its `enterpriseId` when it is registered.
     if (state.status === 'ABSENT' || !state.enterpriseId) return null;
-    if (!(await consortiumVisibility(viewer, id, models)).all) return null;
+    const visibility = await consortiumVisibility(viewer, id, models);
+    if (!visibility.all) return null;
     return {
       budget: state.budget ? { ...state.budget, spent: spentOfBudget(state), left: leftOfBudget(state) } : null,
       officersLimit: mostToSpend(state),

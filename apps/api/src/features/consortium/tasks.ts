@@ -51,17 +51,18 @@ export const findVotesToCast: FindTasks = async ({ own: ownEnterprises, models }
 };
 
 /** For this long after a meeting, officers are asked for the tellers' counts and the minutes. */
-const timeForPapers = days(30);
+const timeToRecordMeeting = days(30);
 
 /** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
 export const findMeetingsToRecord: FindTasks = async ({ models }) => {
-  const earliestEnd = later(models.clock.now(), -timeForPapers);
+  const earliestEnd = later(models.clock.now(), -timeToRecordMeeting);
   const meetings = await models.consortia.meetingsEndingAfter(earliestEnd);
   return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
     const uncountedItem = byTellers && items.find(({ standing, reportId }) => standing && !reportId);
     if (uncountedItem) return { definition: ReportVotes, input: { consortiumId, itemId: uncountedItem.id }, subjectId };
-    if (minutes || items.some(({ result }) => !result)) return [];
+    const hasUndecidedItem = items.some(({ result }) => !result);
+    if (minutes || hasUndecidedItem) return [];
     return { definition: RecordMinutes, input: { consortiumId, meetingId: subjectId }, subjectId };
   });
 };
@@ -74,12 +75,11 @@ export async function listConsortiumSteps(id: string, models: ReadModels, { phas
   const openItems = await models.accounts.items({ first: 1 }, { actionId: id, open: true });
   const [meeting] = (await models.consortia.meetings(id, { first: 1 })).entries;
   const hasPendingMeeting = meeting && !meeting.isCancelled && meeting.items.some(({ result }) => !result);
-  return [
-    isSigning(phase) && 'foundConsortium',
-    openItems.entries.length > 0 && 'enterPayments',
-    // The last meeting of a consortium that is wound up approves its accounts.
-    (phase === 'REGISTERED' || phase === 'DISSOLVING') && (hasPendingMeeting ? 'castBallot' : 'callMeeting'),
-  ];
+  // The last meeting of a consortium that is wound up approves its accounts.
+  const needsMeeting = phase === 'REGISTERED' || phase === 'DISSOLVING';
+  const meetingStep = hasPendingMeeting ? 'castBallot' : 'callMeeting';
+  const hasUnpaidItems = openItems.entries.length > 0;
+  return [isSigning(phase) && 'foundConsortium', hasUnpaidItems && 'enterPayments', needsMeeting && meetingStep];
 }
 
 const isSigning = (phase: string): boolean => phase === 'PROPOSED' || phase === 'SIGNING';

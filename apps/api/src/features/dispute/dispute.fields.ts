@@ -61,13 +61,11 @@ async function maySee(viewer: Viewer, dispute: DisputeDocument, models: ReadMode
   // The joint action may belong to a consortium, whose officers have rights there.
   const viewerInAction = await viewer.withRightsIn(dispute.actionId);
   if (await viewerInAction.sees(dispute.enterpriseId)) return true;
-  const refusal = await refusalNow(
-    ApproveDisputeOutcome,
-    await toCommandFields(dispute, viewer, models),
-    viewer,
-    models,
-  );
-  return refusal?.code !== 'NOT_PERMITTED' && refusal?.code !== 'TAKES_PART';
+  const fields = await toCommandFields(dispute, viewer, models);
+  const refusal = await refusalNow(ApproveDisputeOutcome, fields, viewer, models);
+  const lacksRight = refusal?.code === 'NOT_PERMITTED';
+  const isInvolved = refusal?.code === 'TAKES_PART';
+  return !lacksRight && !isInvolved;
 }
 
 const keepVisible = (viewer: Viewer, candidates: readonly DisputeDocument[], models: ReadModels) =>
@@ -128,7 +126,10 @@ export const disputeOfItem = defineField(itemShape, 'lastDispute', {
   waitsFor: [accounts, ...involvementModels],
   async answer(viewer, { id }, models) {
     const [item] = await models.accounts.itemsById([id]);
-    const ids = item?.actionId ? [item.disputeId ?? buildDisputeId(item.partyId, id, item.actionId)] : [];
-    return (await disputesShownTo(viewer, ids, models))[0] ?? null;
+    if (!item?.actionId) return null;
+    // The id of a dispute follows from its item, so a dispute is found even if the item does not name it.
+    const disputeId = item.disputeId ?? buildDisputeId(item.partyId, id, item.actionId);
+    const [dispute] = await disputesShownTo(viewer, [disputeId], models);
+    return dispute ?? null;
   },
 });

@@ -22,9 +22,11 @@ export const disputableLine = defineQuery({
   latest: true,
   async answer(viewer, { enterpriseId, lineId }: Line, models) {
     const [item] = await models.accounts.itemsById([lineId]);
-    const charge = item?.partyId === enterpriseId && item.actionId !== null ? item : undefined;
+    const isMembersCharge = item?.partyId === enterpriseId && item.actionId !== null;
+    const charge = isMembersCharge ? item : undefined;
     const obligation = await models.indicators.obligation(enterpriseId, lineId);
-    const dueAt = (charge && findDueDate(charge)) ?? obligation?.dueAt;
+    const chargeDueAt = charge ? findDueDate(charge) : undefined;
+    const dueAt = chargeDueAt ?? obligation?.dueAt;
     if (!dueAt) return null;
     const action = obligation?.action ?? describeAction(orThrow(charge, 'the disputed charge'));
     // The joint action may belong to a consortium, whose officers have rights there.
@@ -53,8 +55,9 @@ function describeAction({ actionId, batchId, kind }: ItemDocument): { kind: stri
   return { kind: aggregate.category, id };
 }
 
-/** Limits three things: the events that are read at first, the steps back to their causes, and the people returned. */
-const searchLimit = 20;
+const maxEventsAboutLine = 20;
+const maxStepsToCause = 20;
+const maxHandlers = 20;
 
 /**
  * The people who recorded events about the disputed item. For an event that the system recorded, it is the person who
@@ -62,16 +65,22 @@ const searchLimit = 20;
  */
 async function findHandlers(lineId: string, models: ReadModels): Promise<PersonId[]> {
   const people = new Set<PersonId>();
-  let mentions = await models.history.mentions('THING', [lineId], 0, searchLimit);
-  for (let steps = 0; steps < searchLimit && mentions.length > 0; steps++) {
+  const afterSequence = 0;
+  // `mentions` finds the numbers of events: of those about a thing ('THING'), or of those with given ids ('EVENT').
+  let mentions = await models.history.mentions('THING', [lineId], afterSequence, maxEventsAboutLine);
+  for (let steps = 0; steps < maxStepsToCause && mentions.length > 0; steps++) {
     const recordings = mentions.flatMap(({ sequence }) => {
       const { data, metadata } = eventAt(sequence, models).event;
       // Only outcomes of disputes have an `outcomeId`. Mediating an earlier dispute does not count as being involved.
-      return 'outcomeId' in data ? [] : metadata;
+      const isDisputeOutcome = 'outcomeId' in data;
+      return isDisputeOutcome ? [] : [metadata];
     });
-    for (const { actor } of recordings) if (actor !== systemActor) people.add(actor);
-    const causes = recordings.filter(({ actor }) => actor === systemActor).map(({ causationId }) => causationId);
-    mentions = await models.history.mentions('EVENT', causes);
+    const causeIds: string[] = [];
+    for (const { actor, causationId } of recordings) {
+      if (actor === systemActor) causeIds.push(causationId);
+      else people.add(actor);
+    }
+    mentions = await models.history.mentions('EVENT', causeIds);
   }
-  return [...people].slice(0, searchLimit);
+  return [...people].slice(0, maxHandlers);
 }

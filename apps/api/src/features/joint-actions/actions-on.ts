@@ -71,10 +71,12 @@ export async function actionsOn(
   // All commands of an aggregate are decided on the same stream, so the first one is enough to find it.
   const { definition } = firstCandidate;
   const now = models.clock.now();
-  const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
+  const firstCommand = draftCommand(definition, ids, viewer, now);
+  const { stream, state } = await models.load(definition.stream(firstCommand));
+  const presentState = { due: now, state };
   const futureStatesAtDeadlines = statesAtDeadlines(state as object, aggregate, stream);
   const actions = await mapAsync(candidates, (candidate) =>
-    checkCandidate(candidate, { due: now, state }, futureStatesAtDeadlines, viewer, models),
+    checkCandidate(candidate, presentState, futureStatesAtDeadlines, viewer, models),
   );
   return compact(actions);
 }
@@ -88,11 +90,13 @@ function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly
   const isId = (field: string) => orThrow(properties[field], 'the schema of a required field').title === 'ID';
   // The fields for required ids that are not given, such as `deliveryId`.
   const [partField, ...furtherFields] = required.filter((field) => isId(field) && !(field in ids));
-  if (partField === undefined) return [ids];
+  const hasAllIds = partField === undefined;
+  if (hasAllIds) return [ids];
   if (furtherFields.length > 0) return [];
   // A person who records something about a member is assumed to have the member's signed paper.
   const signedPaper = partField === 'enterpriseId' ? { evidence: {} } : {};
-  return [...(partIds[partField] ?? [])].map((partId) => ({ ...ids, [partField]: partId, ...signedPaper }));
+  const idsToTry = [...(partIds[partField] ?? [])];
+  return idsToTry.map((partId) => ({ ...ids, [partField]: partId, ...signedPaper }));
 }
 
 /** Tries a command now and after each deadline. Returns undefined if the viewer has no right to send the command. */
@@ -106,13 +110,16 @@ async function checkCandidate(
   /** Returns undefined if any of the inputs is accepted, and otherwise the refusal of the first input. */
   const findRefusal = async (state: FutureState): Promise<Refusal | undefined> => {
     const refusals = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
-    return refusals.includes(undefined) ? undefined : refusals[0];
+    const isAnyAccepted = refusals.some((inputRefusal) => inputRefusal === undefined);
+    return isAnyAccepted ? undefined : refusals[0];
   };
   const command = fieldName(definition.type);
   const refusal = await findRefusal(presentState);
   if (refusal?.code === 'NOT_PERMITTED') return undefined;
   if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
-  for (const state of futureStatesAtDeadlines)
-    if (await findRefusal(state)) return { command, dueAt: state.due, refusal: null };
+  for (const state of futureStatesAtDeadlines) {
+    const isRefusedThen = (await findRefusal(state)) !== undefined;
+    if (isRefusedThen) return { command, dueAt: state.due, refusal: null };
+  }
   return { command, dueAt: null, refusal: null };
 }

@@ -67,6 +67,14 @@ const findStageDeadline = (action: Listed): Instant | null => kindOf(action.id).
 /** Titles are sorted by this many of their first characters. */
 const sortedTitleLength = 100;
 
+async function loadTitleOrder(models: ReadModels): Promise<Order<Listed>> {
+  return {
+    keyOf: ({ title }) => title.slice(0, sortedTitleLength),
+    nameOf: String,
+    language: await loadSortingLanguage(models),
+  };
+}
+
 /** Joint actions of all kinds, the newest first unless another order is asked for. @throws Fault */
 export const jointActions = defineField('Query', 'jointActions', {
   description: 'The association’s joint actions of all kinds, the newest first.',
@@ -80,14 +88,7 @@ export const jointActions = defineField('Query', 'jointActions', {
     if (!orderBy) return pageToConnection(await readPage(args));
     if (orderBy === 'OPENED') return pageToConnection(await readPage(descending ? args : reversed(args)));
     const actions = await readToSort(readPage);
-    const order: Order<Listed> =
-      orderBy === 'DUE'
-        ? { keyOf: findStageDeadline }
-        : {
-            keyOf: ({ title }) => title.slice(0, sortedTitleLength),
-            nameOf: String,
-            language: await loadSortingLanguage(models),
-          };
+    const order: Order<Listed> = orderBy === 'DUE' ? { keyOf: findStageDeadline } : await loadTitleOrder(models);
     return sortedPage(await keepWithinLimit(viewer, actions, models), order, args);
   },
 });
@@ -98,21 +99,24 @@ export const jointActions = defineField('Query', 'jointActions', {
  */
 async function keepWithinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
   const { limit } = await findPart(viewer, models);
-  return limit ? ((await limitedTo(limit, actions, false)) as Listed[]) : actions;
+  if (!limit) return actions;
+  // In an answer by ids, a hidden entry would become null. Here it is left out.
+  const isByIds = false;
+  return (await limitedTo(limit, actions, isByIds)) as Listed[];
 }
 
 /** Whether a joint action passes the filters. The filters `types` and `supplierId` are applied separately. */
 function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadModels): boolean {
   const { stages, book, clusterId, start, end, search } = filter;
   const openedAt = () => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
-  return (
-    (!stages?.length || stages.includes(stageOf(action))) &&
-    (!book || bookOf(action.id) === book) &&
-    (!clusterId || action.clusterId === clusterId) &&
-    (!start || openedAt() >= Date.parse(start)) &&
-    (!end || openedAt() < Date.parse(end)) &&
-    matchesSearch(search, action.title)
-  );
+  if (stages?.length && !stages.includes(stageOf(action))) return false;
+  if (book && bookOf(action.id) !== book) return false;
+  if (clusterId && action.clusterId !== clusterId) return false;
+  const wasOpenedFromStart = !start || openedAt() >= Date.parse(start);
+  if (!wasOpenedFromStart) return false;
+  const wasOpenedBeforeEnd = !end || openedAt() < Date.parse(end);
+  if (!wasOpenedBeforeEnd) return false;
+  return matchesSearch(search, action.title);
 }
 
 /** Reads a page of each kind's list, and merges them into one page. */
@@ -136,12 +140,15 @@ async function readPageOfKind(
   const { supplierId } = filter;
   const readList = async (pageArgs: PageArgs) => {
     const kindPage = await kind.list.answer(viewer, pageArgs, models);
-    if (supplierId && (!viewer.seesTotals || viewer.permit)) throw forbidden('Only officers can filter by supplier.');
+    const mayFilterBySupplier = viewer.seesTotals && !viewer.permit;
+    if (supplierId && !mayFilterBySupplier) throw forbidden('Only officers can filter by supplier.');
     return kindPage;
   };
   const isWanted = async (action: Listed) => {
     if (!matchesFilter(action, filter, models)) return false;
-    return !supplierId || (await kind.supplierOf?.(action as never, models)) === supplierId;
+    if (!supplierId) return true;
+    const chosenSupplierId = await kind.supplierOf?.(action as never, models);
+    return chosenSupplierId === supplierId;
   };
   // `Infinity` lets `matchingPage` read on until the page is full or the list has ended. If it stopped early, the next
   // merged page could begin after entries that were never read, and would skip them.

@@ -14,7 +14,10 @@ import { listWaitingMutations } from './waiting-commands';
  * waits for approval is replaced by `decide`.
  */
 export async function listDueSteps(action: Listed, models: ReadModels): Promise<string[]> {
-  const steps = compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
+  const kind = kindOf(action.id);
+  const stepsOfKind = await kind.steps?.(action.id, models, action as never);
+  // A step that is not due is `false`, and `compact` leaves it out.
+  const steps = compact(stepsOfKind ?? []);
   const waitingMutations = steps.length > 0 ? await listWaitingMutations(action.id, models) : [];
   return uniq(steps.map((step) => (waitingMutations.includes(step) ? 'decide' : step)));
 }
@@ -39,6 +42,7 @@ const endStages = ['CLOSED', 'FAILED', 'CANCELLED'];
 export const findNextSteps = (actions: readonly Listed[], { viewer, models }: TaskSearch): Promise<ToDo[]> =>
   flatMapAsync(actions, async (action) => {
     if (endStages.includes(stageOf(action))) return [];
-    const [command] = await keepOwnSteps(await listDueSteps(action, models), action.id, viewer, models);
+    const dueSteps = await listDueSteps(action, models);
+    const [command] = await keepOwnSteps(dueSteps, action.id, viewer, models);
     return command ? [{ command, dueAt: null, subjectId: action.id }] : [];
   });

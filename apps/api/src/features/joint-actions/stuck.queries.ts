@@ -50,13 +50,14 @@ async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Prom
 async function findWaitingTasks(personId: PersonId, models: ReadModels) {
   const viewer = await Viewer.of(personId, models);
   const now = models.clock.now();
-  return (await toDo.answer(viewer, {}, models))
-    .filter(({ enterpriseId, dueAt }) => !enterpriseId && (!dueAt || dueAt < now))
-    .map((task) => ({ ...task, personId }));
+  const tasks = await toDo.answer(viewer, {}, models);
+  const officersTasks = tasks.filter(({ enterpriseId }) => !enterpriseId);
+  return officersTasks.filter(({ dueAt }) => !dueAt || dueAt < now).map((task) => ({ ...task, personId }));
 }
 
 async function findLastChange(subject: string, models: ReadModels): Promise<string> {
   const [proposal] = await models.proposals.byIds([subject]);
   const lastSequence = await models.history.lastAbout(subject);
-  return proposal?.proposedAt ?? (lastSequence ? eventAt(lastSequence, models).event.recordedAt : models.clock.now());
+  if (proposal) return proposal.proposedAt;
+  return lastSequence ? eventAt(lastSequence, models).event.recordedAt : models.clock.now();
 }

@@ -19,8 +19,9 @@ export const listWaitingMutations = (id: string, { association, load }: ReadMode
 
 /** Whether a command of the same type, and with the same ids in its input, waits for a second person already. */
 export async function isWaiting(definition: AnyCommandDefinition, input: object, sender: Who, models: ReadModels) {
-  const { state } = await models.load(definition.stream(draftCommand(definition, input, sender, models.clock.now())));
-  const hasSameIds = (waitingInput: JsonObject) =>
-    Object.entries(input).every(([field, id]) => !field.endsWith('Id') || waitingInput[field] === id);
+  const command = draftCommand(definition, input, sender, models.clock.now());
+  const { state } = await models.load(definition.stream(command));
+  const idFields = Object.entries(input).filter(([field]) => field.endsWith('Id'));
+  const hasSameIds = (waitingInput: JsonObject) => idFields.every(([field, id]) => waitingInput[field] === id);
   return listChanges(state).some((change) => change.command === definition.type && hasSameIds(change.said));
 }

@@ -114,7 +114,8 @@ async function listMembersToTry({ promises }: Sale, viewer: Viewer, models: Read
   const own = await viewer.ownEnterprises();
   const { entries } = await models.directory.enterprises({ first: 20 }, { membership: 'MEMBER' });
   const membersWithoutPromise = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
-  return [...promises.keySeq().take(2), ...idsOf(membersWithoutPromise.slice(0, 1))];
+  const idsWithPromise = [...promises.keys()];
+  return [...idsWithPromise.slice(0, 2), ...idsOf(membersWithoutPromise.slice(0, 1))];
 }
 
 /**
@@ -125,7 +126,10 @@ export async function partsOfSale(id: string, models: ReadModels, viewer: Viewer
   const state = await loadSale(id, models);
   const { entries } = await models.directory.suppliers({ first: 100 });
   const activeSupplier = entries.find(({ status }) => status === 'ACTIVE');
-  const lotsAwaitingResult = state.lots.filter(({ result, correctedContract }) => !result || !!correctedContract);
+  // `state.lots` is an immutable map from ids to lots. Its `filter` returns such a map too.
+  const lotsAwaitingResult = state.lots.filter(
+    ({ result, correctedContract }) => !result || Boolean(correctedContract),
+  );
   const lotsToTry = lotsAwaitingResult.isEmpty() ? state.lots : lotsAwaitingResult;
   return {
     // Buyers are registered as suppliers. If no supplier is active, the sale's id is a placeholder. A trial with the
