@@ -18,7 +18,7 @@ import {
   type Purchase,
   type Tender,
 } from '@jointly/domain';
-import { ifSet, orThrow } from '@jointly/kernel';
+import { ifSet, orThrow, type Instant } from '@jointly/kernel';
 import { wholeList, type AssociationDocument, type SupplierDocument } from '@jointly/read-models';
 import type { BidReminderParts } from '@jointly/console-contract';
 import type { Logger } from 'pino';
@@ -73,7 +73,8 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
     supplierIds: difference(listSuppliersToRemind(tender, now), suppliersUnawareOfMove),
     onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models),
   };
-  if (!restoredAt || closesAt <= now) return [moveNotice, reminder];
+  const hasDeadlinePassed = closesAt <= now;
+  if (!restoredAt || hasDeadlinePassed) return [moveNotice, reminder];
   const restoreNotice: Notice = { key: `${tenderId} ${restoredAt}`, supplierIds, cause: { restoredAt } };
   return [restoreNotice, moveNotice, reminder];
 }
@@ -103,6 +104,18 @@ export async function remindSuppliers(settings: AssociationDocument, dependencie
   }
 }
 
+type LastMessage = Awaited<ReturnType<typeof loadMessages>>['last'];
+
+/**
+ * Lists the keys of the notices that a supplier has been sent. The log's state keeps only a supplier's last message. So
+ * each message carries all keys in `about`: first the key of its own notice, and then those of earlier notices.
+ */
+function listSentKeys(lastMessage: LastMessage, now: Instant): readonly string[] {
+  if (!lastMessage) return [];
+  const keysOfEarlierNotices = lastMessage.about.slice(1);
+  return isStillToBeSent(lastMessage, now) ? keysOfEarlierNotices : lastMessage.about;
+}
+
 /**
  * Sends a notice to one supplier. As with messages to people, only one server sends it, never at night, and a failed
  * one is retried at growing intervals.
@@ -115,30 +128,32 @@ async function sendNotice(
 ) {
   const { id: association, timeZone } = settings;
   const models = dependencies.models.of(association);
-  // The empty list stands for the stopped contacts, since a supplier can't stop messages.
-  const [firstContact] = contactsFor(supplier, [], models);
+  // A supplier can't stop messages.
+  const noStoppedContacts: Contact[] = [];
+  const [preferredContact] = contactsFor(supplier, noStoppedContacts, models);
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
   const messages = await loadMessages(personId, models);
-  if (firstContact?.contact !== dependencies.channel) return;
-  if (!isTimeForMessage(messages, now, localTime(now, timeZone).hour)) return;
-  // The state keeps no list of all messages. So each message carries the keys in `about`: first the key of its own
-  // notice, and then the keys of the notices that were sent earlier.
+  if (preferredContact?.contact !== dependencies.channel) return;
+  const localHour = localTime(now, timeZone).hour;
+  if (!isTimeForMessage(messages, now, localHour)) return;
+
   const { last: lastMessage } = messages;
   const wasRefused = lastMessage?.isRefused && lastMessage.about.includes(notice.key);
   if (wasRefused) return;
-  // An open message is not delivered yet, so the key of its own notice does not count as sent.
-  const sentKeys =
-    lastMessage && isStillToBeSent(lastMessage, now) ? lastMessage.about.slice(1) : (lastMessage?.about ?? []);
-  // A notice with `onSent` is recorded in the tender. It counts as sent only if the last message is done.
-  const wasSent = sentKeys.includes(notice.key) && (!notice.onSent || lastMessage?.isDone);
+  const sentKeys = listSentKeys(lastMessage, now);
+  // A notice that is recorded in the tender counts as sent only if the last message is done.
+  const isRecordedInTender = notice.onSent !== undefined;
+  const awaitsLastMessage = isRecordedInTender && !lastMessage?.isDone;
+  const wasSent = sentKeys.includes(notice.key) && !awaitsLastMessage;
   if (wasSent) return;
+
   const about = uniq([notice.key, ...sentKeys]).slice(0, mostInMessage);
   const [claimEvent] = (await sendAsSystem(ClaimMessage, { personId, about }, models)).events;
   // A server claims a message in the log before it sends it. If no event comes back, another server was faster.
   if (!claimEvent) return;
-  const { contact: channel, address } = firstContact;
+  const { contact: channel, address } = preferredContact;
   const messageId = claimEvent.data['messageId'] as string;
   await deliver(notice, address, { personId, channel, messageId }, models, dependencies);
 }
@@ -152,14 +167,15 @@ async function deliver(
   dependencies: Dependencies,
 ) {
   const { personId, channel, messageId } = sentMessage;
+  const idempotencyKey = messageId;
   const send = orThrow(dependencies.channels[channel], 'the channel of a message');
   const sending = send(address, messageId, notice.letter());
   const { doubt } = await sending.catch(async (error: unknown) => {
-    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sentMessage, models, messageId);
+    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sentMessage, models, idempotencyKey);
     throw error;
   });
   // `doubt` is the channel's reason to think that the message may not have arrived.
   if (doubt) dependencies.log.warn({ why: doubt }, 'a text message to a supplier may be lost; it is not sent again');
   else await notice.onSent?.(personId);
-  await sendAsSystem(RecordMessageSent, sentMessage, models, messageId);
+  await sendAsSystem(RecordMessageSent, sentMessage, models, idempotencyKey);
 }

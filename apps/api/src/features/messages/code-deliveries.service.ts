@@ -51,7 +51,8 @@ export class CodeDeliveries {
 
   /** Tries to deliver a code until a try succeeds. If all tries fail, the failure is recorded in the log. */
   async send(delivery: Delivery): Promise<void> {
-    this.pendingDeliveries.set(delivery, undefined);
+    const noFailureYet = undefined;
+    this.pendingDeliveries.set(delivery, noFailureYet);
     try {
       for (const seconds of secondsBeforeTries) {
         if (seconds > 0) await sleep(seconds * 1_000, undefined, { ref: false });
@@ -76,7 +77,8 @@ export class CodeDeliveries {
 
   private async giveUp(delivery: Delivery): Promise<void> {
     const { association, personId, contact: sentTo, sheetId } = delivery;
-    if (!this.pendingDeliveries.delete(delivery)) return;
+    const wasPending = this.pendingDeliveries.delete(delivery);
+    if (!wasPending) return;
     const models = this.installation.models.of(association);
     await sendAsSystem(RecordSignInCodeFailed, { sheetId, personId, sentTo }, models).catch((err: unknown) =>
       this.log.warn({ err, personId }, 'a code to sign in was not sent, and this could not be recorded'),

@@ -28,6 +28,16 @@ const costOfCode = 20 * costOfMillisecond;
 /** Matches the start of "<association>.<person>.<secret>", which names a person's page about messages. */
 const pageIdPattern = /^[a-z][a-z\d_]{0,63}\.\w{1,80}\./;
 
+/** Why a code is sent: a person asked for it, or the person is on an approved sign-in sheet. */
+interface CodeOccasion {
+  /** The page that the code's link opens after signing in. */
+  readonly targetPath: string;
+  /** What the person typed to ask for the code. A contact among these is preferred. */
+  readonly typedContacts?: readonly unknown[];
+  /** For the code of a sheet: the idempotency key, which keeps the code from being sent twice. */
+  readonly sheetKey?: string;
+}
+
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
 @Injectable()
 export class MessagePages implements MessageServer {
@@ -60,7 +70,10 @@ export class MessagePages implements MessageServer {
   /** Sends each person on an approved sign-in sheet their code, once, as soon as they have a confirmed contact. */
   async sendCodesOfSheets(): Promise<void> {
     for await (const { association, person, sheet } of this.peopleOnSheets())
-      await this.sendCode(association, person, `/${association.id}`, [], `${sheet.sheetId} ${person.id}`);
+      await this.sendCode(association, person, {
+        targetPath: `/${association.id}`,
+        sheetKey: `${sheet.sheetId} ${person.id}`,
+      });
   }
 
   /** Sends a new code to each person on an approved sheet whose last one failed, unless they have signed in. */
@@ -69,8 +82,13 @@ export class MessagePages implements MessageServer {
       const models = this.installation.models.of(association.id);
       const { failedCodes = [] } = await loadSignIn(models);
       const failedCode = failedCodes.find(({ personId }) => personId === person.id);
-      if (!failedCode || (await loadSignedIn([sheet], models)).has(person.id)) continue;
-      await this.sendCode(association, person, `/${association.id}`, [], `${failedCode.sheetId} again`);
+      if (!failedCode) continue;
+      const signedInPeople = await loadSignedIn([sheet], models);
+      if (signedInPeople.has(person.id)) continue;
+      await this.sendCode(association, person, {
+        targetPath: `/${association.id}`,
+        sheetKey: `${failedCode.sheetId} again`,
+      });
     }
   }
 
@@ -142,7 +160,7 @@ export class MessagePages implements MessageServer {
       models.name(email) === typedContacts['email'];
     const people = (await listPeople(models)).filter(isNamed);
     await mapAsync(people, (person) =>
-      this.sendCode(associationDocument, person, targetPath, Object.values(typedContacts)),
+      this.sendCode(associationDocument, person, { targetPath, typedContacts: Object.values(typedContacts) }),
     );
   }
 
@@ -162,17 +180,11 @@ export class MessagePages implements MessageServer {
     return (await loadMessages(person, models)).choice;
   }
 
-  /**
-   * Records a new code for the person, and hands it over for delivery.
-   * @param typedContacts what the person typed to ask for the code. A contact among these is preferred.
-   * @param sheetKey for the code of a sheet: the idempotency key, which keeps it from being sent twice
-   */
+  /** Records a new code for the person, and hands it over for delivery. */
   private async sendCode(
     associationDocument: AssociationDocument,
     person: PersonDocument,
-    targetPath: string,
-    typedContacts: readonly unknown[],
-    sheetKey?: string,
+    { targetPath, typedContacts = [], sheetKey }: CodeOccasion,
   ): Promise<void> {
     const { keys } = this.installation;
     const { id: association, name, locale } = associationDocument;
@@ -182,7 +194,8 @@ export class MessagePages implements MessageServer {
     const messages = await loadMessages(personId, models);
     const unusableContacts = await refusedContacts(personId, messages, models);
     // A person who asks for a code gets it, even if they stopped other messages.
-    const confirmedContacts = contactsFor(person, [], models).filter(({ contact }) =>
+    const noExcludedContacts: never[] = [];
+    const confirmedContacts = contactsFor(person, noExcludedContacts, models).filter(({ contact }) =>
       isContactConfirmed(state, contact),
     );
     // The contact that the person typed is preferred, since somebody who lost their telephone types their e-mail
@@ -195,7 +208,7 @@ export class MessagePages implements MessageServer {
     // If an address was refused, the idempotency key changes. So the code of a sheet is sent once more: to the other
     // contact, or to the corrected one.
     const keySuffixAfterRefusal = messages.refusedAt ? ` ${contact} ${messages.refusedAt[contact] ?? ''}` : '';
-    const idempotencyKey = sheetKey && sheetKey + keySuffixAfterRefusal;
+    const idempotencyKey = sheetKey ? sheetKey + keySuffixAfterRefusal : undefined;
     const [codeEvent] = (await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey)).events;
     if (!codeEvent) return;
     // Each code belongs to a sheet, even if it is the only one and is not printed.

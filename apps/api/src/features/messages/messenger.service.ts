@@ -107,11 +107,11 @@ export class Messenger implements OnModuleDestroy {
   /** The loop of one channel: it sends what is due and pauses, until the server stops. */
   private async run(outbox: Outbox): Promise<void> {
     const { signal } = this.stopping;
-    let mark = '';
+    let checkpoint = '';
     while (!signal.aborted) {
       outbox.searchCount = 0;
       try {
-        mark = await this.sendDueMessages(outbox, mark);
+        checkpoint = await this.sendDueMessages(outbox, checkpoint);
       } catch (err) {
         // A read model that is behind the log is no error. The next round tries again.
         if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
@@ -122,22 +122,20 @@ export class Messenger implements OnModuleDestroy {
   }
 
   /**
-   * Sends what is due. Returns a mark of the log's end and the time, which the next call gets as `previousMark`. While
-   * the mark stays the same and no retry is due, there is nothing to send.
+   * Sends what is due. Returns a checkpoint, which consists of the log's last position and the time in steps of ten
+   * minutes. While the checkpoint stays the same and no retry is due, there is nothing to send.
    */
-  private async sendDueMessages(outbox: Outbox, previousMark: string): Promise<string> {
+  private async sendDueMessages(outbox: Outbox, previousCheckpoint: string): Promise<string> {
     const { models } = this.installation;
     const head = await models.head();
     const now = models.clock.now();
-    // The first 15 characters of the time change every ten minutes.
-    const mark = `${head} ${now.slice(0, 15)}`;
-    if (mark === previousMark && now < outbox.retryAt && !this.shouldResendCodes) return mark;
-    await models.status.waitFor(
-      [...readModelNames(toDo.waitsFor), memberInvoices.name],
-      head,
-      60_000,
-      this.stopping.signal,
-    );
+    const tenMinuteSlot = now.slice(0, 'YYYY-MM-DDThh:m'.length);
+    const checkpoint = `${head} ${tenMinuteSlot}`;
+    const isRetryDue = now >= outbox.retryAt;
+    if (checkpoint === previousCheckpoint && !isRetryDue && !this.shouldResendCodes) return checkpoint;
+    const neededReadModels = [...readModelNames(toDo.waitsFor), memberInvoices.name];
+    const timeoutInMilliseconds = 60_000;
+    await models.status.waitFor(neededReadModels, head, timeoutInMilliseconds, this.stopping.signal);
     // The loops of all channels share one call of `begin`.
     this.beginning ??= this.begin().finally(() => {
       this.beginning = undefined;
@@ -149,7 +147,7 @@ export class Messenger implements OnModuleDestroy {
       await this.pages.sendFailedCodes();
     }
     await outbox.sendAll();
-    return mark;
+    return checkpoint;
   }
 
   /**
@@ -158,11 +156,12 @@ export class Messenger implements OnModuleDestroy {
    */
   private async begin(): Promise<void> {
     const { models, identity, executor } = this.installation;
-    const log = `${identity.logId}_${identity.restoreEpoch}`;
+    const logVersion = `${identity.logId}_${identity.restoreEpoch}`;
     const { state } = await models.load<MessagesState>(messagesStream(platform, 'main'));
-    if (state.begun === log) return;
+    if (state.begun === logVersion) return;
     for (const outbox of this.outboxes) await outbox.noteAll();
     const command = { type: BeginMessages.type, association: platform, actor: systemActor };
-    if (!this.stopping.signal.aborted) await executor.execute({ ...command, idempotencyKey: log, data: { log } });
+    if (!this.stopping.signal.aborted)
+      await executor.execute({ ...command, idempotencyKey: logVersion, data: { log: logVersion } });
   }
 }

@@ -120,17 +120,16 @@ export class Outbox {
     if (!isMessageDue(state, topics, now, hour)) return;
     await this.nextTurn();
     const { language = locale ?? 'en' } = state.choice;
-    // Amounts are left out if several people share one of the addresses.
-    const withAmounts = !contacts.some(({ address }) => context.isShared(address));
+    const sharesAddressWithOthers = contacts.some(({ address }) => context.isShared(address));
     const writtenMessage = await this.parts.letters.about(topics, {
       association,
       personId,
       state,
       language,
-      withAmounts,
+      withAmounts: !sharesAddressWithOthers,
     });
     // Only a text message uses the short link.
-    const link = this.channel === 'PHONE' && writtenMessage?.link;
+    const link = this.channel === 'PHONE' ? writtenMessage?.link : undefined;
     // If nothing is left to say, the claim has `isOld`. It then only closes an earlier message that could not be sent.
     // `seen` describes the state that this server saw. The claim has no effect if that state has changed since.
     const claim = {
@@ -143,15 +142,19 @@ export class Outbox {
     // No idempotency key is passed, so the command gets a random one. If two servers used the same key, both would get
     // the event as the result of their own command, and both would send the message.
     const { events } = await sendAsSystem(ClaimMessage, claim, models);
+    const [claimEvent] = events;
     // Without an event, another server has claimed the message.
-    if (writtenMessage && events[0])
-      await this.deliver(writtenMessage, context, personId, events[0].data['messageId'] as string);
+    if (!claimEvent || !writtenMessage) return;
+    const messageId = claimEvent.data['messageId'] as string;
+    await this.deliver(writtenMessage, context, personId, messageId);
   }
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
-  private noteRetry({ last }: MessagesState, now: Instant): void {
-    const retryAt = last && isStillToBeSent(last, now) ? nextTry(last) : now;
-    if (now < retryAt && retryAt < this.retryAt) this.retryAt = retryAt;
+  private noteRetry({ last: lastMessage }: MessagesState, now: Instant): void {
+    if (!lastMessage || !isStillToBeSent(lastMessage, now)) return;
+    const retryAt = nextTry(lastMessage);
+    const isInFuture = now < retryAt;
+    if (isInFuture && retryAt < this.retryAt) this.retryAt = retryAt;
   }
 
   /**

@@ -51,7 +51,8 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
   const viewer = await Viewer.of(person, models);
   const ownEnterprises = await viewer.ownEnterprises();
   // All delegates and officers are told of a confirmed report of a lost phone, as long as an objection is possible.
-  const reports = ownEnterprises.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
+  const isDelegateOrOfficer = ownEnterprises.length > 0 || viewer.hasOfficeAnywhere;
+  const reports = isDelegateOrOfficer ? await loadReports(models) : [];
   const lostPhones = reports
     .filter(({ status }) => status === 'CONFIRMED')
     .map(({ reportId }) => ({ key: reportId, dueAt: null, lostPhone: reportId }));
@@ -128,8 +129,8 @@ const toNewsTopic = ({ version, ...news }: FoundNews, enterpriseId: EnterpriseId
 /** Returns a list with the task's topic, or an empty list if no message is to mention the task. */
 async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = openTask;
-  // A task without a command is a bill to pay.
-  const [bill] = command === null ? await models.accounts.itemsById([subjectId]) : [];
+  const isBillToPay = command === null;
+  const [bill] = isBillToPay ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];
   const decidesWithoutOffice = command === 'decide' && !viewer.hasOfficeAnywhere;
   const partInDecision = decidesWithoutOffice ? await findPartInDecision(subjectId, viewer, models) : 'OWN';

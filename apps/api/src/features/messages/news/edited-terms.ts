@@ -14,7 +14,7 @@ export const newsOfPurchaseQuality: FindNews = async (member, models) => {
     if (!version || !isRecent(version, models)) return [];
     const { demand, commitment } = (await models.bulkPurchases.participant(subjectId, member)) ?? {};
     // A member takes part with a binding commitment or, if it has made no commitment yet, with a demand.
-    const takesPart = commitment ? commitment.status === 'BINDING' : demand;
+    const takesPart = commitment ? commitment.status === 'BINDING' : Boolean(demand);
     return takesPart ? [{ subjectId, title, became: 'QUALITY_EDITED', version, wording: item.specification }] : [];
   });
 };
@@ -26,7 +26,8 @@ export const newsOfSaleQuality: FindNews = async (member, models) => {
     async ({ id: subjectId, title, item, phase, qualityEditedAt: version }): Promise<FoundNews[]> => {
       if (!version || !isRecent(version, models) || phase === 'CANCELLED') return [];
       const [part] = await models.jointSales.memberParts(subjectId, [member]);
-      return part?.promised.length
+      const hasPromisedGoods = Boolean(part?.promised.length);
+      return hasPromisedGoods
         ? [{ subjectId, title, became: 'QUALITY_EDITED', version, wording: item.specification }]
         : [];
     },

@@ -1,4 +1,6 @@
 // Tells shareholders what a meeting decided, that it was moved or cancelled, or that its agenda changed.
+// In each piece of news, `became` names what happened. `version` is the time of a change, so each change is told once.
+// A consortium's `capTable` lists the enterprises that hold its shares.
 import type { MeetingDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -16,7 +18,8 @@ export const newsOfMeetings: FindNews = async (member, models) => {
       return holdings.some(isMember) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
     }
     const couldVote = items.some(({ ballots }) => ballots.some(isMember));
-    if (!couldVote || !isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
+    const awaitsResult = items.some(({ result }) => !result);
+    if (!couldVote || !isRecent(endsAt, models) || awaitsResult) return [];
     return [{ subjectId, title, became: summarizeResults(meeting) }];
   });
 };

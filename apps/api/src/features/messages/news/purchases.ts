@@ -1,4 +1,6 @@
 // Tells members what became of a purchase, that their goods have arrived, and that they get less than they ordered.
+// In each piece of news, `became` names what happened. A new `version` makes the same kind of news be told again.
+// A member first registers a `demand`, which does not bind it, and later makes a `commitment` to buy.
 import { flatMapAsync } from 'es-toolkit';
 import { Decimal, type Quantity } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -17,9 +19,10 @@ export const newsOfPurchases: FindNews = async (member, models) => {
     const { id: subjectId, title, phase } = action;
     const participant = await models.bulkPurchases.participant(subjectId, member);
     const status = participant?.commitment?.status;
-    // The news of a failed or cancelled purchase also goes to members that only registered a demand.
-    if (phase === 'FAILED' || phase === 'CANCELLED')
-      return status === 'BINDING' || participant?.demand ? [{ subjectId, title, became: phase }] : [];
+    if (phase === 'FAILED' || phase === 'CANCELLED') {
+      const wantedGoods = status === 'BINDING' || Boolean(participant?.demand);
+      return wantedGoods ? [{ subjectId, title, became: phase }] : [];
+    }
     if (phase === 'ORDERED' && status === 'RELEASED') return [{ subjectId, title, became: 'LEFT_OUT' }];
     if (!participant?.commitment || status !== 'BINDING') return [];
     if (phase === 'ORDERED') return [{ subjectId, title, became: 'GOES_AHEAD' }];
@@ -48,8 +51,9 @@ export const newsOfMovedDates: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });
   return flatMapAsync(entries, async (action): Promise<FoundNews[]> => {
     const { movedAt = {} } = (await models.bulkPurchases.purchase(action.id)) ?? {};
-    const comingDate = comingDates[action.phase as keyof typeof comingDates];
-    if (!isRecent(movedAt[comingDate] ?? null, models)) return [];
+    const comingDateField = comingDates[action.phase as keyof typeof comingDates];
+    const lastMovedAt = movedAt[comingDateField] ?? null;
+    if (!isRecent(lastMovedAt, models)) return [];
     const participant = await models.bulkPurchases.participant(action.id, member);
     const news = participant && findMovedDate(participant, action);
     return news ? [{ subjectId: action.id, title: action.title, ...news }] : [];
@@ -76,11 +80,17 @@ const movablePhases = Object.keys(comingDates) as (keyof typeof comingDates)[];
 function findMovedDate({ demand, commitment }: ParticipantDocument, action: ActionDocument) {
   const { phase, answersCountFrom, demandClosesAt, commitmentsCloseAt, deliveryAt } = action;
   const deadline = (dueAt: string) => ({ became: 'DEADLINE_MOVED', dueAt, version: dueAt }) as const;
-  // A demand counts only if it was made under a version of the terms from `answersCountFrom` on.
-  if (phase === 'OPEN') return demand && demand.termsVersion >= answersCountFrom ? deadline(demandClosesAt) : undefined;
+  if (phase === 'OPEN') {
+    if (!demand) return undefined;
+    // `answersCountFrom` is the oldest version of the terms under which a demand still counts.
+    const demandStillCounts = demand.termsVersion >= answersCountFrom;
+    return demandStillCounts ? deadline(demandClosesAt) : undefined;
+  }
   if (commitment?.status !== 'BINDING') return undefined;
-  if (phase !== 'ORDERED' && phase !== 'DELIVERING') return deadline(commitmentsCloseAt);
-  return deliveryAt && ({ became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const);
+  const awaitsDelivery = phase === 'ORDERED' || phase === 'DELIVERING';
+  if (!awaitsDelivery) return deadline(commitmentsCloseAt);
+  if (!deliveryAt) return undefined;
+  return { became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const;
 }
 
 /**
@@ -102,7 +112,8 @@ async function findDeliveryNews(
   const hasNewDelivery = lastAcceptedDelivery !== undefined && isRecent(lastAcceptedDelivery.recordedAt, models);
   const subject = { subjectId, title };
   const news: FoundNews[] = [];
-  if (hasNewDelivery && gets?.value !== '0')
+  const getsNothing = gets?.value === '0';
+  if (hasNewDelivery && !getsNothing)
     news.push({
       ...subject,
       became: 'ARRIVED',

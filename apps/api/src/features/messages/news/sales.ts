@@ -2,39 +2,44 @@
 // member that its delivery was corrected.
 // In each piece of news, `became` names what happened. `version` is the time of a change, so each change is told once.
 import { flatMapAsync } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
+import type { EnterpriseId } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
+async function hasPromisedGoods(member: EnterpriseId, saleId: string, models: ReadModels): Promise<boolean> {
+  const [memberPart] = await models.jointSales.memberParts(saleId, [member]);
+  return Boolean(memberPart?.promised.length);
+}
+
 export const newsOfSales: FindNews = async (member, models) => {
   const { entries } = await models.jointSales.sales(wholeList);
-  return flatMapAsync(entries, async ({ id: subjectId, title, phase: became, phaseSince, contract }) => {
-    if (!isRecent(phaseSince, models) || (became !== 'CONTRACTED' && became !== 'CANCELLED')) return [];
-    const [memberPart] = await models.jointSales.memberParts(subjectId, [member]);
-    if (!memberPart?.promised.length) return [];
-    return [{ subjectId, title, became, ...(contract && { dueAt: contract.deliveryDueAt }) }];
+  return flatMapAsync(entries, async ({ id: subjectId, title, phase, phaseSince, contract }) => {
+    if (!isRecent(phaseSince, models)) return [];
+    if (phase !== 'CONTRACTED' && phase !== 'CANCELLED') return [];
+    if (!(await hasPromisedGoods(member, subjectId, models))) return [];
+    return [{ subjectId, title, became: phase, ...(contract && { dueAt: contract.deliveryDueAt }) }];
   });
 };
 
 export const newsOfSaleDates: FindNews = async (member, models) => {
   const { entries } = await models.jointSales.sales(wholeList);
   return flatMapAsync(entries, async ({ id: subjectId, title, phase, movedAt, contract }): Promise<FoundNews[]> => {
-    if (!movedAt || !contract || phase === 'CANCELLED' || !isRecent(movedAt, models)) return [];
-    const [memberPart] = await models.jointSales.memberParts(subjectId, [member]);
-    const dueAt = contract.deliveryDueAt;
-    return memberPart?.promised.length ? [{ subjectId, title, became: 'SALE_MOVED', version: movedAt, dueAt }] : [];
+    if (!contract || phase === 'CANCELLED') return [];
+    if (!movedAt || !isRecent(movedAt, models)) return [];
+    if (!(await hasPromisedGoods(member, subjectId, models))) return [];
+    return [{ subjectId, title, became: 'SALE_MOVED', version: movedAt, dueAt: contract.deliveryDueAt }];
   });
 };
 
 export const newsOfSaleTerms: FindNews = async (member, models) => {
   const { entries } = await models.jointSales.sales(wholeList);
-  return flatMapAsync(
-    entries,
-    async ({ id: subjectId, title, phase, termsCorrectedAt: version }): Promise<FoundNews[]> => {
-      if (!version || phase === 'CANCELLED' || !isRecent(version, models)) return [];
-      const [memberPart] = await models.jointSales.memberParts(subjectId, [member]);
-      return memberPart?.promised.length ? [{ subjectId, title, became: 'SALE_TERMS_CORRECTED', version }] : [];
-    },
-  );
+  return flatMapAsync(entries, async ({ id: subjectId, title, phase, termsCorrectedAt }): Promise<FoundNews[]> => {
+    if (phase === 'CANCELLED') return [];
+    if (!termsCorrectedAt || !isRecent(termsCorrectedAt, models)) return [];
+    if (!(await hasPromisedGoods(member, subjectId, models))) return [];
+    return [{ subjectId, title, became: 'SALE_TERMS_CORRECTED', version: termsCorrectedAt }];
+  });
 };
 
 export const newsOfSaleDeliveries: FindNews = async (member, models) => {
@@ -43,7 +48,8 @@ export const newsOfSaleDeliveries: FindNews = async (member, models) => {
     if (!isRecent(deliveryCorrectedAt, models)) return [];
     const [memberPart] = await models.jointSales.memberParts(subjectId, [member]);
     if (!memberPart?.correctedDelivery || !isRecent(memberPart.correctedDelivery.at, models)) return [];
-    const { at: version, weighedAt: at, isRemoved } = memberPart.correctedDelivery;
-    return [{ subjectId, title, became: isRemoved ? 'DELIVERY_REMOVED' : 'DELIVERY_CORRECTED', version, at }];
+    const { at: correctedAt, weighedAt, isRemoved } = memberPart.correctedDelivery;
+    const became = isRemoved ? 'DELIVERY_REMOVED' : 'DELIVERY_CORRECTED';
+    return [{ subjectId, title, became, version: correctedAt, at: weighedAt }];
   });
 };
