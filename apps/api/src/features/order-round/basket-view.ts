@@ -152,8 +152,11 @@ export function basketContents(loadedRound: LoadedRound) {
   const findMembersPrice = createMemberPriceLookup(loadedRound.round);
   const { order, handOuts } = loadedRound.round;
   return (basket: Basket | undefined) => {
-    const getsGoods = basket && order && (handOuts.has(basket.enterpriseId) || isInOrder(basket));
-    if (!getsGoods) return draftBasket(loadedRound, basket?.lines ?? []);
-    return createContent(loadedRound, basket.lines, () => listOrderedLines(loadedRound, basket, findMembersPrice));
+    if (!basket) return draftBasket(loadedRound, []);
+    const { enterpriseId, lines } = basket;
+    if (!order) return draftBasket(loadedRound, lines);
+    const getsGoods = handOuts.has(enterpriseId) || isInOrder(basket);
+    if (!getsGoods) return draftBasket(loadedRound, lines);
+    return createContent(loadedRound, lines, () => listOrderedLines(loadedRound, basket, findMembersPrice));
   };
 }

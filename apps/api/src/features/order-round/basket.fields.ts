@@ -48,7 +48,7 @@ async function describeBaskets(
     const basket = round.baskets.get(enterpriseId);
     const seesAccount = viewer.seesMembers || ownEnterprises.includes(enterpriseId);
     const content = computeContent(basket);
-    const bill = seesAccount && round.bills.get(enterpriseId);
+    const bill = seesAccount ? round.bills.get(enterpriseId) : undefined;
     const paidAhead = seesAccount ? await loadPaidAhead(enterpriseId, content) : nothingAhead;
     const answer = seesAccount ? answers.find((candidate) => candidate.enterpriseId === enterpriseId) : undefined;
     // The figures of `content` are getters. `Object.assign` keeps them lazy, while a spread would compute them all.
@@ -60,7 +60,7 @@ async function describeBaskets(
       priceChanges: await loadLineChanges(loadedRound, basket, models),
       paperWaits: membersWithPaper.has(enterpriseId),
       ...paidAhead,
-      number: (viewer.seesTotals && basket?.number) || null,
+      number: viewer.seesTotals && basket?.number ? basket.number : null,
       leftOutReason: answer?.leftOutReason ?? null,
       bill: bill ? toShownSums(bill.sums, round.currency) : null,
     });
@@ -76,7 +76,9 @@ type OneMemberArgs = IdArgs & MemberArgs;
 async function chooseMember({ enterpriseId }: OneMemberArgs, seesAll: boolean, viewer: Viewer) {
   const ownEnterprises = await viewer.ownEnterprises();
   if (!enterpriseId) return ownEnterprises[0];
-  return seesAll || ownEnterprises.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
+  const namedMember = enterpriseId as EnterpriseId;
+  const maySee = seesAll || ownEnterprises.includes(namedMember);
+  return maySee ? namedMember : undefined;
 }
 
 export const basket = defineField(orderRoundShape, 'basket', {
@@ -130,8 +132,8 @@ async function listMembers(
 ): Promise<Connection<EnterpriseId>> {
   const ownEnterprises = await viewer.ownEnterprises();
   const findPlace = await loadPlaces(round, models);
-  const isListed = (member: EnterpriseId): boolean =>
-    (seesBaskets(viewer, round) || ownEnterprises.includes(member)) && isAtAskedPlace(args, findPlace(member));
+  const maySee = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || ownEnterprises.includes(member);
+  const isListed = (member: EnterpriseId): boolean => maySee(member) && isAtAskedPlace(args, findPlace(member));
   if (args.status === 'NO_ANSWER') {
     const filter = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
     const { entries } = await models.directory.enterprises(wholeList, filter);
@@ -139,16 +141,17 @@ async function listMembers(
     const order = args.orderBy ? await orderByName(membersWithoutAnswer, models) : undefined;
     return pageToConnection(pageAmong(membersWithoutAnswer, args, order), ({ id }) => id);
   }
-  const matchesFilters = (candidate: Basket): boolean =>
-    isListed(candidate.enterpriseId) &&
-    (!args.status || basketStatus(candidate) === args.status) &&
-    (!args.withHandOut || round.handOuts.has(candidate.enterpriseId));
-  const members = sortBy([...round.baskets.values()].filter(matchesFilters), [
-    ({ enterpriseId }) => (args.byPlace ? rankOfPlace(round, findPlace(enterpriseId)) : 0),
-    // A basket that never had lines has no number, and comes last.
-    ({ number }) => number || Infinity,
-    'enterpriseId',
-  ]).map(({ enterpriseId }) => enterpriseId);
+  const matchesFilters = (candidate: Basket): boolean => {
+    if (!isListed(candidate.enterpriseId)) return false;
+    if (args.status && basketStatus(candidate) !== args.status) return false;
+    return args.withHandOut ? round.handOuts.has(candidate.enterpriseId) : true;
+  };
+  const byPlace = ({ enterpriseId }: Basket) => (args.byPlace ? rankOfPlace(round, findPlace(enterpriseId)) : 0);
+  // A basket that never had lines has no number, and comes last.
+  const byNumber = ({ number }: Basket) => number || Infinity;
+  const matchingBaskets = [...round.baskets.values()].filter(matchesFilters);
+  const sortedBaskets = sortBy(matchingBaskets, [byPlace, byNumber, 'enterpriseId']);
+  const members = sortedBaskets.map(({ enterpriseId }) => enterpriseId);
   return args.orderBy
     ? pageToConnection(await pageByName(members, args, models), ({ id }) => id)
     : pageOfAll(members, args);
@@ -179,8 +182,9 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
     const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
     const filter = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
-    const [lastAnswer] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, filter))
-      .entries;
+    // A member's answers are listed newest first, so the page after this round begins with an earlier round.
+    const earlierAnswers = await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, filter);
+    const [lastAnswer] = earlierAnswers.entries;
     if (!lastAnswer) return null;
     // A role can be limited to some joint actions, so the viewer's rights in the earlier round are checked too.
     const viewerInLastRound = await viewer.within(lastAnswer.roundId);
@@ -195,9 +199,13 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
  * article still has the same unit, and the current round accepts the line.
  */
 function copyBasket(member: EnterpriseId, { current, earlier }: Record<'current' | 'earlier', LoadedRound>) {
-  const canBeCopied = (line: BasketLine): boolean =>
-    current.articles.get(line.article)?.unit === requireListedArticle(earlier.articles, line.article).unit &&
-    !basketRefusal(current.round, current.articles, [line]);
+  const canBeCopied = (line: BasketLine): boolean => {
+    const earlierUnit = requireListedArticle(earlier.articles, line.article).unit;
+    const currentUnit = current.articles.get(line.article)?.unit;
+    if (currentUnit !== earlierUnit) return false;
+    const refusal = basketRefusal(current.round, current.articles, [line]);
+    return refusal === undefined;
+  };
   const { lines } = orThrow(earlier.round.baskets.get(member), 'the basket of a member that answered');
   const missingArticles = lines.filter((line) => !canBeCopied(line)).map(({ article }) => article);
   const missingArticleNames = missingArticles.map((code) => requireListedArticle(earlier.articles, code).name);

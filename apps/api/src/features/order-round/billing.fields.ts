@@ -102,7 +102,7 @@ export const billingRefusal = defineField(orderRoundShape, 'billingRefusal', {
     // Some prices and differences have to be accepted by a second officer. With `isAccepting`, the billing is checked
     // as if the viewer accepted them in the same command.
     const figures = isAccepting ? figuresToAccept(round, articles).slice(0, mostFiguresAtOnce) : [];
-    const acceptanceInput = figures.length > 0 && { accepts: figures.map(({ key }) => key) };
+    const acceptanceInput = figures.length > 0 ? { accepts: figures.map(({ key }) => key) } : {};
     const refusal = await refusalNow(
       BillRound,
       { roundId: id, isBeforeInvoice: true, ...acceptanceInput },

@@ -1,6 +1,8 @@
 // Proposes a new version of a supply agreement with other prices and the same terms. The prices come from a whole new
 // price list, or from the present list with one article added, changed or withdrawn. A price list never changes, so a
 // change to one article is imported as a new list.
+// A "price alone" is what a member would pay without the association. A "book" is the set of accounts that an agreement
+// belongs to: the association's, or a consortium's.
 import type { Static } from '@sinclair/typebox';
 import { chunk, clamp, isEqual } from 'es-toolkit';
 import {
@@ -98,24 +100,31 @@ const articlesOfList = defineQuery({
 
 type BaseVersion = Awaited<ReturnType<typeof newestVersion.answer>>;
 
-/** The articles of the base version, with one of them added, changed or withdrawn. */
+/**
+ * The articles of the base version, with one of them added, changed or withdrawn. `Articles` is an Immutable.js map, so
+ * `delete` and `set` return a new map.
+ */
 function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Articles {
   // The approved list is searched too. If a withdrawal is sent again, the base version already lacks the article.
   const isListed = [base.articles, base.approvedArticles].some((list) => list.has(resolveArticleCode(list, withdraws)));
+  const onlyAddsOrChanges = Boolean(article) && withdraws === '';
   // The input is refused if it withdraws an unknown article, or if it names no article at all.
-  if (!isListed && (withdraws || !article))
+  if (!onlyAddsOrChanges && !isListed)
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
-  const refusal = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
+  const { currency } = base.proposal.terms.ceiling;
+  const rowNumber = 1;
+  const refusal = article ? articleRefusal(article, currency, rowNumber, 'article') : undefined;
   if (refusal) throw new MalformedCommand([refusal]);
   const remainingArticles = base.articles.delete(resolveArticleCode(base.articles, withdraws));
   if (!article) return remainingArticles;
   const code = resolveArticleCode(remainingArticles, article.code);
-  return remainingArticles.set(code, { ...ifSet({ aliases: remainingArticles.get(code)?.aliases }), ...article, code });
+  const keptAliases = ifSet({ aliases: remainingArticles.get(code)?.aliases });
+  return remainingArticles.set(code, { ...keptAliases, ...article, code });
 }
 
 /**
- * Whether the evidence of the base version covers every price alone of these articles. A price alone is what a member
- * would pay without the association. It counts in results only with evidence.
+ * Whether the evidence of the base version covers every price alone of these articles. A price alone counts in results
+ * only with evidence.
  */
 function arePricesAloneProven(articles: Articles, base: BaseVersion): boolean {
   return articles.every(({ priceAlone }, code) => {
@@ -132,8 +141,8 @@ export const changePrices: MutationHandler = async (work, data) => {
   await work.rehearsed().send(ProposeSupplyTerms, base.proposal);
   const { evidence, ...proposal } = base.proposal;
   const { priceListId: wholeListId } = change;
-  if (wholeListId && (change.article ?? change.withdraws))
-    throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
+  const changesOneArticle = Boolean(change.article ?? change.withdraws);
+  if (wholeListId && changesOneArticle) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
   if (wholeListId && bookIdOf(wholeListId) !== bookIdOf(change.agreementId))
     throw unknownId('price list', 'priceListId');
 
@@ -142,11 +151,11 @@ export const changePrices: MutationHandler = async (work, data) => {
   // The old evidence for prices alone is sent again only if it covers all of them. Otherwise the agreement's own rules
   // work out which prices the old evidence still covers.
   const isProven = arePricesAloneProven(articles, base);
-  const papers = ifSet({
+  const evidenceFields = ifSet({
     evidence: wholeListId ? undefined : evidence,
     pricesAlone: isProven ? base.pricesAlone : undefined,
   });
-  return proposeTerms(work, { ...proposal, priceListId, ...papers });
+  return proposeTerms(work, { ...proposal, priceListId, ...evidenceFields });
 };
 
 /** Imports a list in parts, and returns its id. */
@@ -167,7 +176,8 @@ async function importArticles(send: SendCommand, base: BaseVersion, allArticles:
       articles,
       isLast: index === parts.length - 1,
     };
-    const { commandId } = await send(ImportPriceList, part, String(index));
+    const idempotencyKeySuffix = String(index);
+    const { commandId } = await send(ImportPriceList, part, idempotencyKeySuffix);
     // The first part creates the list, and the others name it.
     priceListId ??= newPriceListId(commandId, book);
   }

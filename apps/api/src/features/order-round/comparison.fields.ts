@@ -54,10 +54,12 @@ export async function findTermsAndReplacedVersion({ id, supplierId }: PriceListD
   const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
   const versions = agreement?.versions ?? [];
   const namingVersion = versions.find(({ priceListId }) => priceListId === id);
-  const replaced = versions.find(({ version, status }) =>
-    namingVersion ? version === namingVersion.replaces : status === 'CURRENT' || status === 'REPLACED',
-  );
-  return { terms: (namingVersion ?? replaced ?? versions[0])?.terms, replaced };
+  const replaced = namingVersion
+    ? versions.find(({ version }) => version === namingVersion.replaces)
+    : versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED');
+  const [newestVersion] = versions;
+  const versionWithTerms = namingVersion ?? replaced ?? newestVersion;
+  return { terms: versionWithTerms?.terms, replaced };
 }
 
 /** Larger sums are refused, since they come too close to the largest integer that JavaScript can hold exactly. */

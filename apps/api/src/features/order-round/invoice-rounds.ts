@@ -51,9 +51,11 @@ const findParts = defineQuery({
 const recordParts = allOrNothing(async ({ ask, send }, data) => {
   const { total, otherRoundIds, isPart = false } = data as Input;
   const parts = await ask(findParts, data as Input);
-  // Each other round must have been found. A credit note (`credits`) and an input with a `supplierId` can't be split.
-  if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
-    throw unknownId('order round', 'otherRoundIds');
+  const isRoundMissing = parts.length < uniq(otherRoundIds).length;
+  const isCreditNote = 'credits' in data;
+  const namesSupplier = 'supplierId' in data;
+  const canBeSplit = !isCreditNote && !namesSupplier;
+  if (isRoundMissing || !canBeSplit) throw unknownId('order round', 'otherRoundIds');
   const invoiceInput = omit(data, ['otherRoundIds']);
   const totalOfOtherRounds = sumBy(parts, (part) => part.total.minor);
   // `isPart` allows an invoice number that another round has used. The first part gets it only if the input has it, so

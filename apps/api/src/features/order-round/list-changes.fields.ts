@@ -40,7 +40,8 @@ const articleChangeShape = defineDocument('ArticleChange', 'An article that diff
 
 /** Says how an article differs between two lists. Undefined if it is the same, apart from its aliases. */
 function kindOfChange(before: Article | null, after: Article | null): ChangeKind | undefined {
-  if (!before || !after) return after ? 'ADDED' : 'REMOVED';
+  if (!after) return 'REMOVED';
+  if (!before) return 'ADDED';
   const priceComparison = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
   // Prices for different units can't be compared.
   if (priceComparison !== 0 && before.unit === after.unit) return priceComparison > 0 ? 'DEARER' : 'CHEAPER';

@@ -151,15 +151,17 @@ function listOrderLines(
   const ordered = indexBy(order.lines, 'article');
   const invoiced = linesByArticle(combineRecordedInvoices(round));
   // Before the order, each line also shows what rounding it up to a full case would order.
-  const roundedUpLines = round.order ? [] : calculateRoundOrder(round, articles, demands, [...demands.keys()]).lines;
+  const allWantedCodes = [...demands.keys()];
+  const roundedUpLines = round.order ? [] : calculateRoundOrder(round, articles, demands, allWantedCodes).lines;
   const fullCases = indexBy(roundedUpLines, 'article');
-  const findMembersPrice = round.receipt && createMemberPriceLookup(round);
-  const taken = round.receipt && sumTakenQuantities(round);
+  const findMembersPrice = round.receipt ? createMemberPriceLookup(round) : undefined;
+  const taken = round.receipt ? sumTakenQuantities(round) : undefined;
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
-  // `sharesCharges` leaves out the goods that are not part of the delivery, such as goods from the shelf.
+  // Only the goods of the delivery share its charges. Others, such as goods from the shelf, do not.
+  const isPartOfDelivery = (code: string) => sharesCharges(round, code);
   return [...articles.values()]
-    .filter(({ code }) => isShown(code) && sharesCharges(round, code))
+    .filter(({ code }) => isShown(code) && isPartOfDelivery(code))
     .map((article) => {
       const { code, caseSize } = article;
       const demand = demands.get(code) ?? noDemand;
@@ -213,20 +215,22 @@ export const order = defineField(orderRoundShape, 'order', {
     if (!seesOrder(viewer, roundWithAllBaskets)) return null;
     // `without` previews the order without some members' baskets. It needs the right to see each member's figures,
     // since the difference to the whole order reveals the lines of those baskets.
-    const leavesOutBaskets = !roundWithAllBaskets.order && viewer.seesMembers && without?.length;
+    const mayPreview = !roundWithAllBaskets.order && viewer.seesMembers;
+    const leavesOutBaskets = mayPreview && Boolean(without?.length);
     const round = leavesOutBaskets ? withLeftOut(roundWithAllBaskets, without as EnterpriseId[]) : roundWithAllBaskets;
     const { figures, lines } = roundUp?.length ? computeOrder(round, articles, roundUp) : plainOrder(round, articles);
     const agreement = await loadAgreement(round.agreementId, models);
     const refusal = round.order ? undefined : orderRefusal(round, figures, agreement, models.clock.now());
     const { goods, freight, total } = figures;
     const deposits = sumMinor(depositsOn(articles, figures.lines));
+    const tax = total.minor - goods.minor - freight.minor - deposits;
     return {
       lines,
       goods,
       freight,
       total,
       basketCount: listCountingBaskets(round).length,
-      ...asMoney({ deposits, tax: total.minor - goods.minor - freight.minor - deposits }, round.currency),
+      ...asMoney({ deposits, tax }, round.currency),
       savingOnGoods: calculateSavingOnLines(lines, round.currency),
       provenSavingOnGoods: calculateProvenSavingOnLines(lines, round),
       refusal: refusal ? userError(refusal) : null,

@@ -32,9 +32,8 @@ async function loadEarlierRounds({ roundId }: Round, models: ReadModels): Promis
   const roundsInBook = entries.filter(({ id }) => bookOf(id) === bookOf(roundId));
   const roundsInTurn = sortBy(roundsInBook, [({ orderedAt }) => (orderedAt ? 0 : 1), 'closesAt', 'since']);
   const ownIndex = roundsInTurn.findIndex(({ id }) => id === roundId);
-  const earlierRounds = roundsInTurn.filter(
-    ({ terms }, index) => terms.paidAhead && (ownIndex < 0 || index < ownIndex),
-  );
+  const roundsBeforeOwn = ownIndex < 0 ? roundsInTurn : roundsInTurn.slice(0, ownIndex);
+  const earlierRounds = roundsBeforeOwn.filter(({ terms }) => terms.paidAhead);
   return mapAsync(earlierRounds, ({ id }) => loadRound(id, models));
 }
 
@@ -43,9 +42,9 @@ async function loadEarlierRounds({ roundId }: Round, models: ReadModels): Promis
  * action. A basket uses it only for the amount that the member's advance and waiver for that round do not cover.
  */
 function calculateCreditInUse(account: AccountState, member: EnterpriseId, rounds: readonly LoadedRound[]): number {
-  // `creditForAction` returns the advance for a joint action plus the free credit. No joint action has the empty id, so
-  // that id gives the free credit alone.
-  const freeCredit = creditForAction(account, toActionRef(''));
+  // `creditForAction` returns the advance for a joint action plus the free credit. No joint action has the empty id.
+  const actionWithoutAdvance = toActionRef('');
+  const freeCredit = creditForAction(account, actionWithoutAdvance);
   const neededCredit = sumBy(rounds, ({ round, articles }) => {
     const basket = round.baskets.get(member);
     if (!isInOrder(basket)) return 0;
@@ -61,7 +60,8 @@ function calculateCreditInUse(account: AccountState, member: EnterpriseId, round
  * These figures exist only until the order, and only if the round's terms ask members to pay ahead.
  */
 export async function loadPaidAheadFinder(round: Round, models: ReadModels) {
-  if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return () => nothingAhead;
+  const isBeforeOrder = round.status === 'OPEN' || round.status === 'CLOSED';
+  if (!round.terms.paidAhead || !isBeforeOrder) return () => nothingAhead;
   const earlierRounds = await loadEarlierRounds(round, models);
   return async (member: EnterpriseId, { limitWithTax: limit }: { readonly limitWithTax: Money }) => {
     const { state } = await models.load<AccountState>(accountStream(models.association, member, bookOf(round.roundId)));

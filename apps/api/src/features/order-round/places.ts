@@ -23,8 +23,10 @@ export async function loadPlaces({ roundId, places }: Round, models: ReadModels)
 }
 
 /** Whether a member's place matches the query's filters `placeId` and `withoutPlace`. */
-export const isAtAskedPlace = ({ placeId, withoutPlace }: BasketsArgs, { place }: MembersPlace): boolean =>
-  (!placeId || place?.placeId === placeId) && (!withoutPlace || !place);
+export function isAtAskedPlace({ placeId, withoutPlace }: BasketsArgs, { place }: MembersPlace): boolean {
+  if (placeId && place?.placeId !== placeId) return false;
+  return withoutPlace ? place === null : true;
+}
 
 /** The position of a member's place in the round's list. Members without a place come last. */
 export const rankOfPlace = ({ places = [] }: Round, { place }: MembersPlace): number =>

@@ -1,4 +1,5 @@
-// Loads rounds and price lists from their streams, and says what a viewer may see of them.
+// Loads rounds and price lists from their streams, and says what a viewer may see of them. A "book" is the set of
+// accounts that they belong to: the association's, or a consortium's.
 import {
   associationBook,
   bookOf,
@@ -54,7 +55,10 @@ export async function loadRound(id: string, models: ReadModels): Promise<LoadedR
  */
 export async function seesAgreements(viewer: Viewer, id = associationBook): Promise<boolean> {
   if (viewer.seesTotals || viewer.isLimited) return true;
-  return bookOf(id) !== associationBook && (await viewer.withRightsIn(bookOf(id))).seesTotals;
+  const book = bookOf(id);
+  if (book === associationBook) return false;
+  const viewerInConsortium = await viewer.withRightsIn(book);
+  return viewerInConsortium.seesTotals;
 }
 
 /**
@@ -96,9 +100,10 @@ export function articlePage(
 ): Connection<Article> {
   const words = search?.split(/\s+/).slice(0, maxSearchWords).map(plain) ?? [];
   const wantedCodes = codes && new Set(codes);
-  const matchesFilters = (article: Article): boolean =>
-    (!wantedCodes || wantedCodes.has(article.code)) &&
-    (!section || article.section === section) &&
-    words.every((word) => getSearchedText(article).includes(word));
+  const matchesFilters = (article: Article): boolean => {
+    if (wantedCodes && !wantedCodes.has(article.code)) return false;
+    if (section && article.section !== section) return false;
+    return words.every((word) => getSearchedText(article).includes(word));
+  };
   return pageOfAll([...articles.values()].filter(matchesFilters), page);
 }

@@ -107,12 +107,9 @@ export const findRhythmsWithoutPrices: FindTasks = async ({ viewer, models }) =>
   return flatMapAsync(repeatingAgreements, async ({ id }) => {
     const agreement = await loadAgreement(id, models);
     const dateWithoutPrices = (await listNextDates(agreement, models)).find(({ status }) => status === 'NO_PRICES');
-    if (
-      !dateWithoutPrices ||
-      agreement.proposed ||
-      dateWithoutPrices.opensAt > daysAfter(models.clock.now(), daysOfWarning)
-    )
-      return [];
+    if (!dateWithoutPrices || agreement.proposed) return [];
+    const isTooEarlyToWarn = dateWithoutPrices.opensAt > daysAfter(models.clock.now(), daysOfWarning);
+    if (isTooEarlyToWarn) return [];
     // The task is for the agreement's coordinators. They are the people whom `StopRepeatingRounds` would not refuse.
     const refusal = await refusalNow(StopRepeatingRounds, { agreementId: id }, viewer, models);
     const isCoordinator = !refusal;

@@ -52,12 +52,14 @@ function throwForBasket(error: unknown, index: number): never {
 export const setEachBasket = allOrNothing(async ({ send }, data) => {
   const { baskets, ...commonFields } = data as Static<typeof input>;
   // This only refuses a member that is listed twice. `SetBasket` checks everything else.
-  const duplicateRefusal = membersRefusal(baskets, 'baskets', () => undefined);
+  const noFurtherCheck = () => undefined;
+  const duplicateRefusal = membersRefusal(baskets, 'baskets', noFurtherCheck);
   if (duplicateRefusal) throw new MalformedCommand([duplicateRefusal]);
   let outcome: Outcome | undefined;
-  for (const [index, basket] of baskets.entries())
-    outcome = await send(SetBasket, { ...commonFields, ...basket }, basket.enterpriseId).catch((error: unknown) =>
-      throwForBasket(error, index),
-    );
+  for (const [index, basket] of baskets.entries()) {
+    const idempotencyKeySuffix = basket.enterpriseId;
+    const sending = send(SetBasket, { ...commonFields, ...basket }, idempotencyKeySuffix);
+    outcome = await sending.catch((error: unknown) => throwForBasket(error, index));
+  }
   return outcome;
 });

@@ -61,7 +61,9 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
     const commandBeforeBilling = command === 'billRound' ? await findStepBeforeBilling(id, viewer, models) : undefined;
     if (commandBeforeBilling) return [{ command: commandBeforeBilling, dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
-    return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
+    if (!action) return [];
+    const isForSomebodyElse = action.refusal?.remedy === 'ASK_SOMEBODY';
+    return isForSomebodyElse ? [] : [{ command, dueAt, subjectId: id }];
   });
 };
 
@@ -75,7 +77,8 @@ export const findNewerPrices: FindTasks = async ({ viewer, models }) => {
     const { approved } = await loadAgreement(agreementId, models);
     if (!approved || approved.version <= version) return [];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, ['takeNewerPrices']);
-    return action && !action.refusal ? [{ command: 'takeNewerPrices', dueAt: closesAt, subjectId: id }] : [];
+    const mayTakeThem = action !== undefined && !action.refusal;
+    return mayTakeThem ? [{ command: 'takeNewerPrices', dueAt: closesAt, subjectId: id }] : [];
   });
 };
 

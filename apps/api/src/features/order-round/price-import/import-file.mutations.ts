@@ -125,6 +125,7 @@ async function importList({ ask, send }: MutationContext, data: Input, storeFile
   // Edited rows are the rows of the file that the person corrected or left out.
   const commandsNeeded = Math.ceil(Math.max(articles.length, changedRows.length) / articleLimits.inRequest);
   const partCount = Math.min(articles.length, commandsNeeded);
+  // The first part also names the stored file.
   const buildPart = (index: number) => ({
     ...ids,
     articles: slicePart(articles, index, partCount),
@@ -136,12 +137,10 @@ async function importList({ ask, send }: MutationContext, data: Input, storeFile
   // The first part creates the list, and the others name it.
   let outcome: Outcome = await send(ImportPriceList, buildPart(0));
   const priceListId = newPriceListId(outcome.commandId, data.book);
-  for (const index of range(1, partCount))
-    outcome = await send(
-      ImportPriceList,
-      { priceListId, ...buildPart(index) },
-      String(index * articleLimits.inRequest),
-    );
+  for (const index of range(1, partCount)) {
+    const idempotencyKeySuffix = String(index * articleLimits.inRequest);
+    outcome = await send(ImportPriceList, { priceListId, ...buildPart(index) }, idempotencyKeySuffix);
+  }
   // The payload's `readingFields` take the reading of the list from the outcome's `state`.
   return { ...outcome, state: reading };
 }

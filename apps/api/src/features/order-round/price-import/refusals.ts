@@ -1,11 +1,15 @@
 // Turns what the reader of a price list found into the API's refusals. The reader reports faults of the whole list,
-// questions that a person has to answer, and remarks on single rows.
+// questions that a person has to answer, and remarks on single rows. A row's `place` is its number in the file, and
+// its `value` is the article that was read from it. `field` is the input field that a refusal points to.
 import { uniqBy } from 'es-toolkit';
 import { articleLimits, articleRefusal, roundRefusal as refusal, type Article } from '@jointly/domain';
 import { orThrow, type Refusal } from '@jointly/kernel';
 import type { ListedArticle, Reading, Remark } from '@jointly/tables';
 
 export type PriceReading = Reading<ListedArticle>;
+
+/** The row that a refusal names if its problem has no row of its own. */
+const firstRow = '1';
 
 export const tooLong = (field: string): Refusal =>
   refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList, field });
@@ -24,7 +28,7 @@ type Row = PriceReading['rows'][number];
 function findRowOfQuestion({ code, values }: Remark, rows: readonly Row[]): string {
   const namedRow = `${values['row'] ?? ''}`;
   if (namedRow) return namedRow;
-  return rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1';
+  return rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? firstRow;
 }
 
 /**
@@ -49,7 +53,7 @@ export function listImportRefusals(
     return isAskedAlready ? undefined : toRefusal(remark, place, field);
   };
   const refusals = [
-    ...uniqBy(faults, ({ code }) => code).map((fault) => toRefusal(fault, '1', field)),
+    ...uniqBy(faults, ({ code }) => code).map((fault) => toRefusal(fault, firstRow, field)),
     ...openQuestions.map((question) => toRefusal(question, findRowOfQuestion(question, rows), field, question.options)),
     ...rows.flatMap((row) => findRowRefusal(row) ?? []),
   ];
@@ -93,5 +97,7 @@ function toRefusal(
   };
   if (refusals[reason]) return refusals[reason]();
   if (!options) return refusal('CELL_UNREADABLE', { row, column, text, field });
-  return refusal('LIST_QUESTION_OPEN', { row, text, question: reason, options: options.join(', ') || '0 … 49' });
+  const allowedPercentages = '0 … 49';
+  const possibleAnswers = options.join(', ') || allowedPercentages;
+  return refusal('LIST_QUESTION_OPEN', { row, text, question: reason, options: possibleAnswers });
 }
