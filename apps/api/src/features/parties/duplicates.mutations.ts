@@ -22,10 +22,10 @@ const duplicateEntry = defineQuery({
   latest: true,
   async answer(_viewer, { id }: Identified, models) {
     const isPerson = id.startsWith('person_');
+    // The entry's account with the association is left out, since the command checks that account itself.
+    const excludedAccountId = `${associationBook}-${id}`;
     const [eventTypes, [entry], allMandates] = await Promise.all([
-      // The second argument leaves out the entry's account in the association's book. The command checks that account
-      // itself.
-      models.history.typesAbout(id, `${associationBook}-${id}`),
+      models.history.typesAbout(id, excludedAccountId),
       isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
       isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
     ]);

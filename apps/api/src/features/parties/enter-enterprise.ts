@@ -34,17 +34,15 @@ export const enterEnterprise: MutationHandler = async (
   );
   const newEnterpriseId = newId('enterprise', registrationCommandId) as EnterpriseId;
   const enterpriseData = { ...(await firstClusterUnlessNamed(work, data)), ...data };
-  const legalIdentity = hashLegalIdentity(
-    work,
-    (identity ?? registrationNumber) as string | undefined,
-    data['name'] as string,
-  );
+  const numberToReserve = (identity ?? registrationNumber) as string | undefined;
+  const legalIdentity = hashLegalIdentity(work, numberToReserve, data['name'] as string);
   const reservation = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: newEnterpriseId });
   const enterpriseId = (reservation.state as LegalIdentityState).enterpriseId ?? newEnterpriseId;
-  // Only an enterprise without a registration number gets a member number.
-  const memberNumber =
-    registrationNumber === undefined &&
-    (await reserveMemberNumber(work, enterpriseId, data['memberNumber'] as string | undefined));
+  const needsMemberNumber = registrationNumber === undefined;
+  const proposedMemberNumber = data['memberNumber'] as string | undefined;
+  const memberNumber = needsMemberNumber
+    ? await reserveMemberNumber(work, enterpriseId, proposedMemberNumber)
+    : undefined;
   const registrationOutcome = await send(RegisterEnterprise, {
     ...enterpriseData,
     legalIdentity,
@@ -68,15 +66,10 @@ async function reserveMemberNumber(
   firstToTry?: string,
 ): Promise<string> {
   const memberNumber = firstToTry ?? (await work.ask(memberNumberFor, enterpriseId));
-  const { state } = await work.send(
-    ReserveLegalIdentity,
-    {
-      legalIdentity: work.keys.secrets.legalIdentityKey(work.association, `member number ${memberNumber}`),
-      enterpriseId,
-    },
-    // The number becomes part of the idempotency key, since each number that is tried needs a command of its own.
-    memberNumber,
-  );
+  const legalIdentity = work.keys.secrets.legalIdentityKey(work.association, `member number ${memberNumber}`);
+  // Each number that is tried needs a command of its own.
+  const idempotencyKeySuffix = memberNumber;
+  const { state } = await work.send(ReserveLegalIdentity, { legalIdentity, enterpriseId }, idempotencyKeySuffix);
   const isOwnNumber = (state as LegalIdentityState).enterpriseId === enterpriseId;
   if (isOwnNumber) return memberNumber;
   const nextNumber = Number(memberNumber.slice('M-'.length)) + 1;

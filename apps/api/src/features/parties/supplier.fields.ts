@@ -29,9 +29,11 @@ class SuppliersArgs extends SortedPageArgs {
   isBuyer?: boolean | null;
 }
 
-const matchesFilter = ({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, models: ReadModels): boolean =>
-  (typeof isBuyer !== 'boolean' || isBuyer === Boolean(supplier.isBuyer)) &&
-  (!search || matchesSearch(search, models.name(supplier.name)));
+function matchesFilter({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, models: ReadModels): boolean {
+  const filtersByBuyer = typeof isBuyer === 'boolean';
+  if (filtersByBuyer && isBuyer !== Boolean(supplier.isBuyer)) return false;
+  return search ? matchesSearch(search, models.name(supplier.name)) : true;
+}
 
 async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   const entries = await readToSort((page) => models.directory.suppliers(page));
@@ -54,9 +56,8 @@ export const suppliers = defineField('Query', 'suppliers', {
       throw forbidden('Only people with a role in the association can see suppliers.');
     if (args.orderBy) return suppliersByName(args, models);
     const list = async (page: PageArgs) => pageToConnection(await models.directory.suppliers(pageRequest(page)));
-    return args.search || typeof args.isBuyer === 'boolean'
-      ? matchingPage(list, args, (supplier) => matchesFilter(args, supplier, models))
-      : list(args);
+    const hasFilter = Boolean(args.search) || typeof args.isBuyer === 'boolean';
+    return hasFilter ? matchingPage(list, args, (supplier) => matchesFilter(args, supplier, models)) : list(args);
   },
 });
 

@@ -69,9 +69,10 @@ const textsById = defineQuery({
     if (entry === undefined) return null;
     const part = entry === id ? null : id;
     const refusal = await refusalNow(CorrectEntry, { id: entry, ...ifSet({ partId: part }) }, viewer, models);
+    const mayEdit = refusal === undefined;
     const edits = (await models.history.texts.edits(id, mostEdits)).map((edit) => ({ ...edit, editedAt: edit.at }));
-    const clusterId = refusal ? null : await findCorrectableCluster(id, viewer, models);
-    return { entry, part, clusterId, mayEdit: !refusal, texts, edits, isOfAssociation: id === viewer.association };
+    const clusterId = mayEdit ? await findCorrectableCluster(id, viewer, models) : null;
+    return { entry, part, clusterId, mayEdit, texts, edits, isOfAssociation: id === viewer.association };
   },
 });
 

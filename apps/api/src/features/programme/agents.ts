@@ -18,10 +18,13 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   const stream = titledStream({ association: models.association, data: { id: actionId } });
   if (!stream) return false;
   const { state } = await models.load(stream);
-  if (!covers(term, determinePlace(state, {}))) return false;
+  const actionAndCluster = determinePlace(state, {});
+  if (!covers(term, actionAndCluster)) return false;
   return sequences.some((sequence) => {
     const { recordedAt, metadata } = eventAt(sequence, models).event;
-    const isInTerm = recordedAt >= term.start && [term.endedAt, term.end].every((end) => !end || recordedAt < end);
+    const isBefore = (end: string | null | undefined) => !end || recordedAt < end;
+    // A term is over when its role is revoked (`endedAt`) or expires (`end`).
+    const isInTerm = recordedAt >= term.start && isBefore(term.endedAt) && isBefore(term.end);
     return isInTerm && metadata.actor === term.personId && metadata.onBehalfOf === undefined;
   });
 }

@@ -31,13 +31,21 @@ interface Figure {
   readonly members?: number;
 }
 
+/** Finds the number of firms that have adopted a practice. It has no value if `totals` does not list the practice. */
+function findPracticeFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure {
+  const adoption = totals.practices.find(({ practice }) => practice === indicator);
+  if (!adoption) return { value: null };
+  return { value: String(adoption.firms), firms: totals.firms, members: totals.members };
+}
+
 /** Finds the figure of an indicator that firms report: a total, or the number of firms that have adopted a practice. */
 function findFirmFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure {
   const field = firmFigures[indicator as keyof typeof firmFigures] as keyof FirmTotals['answers'] | undefined;
-  const total = field ? totals[field] : totals.practices.find(({ practice }) => practice === indicator)?.firms;
+  if (field === undefined) return findPracticeFigure(totals, indicator);
+  const total = totals[field];
   if (isNil(total)) return { value: null };
   const value = typeof total === 'number' ? String(total) : moneyToDecimal(total).toFixed();
-  return { value, firms: field ? totals.answers[field] : totals.firms, members: totals.members };
+  return { value, firms: totals.answers[field], members: totals.members };
 }
 
 export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => Figure;
@@ -61,7 +69,9 @@ export async function figuresAt(
   const results = new Map(Object.entries(targetsByResults(lines, currency)));
   const achieved: FindFigure = (target) => {
     const figure = results.get(target.indicator ?? '');
-    return figure === undefined ? reached(target) : { value: figure?.toFixed() ?? null };
+    const isTakenFromResults = figure !== undefined;
+    if (!isTakenFromResults) return reached(target);
+    return { value: figure?.toFixed() ?? null };
   };
   return { reached, achieved };
 }
@@ -84,7 +94,9 @@ async function loadRecordedFigures(
   const { currency, timeZone } = orThrow(await models.directory.association(), 'the association');
   // Firms' reports count once their totals are published and their year is over.
   const finishedYears = cluster.publishedYears.filter((year) => !asOf || year < localTime(asOf, timeZone).year);
-  const totals = await sumFirmReports(cluster.id, Math.max(0, ...finishedYears), models);
+  // If no year is finished, this is the year 0, which has no reports.
+  const lastFinishedYear = Math.max(0, ...finishedYears);
+  const totals = await sumFirmReports(cluster.id, lastFinishedYear, models);
   const calculatedFigures = await calculateFigures(cluster, scope, currency, models, asOf);
   const countedFigures = cluster.figures.filter(({ countedAt }) => hasHappened(countedAt, asOf));
   const enteredByHand = sortBy(countedFigures, ['countedAt']);
@@ -108,16 +120,21 @@ async function calculateFigures(
   const { directory, indicators, ties } = models;
   const isKnown = (at: Instant | undefined) => hasHappened(at, asOf);
   const trainings = await directory.trainings(cluster.id);
-  const hires = (await ties.all()).filter(
-    ({ actionId, recordedAt, isHire }) =>
-      isHire && isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
+  // A tie says that some parties acted together in a joint action. A scope without `action` covers all joint actions.
+  const allTies = await ties.all();
+  const isInScope = (actionId: string) => !scope.action || scope.action.includes(actionId);
+  const hires = allTies.filter(
+    ({ actionId, recordedAt, isHire }) => isHire && isKnown(recordedAt) && isInScope(actionId),
   );
+  // A twin is another cluster with which this one has a partnership.
   const twinningResults = cluster.twins
     .flatMap(({ results }) => results)
     .filter(({ happenedAt }) => isKnown(happenedAt));
+  const participation = await indicators.participation(scope, asOf);
+  const resultLines = await models.results.linesByAction(scope.action, { asOf });
   return {
-    ...targetsByObligations((await indicators.participation(scope, asOf)).figure),
-    SAVED: targetsByResults(await models.results.linesByAction(scope.action, { asOf }), currency).SAVED,
+    ...targetsByObligations(participation.figure),
+    SAVED: targetsByResults(resultLines, currency).SAVED,
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),

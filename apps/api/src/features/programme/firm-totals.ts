@@ -65,8 +65,9 @@ function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
   const positiveValues = reportedValues.filter((value) => value > 0);
   // A zero does not help to hide the other values. So firms that report zero count towards the three only if all report
   // zero.
-  const isShown = (positiveValues.length === 0 ? reportedValues : positiveValues).length >= smallestGroup;
-  return isShown ? sum(positiveValues) : null;
+  const areAllZero = positiveValues.length === 0;
+  const firmCount = areAllZero ? reportedValues.length : positiveValues.length;
+  return firmCount >= smallestGroup ? sum(positiveValues) : null;
 }
 
 export async function sumFirmReports(clusterId: string, year: number, { directory }: ReadModels): Promise<FirmTotals> {

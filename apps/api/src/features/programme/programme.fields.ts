@@ -66,8 +66,10 @@ function coarsenForMembers(
   target: Static<typeof targetSchema>,
   findFigure: FindFigure,
 ): string | null {
-  if (!value || (target.indicator !== 'SAVED' && target.indicator !== 'KEPT')) return value;
-  if (Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value) < smallestGroup) return null;
+  const couldRevealMember = target.indicator === 'SAVED' || target.indicator === 'KEPT';
+  if (!value || !couldRevealMember) return value;
+  const membersTakingPart = Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value);
+  if (membersTakingPart < smallestGroup) return null;
   const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
   return new Decimal(value).toNearest(step, Decimal.ROUND_FLOOR).toFixed();
 }
@@ -87,14 +89,18 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const { start, end, isAsRecorded } = chooseReportPeriod(seesTotals ? period : {});
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
-    const planIndex = cluster.plans.findLastIndex((candidate) =>
-      version ? candidate.version === version : !end || candidate.adoptedAt < end,
-    );
+    const planIndex = cluster.plans.findLastIndex((candidate) => {
+      if (version) return candidate.version === version;
+      return end ? candidate.adoptedAt < end : true;
+    });
     const plan = cluster.plans[planIndex];
     if (!plan) return [];
     const scope = await findClusterScope(viewer, id, models);
-    const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
-    const figuresAtStart = await figuresAt(cluster, scope, models, { end: start ?? plan.startsAt, isAsRecorded });
+    const nextPlan = cluster.plans[planIndex + 1];
+    const from = start ?? plan.startsAt;
+    // Without an end and without a later plan, the figures are those of now.
+    const until = end ?? nextPlan?.adoptedAt;
+    const figuresAtStart = await figuresAt(cluster, scope, models, { end: from, isAsRecorded });
     const figuresAtEnd = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
     return plan.targets.map((target) => {
       const findVisibleValue = (figures: ClusterFigures, counting: keyof ClusterFigures) => {

@@ -28,9 +28,8 @@ function findLastPeriod({ startsAt, endsAt }: Plan, months: number, { at, timeZo
   const localStart = localTime(startsAt, timeZone);
   const localEnd = localTime(end, timeZone);
   const endOfPeriod = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
-  const periodsByMonths = Math.floor(
-    ((localEnd.year - localStart.year) * 12 + localEnd.month - localStart.month) / months,
-  );
+  const elapsedMonths = (localEnd.year - localStart.year) * 12 + localEnd.month - localStart.month;
+  const periodsByMonths = Math.floor(elapsedMonths / months);
   // Counting whole months ignores the day, so the last of these periods may not be over yet.
   const finishedPeriods = endOfPeriod(periodsByMonths) > end ? periodsByMonths - 1 : periodsByMonths;
   return finishedPeriods > 0
@@ -60,14 +59,16 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
   for (const target of plan.targets) {
     const { name, indicator, reporterId, every } = target;
     const isReporter = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
-    // A target with an indicator is not reported by hand.
-    if (!isReporter || indicator || !every) continue;
+    const isEnteredByHand = !indicator;
+    // `every` is the interval between two reports. A target without one needs no regular report.
+    if (!isReporter || !isEnteredByHand || !every) continue;
     const period = findLastPeriod(plan, monthsPerPeriod[every], now);
     if (!period) continue;
     const isReported = figures.some((figure) => figure.name === name && figure.countedAt > period.from);
     if (isReported) continue;
     // A reporter who was named after the period ended gets the full number of days too.
-    deadlines.push(daysAfter(latest(period.until, findAssignmentDate(plans, target)), daysToReport));
+    const assignedAt = findAssignmentDate(plans, target);
+    deadlines.push(daysAfter(latest(period.until, assignedAt), daysToReport));
   }
   return deadlines.length > 0 ? [{ command: 'reportClusterFigure', dueAt: deadlines.reduce(earliest), subjectId }] : [];
 }
@@ -108,9 +109,9 @@ export const findProgrammeTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.directory.clusters({ first: maxClusters });
   const diagnostics = await findDiagnosticsDue(entries, search);
-  const clustersWithReports = entries.filter(({ plans }) =>
-    plans.at(-1)?.targets.some(({ every, indicator }) => every ?? isReportedByFirms(indicator)),
-  );
+  const needsReports = ({ every, indicator }: Plan['targets'][number]) =>
+    Boolean(every) || isReportedByFirms(indicator);
+  const clustersWithReports = entries.filter(({ plans }) => plans.at(-1)?.targets.some(needsReports));
   if (clustersWithReports.length === 0) return diagnostics;
   const at = models.clock.now();
   const { timeZone } = orThrow(await models.directory.association(), 'the association');

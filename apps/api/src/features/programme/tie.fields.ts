@@ -67,27 +67,29 @@ export const ties = defineField(clusterShape, 'ties', {
     if (!viewer.seesTotals) return null;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = idsOf(entries);
-    const seesNames = viewer.seesMembers || (viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA'));
+    // `CDA` is the role of a cluster development agent.
+    const seesNamesAsAgent = viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA');
+    const seesNames = viewer.seesMembers || seesNamesAsAgent;
     const enterpriseIds = seesNames ? ids : shuffleSecurely(ids);
-    const tiesInPeriod = (await models.ties.all()).filter(
-      ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
-    );
+    const isInPeriod = ({ recordedAt }: Tie): boolean => {
+      if (start && recordedAt < start) return false;
+      return end ? recordedAt < end : true;
+    };
+    const tiesInPeriod = (await models.ties.all()).filter(isInPeriod);
     const graph = new TieGraph(enterpriseIds, tiesInPeriod);
     const possiblePairs = (ids.length * (ids.length - 1)) / 2;
     const density = possiblePairs > 0 ? graph.countPairs() / possiblePairs : 0;
     const actions = graph.actions();
+    const actionIds = actions.map(({ actionId }) => actionId);
+    const graphWithoutAgent = new TieGraph(enterpriseIds, await withoutAgents(tiesInPeriod, models));
     return {
       members: ids.length,
       linked: graph.countLinked(),
       density: String(Number(density.toFixed(6))),
-      withoutAgent: new TieGraph(enterpriseIds, await withoutAgents(tiesInPeriod, models)).countLinked(),
+      withoutAgent: graphWithoutAgent.countLinked(),
       withoutFirst: graph.countLinkedWithoutFirst(),
       enterpriseIds: seesNames ? enterpriseIds : [],
-      partners: await findPartners(
-        id,
-        actions.map(({ actionId }) => actionId),
-        models,
-      ),
+      partners: await findPartners(id, actionIds, models),
       actions,
     };
   },

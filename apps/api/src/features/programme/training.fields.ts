@@ -85,7 +85,11 @@ export const attendance = defineField(clusterShape, 'attendance', {
     if (!viewer.seesTotals) return null;
     const heldTrainings = await models.directory.trainings(id);
     const countAttendance = await loadAttendanceCounter(viewer, heldTrainings, models);
-    return countAttendance(heldTrainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
+    const isInPeriod = ({ heldAt }: TrainingDocument): boolean => {
+      if (start && heldAt < start) return false;
+      return end ? heldAt < end : true;
+    };
+    return countAttendance(heldTrainings.filter(isInPeriod));
   },
 });
 
@@ -101,7 +105,9 @@ async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly Trai
   const detailsByPerson = await loadDetails(uniq([...delegates.values(), ...allGuestIds]), models);
 
   const countIfVisible = (group: readonly PersonDetails[], isCounted: (person: PersonDetails) => boolean) => {
-    const isVisible = (viewer.seesMembers && group.length > 0) || (isAgent && group.length >= smallestGroup);
+    if (group.length === 0) return null;
+    const isVisibleToAgent = isAgent && group.length >= smallestGroup;
+    const isVisible = viewer.seesMembers || isVisibleToAgent;
     return isVisible ? group.filter(isCounted).length : null;
   };
   // `personId` is undefined for a member that has no delegate.
@@ -110,7 +116,8 @@ async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly Trai
   return (heldTrainings: readonly TrainingDocument[]): Attendance => {
     const members = new Set(heldTrainings.flatMap(({ enterpriseIds }) => enterpriseIds));
     const guests = new Set(heldTrainings.flatMap(({ guestIds = [] }) => guestIds));
-    const attendeeIds = [...[...members].map((id) => delegates.get(id)), ...guests];
+    const delegateIds = [...members].map((id) => delegates.get(id));
+    const attendeeIds = [...delegateIds, ...guests];
     const people = uniq(attendeeIds).flatMap((id) => findDetails(id) ?? []);
     const withKnownSex = people.filter(({ sex }) => sex !== null);
     const withKnownAge = people.filter(({ yearOfBirth }) => yearOfBirth > 0);
@@ -162,12 +169,13 @@ function delegatesAt(
   mandates: readonly MandateDocument[],
   consortia: ReadonlySet<string>,
 ): Map<string, PersonId> {
-  const mandatesInForce = mandates
-    .filter(
-      ({ given, enterpriseId }) =>
-        given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF' || (given === 'ELECTED' && consortia.has(enterpriseId)),
-    )
-    .filter((mandate) => mandate.start <= now && !hasEnded(mandate, now));
+  const speaksForEnterprise = ({ given, enterpriseId }: MandateDocument): boolean => {
+    if (given === 'ELECTED') return consortia.has(enterpriseId);
+    return given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF';
+  };
+  const isInForce = (mandate: MandateDocument): boolean => mandate.start <= now && !hasEnded(mandate, now);
+  const mandatesInForce = mandates.filter(speaksForEnterprise).filter(isInForce);
+  // The map keeps the last mandate of each enterprise, which is the latest one after sorting.
   const sortedMandates = sortBy(mandatesInForce, [(mandate) => `${mandate.start} ${mandate.id}`]);
   return new Map(sortedMandates.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
 }

@@ -69,6 +69,7 @@ function compareValues(newValues: object, oldValues: object | undefined, nameFie
 /** Lists what a row changes about a known member: first the enterprise's values, and then those of its delegate. */
 function listDifferences({ known, differences, number }: Extract<Plan, { is: 'KNOWN' }>, row: Listed) {
   const { entry, person, delegate } = differences;
+  // A row with an `id` only adds details, and admits nobody.
   const isAdmitted = known.membership === 'NONE' && !row.id;
   const enterpriseValues = {
     ...entry,
@@ -85,12 +86,14 @@ function listDifferences({ known, differences, number }: Extract<Plan, { is: 'KN
  * Describes what happens if the row's person is an officer. `officer` is the name of the officer who would get the
  * mandate. `keptEmail` is the e-mail address in the register, if it would stay although the row has another one.
  */
-function describeOfficer(plan: Plan, { email }: Listed) {
-  const { delegate, isAppointed, person = {} } = 'differences' in plan ? plan.differences : {};
-  const isEmailIgnored = email && !('email' in person) && !delegate?.contacts.includes(email);
+function describeOfficer(plan: Plan, { email: listedEmail }: Listed) {
+  const { delegate, isAppointed, person: changedDetails = {} } = 'differences' in plan ? plan.differences : {};
+  if (!delegate) return { officer: null, keptEmail: null };
+  const hasUnknownEmail = listedEmail ? !delegate.contacts.includes(listedEmail) : false;
+  const isEmailIgnored = hasUnknownEmail && !('email' in changedDetails);
   return {
-    officer: isAppointed && delegate?.name ? delegate.name : null,
-    keptEmail: isEmailIgnored && delegate?.email ? delegate.email : null,
+    officer: isAppointed && delegate.name ? delegate.name : null,
+    keptEmail: isEmailIgnored && delegate.email ? delegate.email : null,
   };
 }
 

@@ -40,24 +40,34 @@ const pickChangedValues = (known: object, listedValues: Values): Values =>
 /** Describes the row's person as a new delegate of the row's enterprise: either a known officer, or a new person. */
 export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Omit<Differences, 'entry'> {
   const person = readPersonDetails(row);
-  const officer = 'name' in person ? findOfficer(row, officers) : undefined;
-  return officer ? { delegate: officer, person: missingDetails(officer, row), isAppointed: true } : { person };
+  const hasPerson = 'name' in person;
+  const officer = hasPerson ? findOfficer(row, officers) : undefined;
+  if (!officer) return { person };
+  return { delegate: officer, person: missingDetails(officer, row), isAppointed: true };
 }
 
 /** Compares a row with a known member. The row's person may be one of its delegates, an officer, or somebody new. */
 export function findDifferences(row: Listed, known: KnownMember, officers: readonly KnownDelegate[] = []): Differences {
   const entry = pickChangedValues(known, ifSet({ name: row.name, village: row.village }));
   const asNewDelegate = newDelegate(row, officers);
+  const namedOfficer = asNewDelegate.delegate;
   const findAmong = (people: readonly KnownDelegate[]) =>
-    findListedPerson(row, people) ?? people.find(({ id }) => id === asNewDelegate.delegate?.id);
-  const delegate = findAmong(known.delegates) ?? (asNewDelegate.delegate ? undefined : onlyDelegate(row, known));
+    findListedPerson(row, people) ?? people.find(({ id }) => id === namedOfficer?.id);
+  const assumedDelegate = namedOfficer ? undefined : onlyDelegate(row, known);
+  const delegate = findAmong(known.delegates) ?? assumedDelegate;
+
+  const withoutChangeToPeople = { entry, person: {} };
+  if (namesSeveralDelegates(row, known)) return withoutChangeToPeople;
+  if (delegate) {
+    // A list only fills the gaps in an officer's details, while it may replace those of other delegates.
+    const isOfficer = officers.some(({ id }) => id === delegate.id);
+    const person = isOfficer ? missingDetails(delegate, row) : findChangedDetails(delegate, row);
+    return { entry, delegate, person };
+  }
   // A list does not appoint a dismissed delegate again. A row with an `id` may do so, since an officer has then chosen
   // that member on purpose.
-  const isDismissed = !delegate && !row.id && findAmong(known.dismissed) !== undefined;
-  if (isDismissed || namesAllDelegates(row, known)) return { entry, person: {} };
-  if (!delegate) return { entry, ...asNewDelegate };
-  const isOfficer = officers.some(({ id }) => id === delegate.id);
-  return { entry, delegate, person: isOfficer ? missingDetails(delegate, row) : findChangedDetails(delegate, row) };
+  const staysDismissed = !row.id && findAmong(known.dismissed) !== undefined;
+  return staysDismissed ? withoutChangeToPeople : { entry, ...asNewDelegate };
 }
 
 /** Returns the details of a delegate that the row changes. A contact that the delegate already has is no change. */
@@ -80,26 +90,30 @@ function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownD
   const listedName = row.person ?? row.name;
   const listedContacts = listContacts(row);
   const isListedName = (name: string | null) => name && sameName(name, listedName);
-  return (
-    people.find(({ name, confirmedName }) => isListedName(name) || isListedName(confirmedName)) ??
-    people.find(({ contacts }) => listedContacts.some((contact) => contacts.includes(contact))) ??
-    people.find(({ name }) => name && listedContacts.length === 0 && isAlike(name, listedName))
-  );
+  const withSameName = people.find(({ name, confirmedName }) => isListedName(name) || isListedName(confirmedName));
+  if (withSameName) return withSameName;
+  if (listedContacts.length > 0)
+    return people.find(({ contacts }) => listedContacts.some((contact) => contacts.includes(contact)));
+  return people.find(({ name }) => name && isAlike(name, listedName));
 }
 
 /**
  * Returns the member's only delegate if the row has neither a person nor an `id`. The row's contacts are then taken to
  * be that delegate's.
  */
-const onlyDelegate = ({ person, id }: Listed, { delegates }: KnownMember): KnownDelegate | undefined =>
-  !person && !id && delegates.length === 1 ? delegates[0] : undefined;
+function onlyDelegate({ person, id }: Listed, { delegates }: KnownMember): KnownDelegate | undefined {
+  if (person || id) return undefined;
+  return delegates.length === 1 ? delegates[0] : undefined;
+}
 
 /**
  * Whether the row's cell for the person names several of the member's delegates, as the downloaded list of members
  * does. Such a cell must not be entered as a new person.
  */
-function namesAllDelegates(row: Listed, { delegates }: KnownMember): boolean {
+function namesSeveralDelegates(row: Listed, { delegates }: KnownMember): boolean {
   if (delegates.length <= 1 || !row.person?.includes(',')) return false;
   const names = delegates.map(({ confirmedName }) => confirmedName ?? '');
-  return sameName(names.join(''), row.person) || row.person.split(',').every((name) => names.includes(name.trim()));
+  const hasAllNamesInOrder = sameName(names.join(''), row.person);
+  const listedNames = row.person.split(',').map((name) => name.trim());
+  return hasAllNamesInOrder || listedNames.every((name) => names.includes(name));
 }

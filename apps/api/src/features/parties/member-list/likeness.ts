@@ -45,7 +45,8 @@ export function isConfirmed(row: Listed, { delegates }: KnownMember): boolean {
  */
 export function isAnotherPerson(row: Listed, member: KnownMember): boolean {
   const { delegate, person: changedDetails } = findDifferences(row, member);
-  return (['yearOfBirth', 'sex'] as const).some((detail) => delegate?.[detail] && changedDetails[detail]);
+  const replacesKnownValue = (detail: 'yearOfBirth' | 'sex') => Boolean(delegate?.[detail] && changedDetails[detail]);
+  return replacesKnownValue('yearOfBirth') || replacesKnownValue('sex');
 }
 
 /**

@@ -54,11 +54,16 @@ const maxOtherPhones = 5;
  */
 export function missingDetails(officer: KnownDelegate, row: Listed): Values {
   const newPhones = (row.phones ?? []).filter((phone) => !officer.contacts.includes(phone));
+  // If the officer has no main phone, the first new number becomes that.
   const furtherPhones = officer.phone ? newPhones : newPhones.slice(1);
-  const otherPhones = [...(officer.otherPhones?.split(' ') ?? []), ...furtherPhones].slice(0, maxOtherPhones).join(' ');
+  // `otherPhones` is one text with blanks between the numbers.
+  const knownOtherPhones = officer.otherPhones?.split(' ') ?? [];
+  const otherPhones = [...knownOtherPhones, ...furtherPhones].slice(0, maxOtherPhones).join(' ');
+  const areOtherPhonesUnchanged = otherPhones === (officer.otherPhones ?? '');
+  // `ifSet` leaves out the fields that are undefined.
   return ifSet({
     phone: officer.phone ? undefined : newPhones[0],
-    otherPhones: otherPhones === (officer.otherPhones ?? '') ? undefined : otherPhones,
+    otherPhones: areOtherPhonesUnchanged ? undefined : otherPhones,
     email: officer.email ? undefined : row.email,
     sex: officer.sex ? undefined : row.sex,
     yearOfBirth: officer.yearOfBirth ? undefined : row.yearOfBirth,

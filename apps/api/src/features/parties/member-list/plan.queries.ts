@@ -58,11 +58,13 @@ export const memberListPlans = defineQuery({
   },
 });
 
-export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean =>
-  Object.keys({ ...plan.differences.entry, ...plan.differences.person }).length > 0 ||
-  plan.differences.isAppointed === true ||
-  plan.number !== undefined ||
-  plan.known.membership === 'NONE';
+export function changesSomething({ known, differences, number }: Extract<Plan, { is: 'KNOWN' }>): boolean {
+  const changesDetails = Object.keys({ ...differences.entry, ...differences.person }).length > 0;
+  const appointsOfficer = differences.isAppointed === true;
+  const addsNumber = number !== undefined;
+  const isNoMemberYet = known.membership === 'NONE';
+  return changesDetails || appointsOfficer || addsNumber || isNoMemberYet;
+}
 
 /**
  * Removes repeated details of an officer who is named in several rows. Only the first row adds a detail, so that the
@@ -100,14 +102,14 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   // The coordinator may have said what the row is: a member by its `id`, or a new one by `isNew`. A row with `isNew` is
   // found in the register if an earlier attempt of the same request has entered it.
   const chosenMember = row.isNew ? await register.withNumber(namesakeIdentity) : register.withId(row.id ?? '');
-  if (chosenMember) return planForKnown(row, chosenMember, register, numberHolder ? undefined : number);
-  if (row.isNew) {
-    const hasFreeNumber = number && !numberHolder;
-    return hasFreeNumber ? planForNew(row, register, identity, number) : planForNew(row, register, namesakeIdentity);
-  }
+  const freeNumber = numberHolder ? undefined : number;
+  if (chosenMember) return planForKnown(row, chosenMember, register, freeNumber);
+  if (row.isNew && freeNumber) return planForNew(row, register, { identity, number: freeNumber });
+  if (row.isNew) return planForNew(row, register, { identity: namesakeIdentity, number: undefined });
 
   // A row that still has the name of a joined duplicate is about the original, and does not rename it.
-  const original = findOriginal(row, number ? [numberHolder] : register.withName(name));
+  const possibleOriginals = number ? [numberHolder] : register.withName(name);
+  const original = findOriginal(row, possibleOriginals);
   if (original) return planForKnown({ ...row, name: original.name ?? name }, original, register);
 
   if (numberHolder && number) {
@@ -116,7 +118,7 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   }
 
   const similarMembers = findSimilarMembers(row, register, numberHolder);
-  if (similarMembers.length === 0) return planForNew(row, register, identity, number);
+  if (similarMembers.length === 0) return planForNew(row, register, { identity, number });
   if (number) return planWithUnknownNumber(row, number, similarMembers, register);
   return planWithoutNumber(row, similarMembers, register);
 }
@@ -127,7 +129,8 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
 function findOriginal({ name }: Listed, candidates: readonly (KnownMember | undefined)[]): KnownMember | undefined {
   const [candidate, secondCandidate] = candidates;
   if (secondCandidate) return undefined;
-  return candidate?.otherNames?.some((duplicateName) => sameName(duplicateName, name)) ? candidate : undefined;
+  const duplicateNames = candidate?.otherNames ?? [];
+  return duplicateNames.some((duplicateName) => sameName(duplicateName, name)) ? candidate : undefined;
 }
 
 const maxSuggestions = 5;
@@ -138,7 +141,9 @@ const planForUnclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({
   like: like.slice(0, maxSuggestions),
 });
 
-const planForNew = (row: Listed, { officers }: Register, identity: string, number?: string): Plan => ({
+type Registration = Pick<Extract<Plan, { is: 'NEW' }>, 'identity' | 'number'>;
+
+const planForNew = (row: Listed, { officers }: Register, { identity, number }: Registration): Plan => ({
   is: 'NEW',
   identity,
   number,
@@ -150,7 +155,8 @@ const planForNew = (row: Listed, { officers }: Register, identity: string, numbe
  * is a row with an `id`, since an officer has then chosen to change that member's details.
  */
 function planForKnown(row: Listed, known: KnownMember, { officers }: Register, number?: string): Plan {
-  const hasLeft = known.membership === 'FORMER' || known.name === null;
+  const isErased = known.name === null;
+  const hasLeft = known.membership === 'FORMER' || isErased;
   if (hasLeft && !row.id) return { is: 'LEFT', known };
   return { is: 'KNOWN', known, differences: findDifferences(row, known, officers), number };
 }
@@ -190,18 +196,15 @@ async function planWithUnknownNumber(
   const owners = await mapAsync(listSpellings(number), (spelling) => register.withNumber(spelling));
   const numberHolder = similarMembers.find((member) => owners.includes(member));
   if (numberHolder) return planForKnown(row, numberHolder, register);
-  // A member with a `memberNumber` was entered without a registration number.
-  const candidates = similarMembers.filter(
-    (member) => isConfirmed(row, member) || (member.memberNumber && !contradicts(row, member)),
-  );
+  // Only a member that was entered without a registration number has a `memberNumber`.
+  const lacksRegistrationNumber = (member: KnownMember) => Boolean(member.memberNumber);
+  const mayGetNumber = (member: KnownMember) => lacksRegistrationNumber(member) && !contradicts(row, member);
+  const candidates = similarMembers.filter((member) => isConfirmed(row, member) || mayGetNumber(member));
   const [candidate] = candidates;
-  if (!candidate) return planForNew(row, register, number, number);
-  const isSure =
-    candidates.length === 1 &&
-    candidate.memberNumber &&
-    hasName(row, candidate) &&
-    isConfirmed(row, candidate) &&
-    !isAnotherPerson(row, candidate);
+  if (!candidate) return planForNew(row, register, { identity: number, number });
+  const matchesFully = (member: KnownMember) =>
+    hasName(row, member) && isConfirmed(row, member) && !isAnotherPerson(row, member);
+  const isSure = candidates.length === 1 && lacksRegistrationNumber(candidate) && matchesFully(candidate);
   return isSure ? planForKnown(row, candidate, register, number) : planForUnclear('SAME_NAME', candidates);
 }
 
@@ -227,7 +230,8 @@ function withoutRepeats(rows: readonly Listed[], plans: readonly Plan[]): Plan[]
     // If one row matches a member exactly, a second row without a number and with another village is probably a
     // namesake. So that row counts as a repeat, and does not move the member.
     const movesWithoutNumber = plan.is === 'KNOWN' && 'village' in plan.differences.entry && !row.registrationNumber;
-    const isRepeat = earlierRow !== undefined || (movesWithoutNumber && unchangedIds.has(target));
+    const isProbablyNamesake = movesWithoutNumber && unchangedIds.has(target);
+    const isRepeat = earlierRow !== undefined || isProbablyNamesake;
     if (!isRepeat) {
       firstRowByTarget.set(target, row);
       return plan;

@@ -136,8 +136,8 @@ async function loadOfficers(people: ReadonlyMap<string, KnownDelegate>, { associ
 async function findOwnerId(number: string, models: ReadModels): Promise<string | undefined> {
   const { association } = models;
   const legalIdentity = models.legalIdentityKey(association, number);
-  const { enterpriseId } = (await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity)))
-    .state;
+  const reservation = await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity));
+  const { enterpriseId } = reservation.state;
   if (enterpriseId === undefined) return undefined;
   const owner = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
   return keepsReservedNumber(owner.state, legalIdentity) ? enterpriseId : undefined;

@@ -124,10 +124,16 @@ async function enterDelegate(
   { person, delegate, isAppointed }: Omit<Differences, 'entry'>,
   enteredId?: string,
 ): Promise<void> {
-  if (delegate && !isEmpty(person))
+  // `delegate` is the row's person if the register has them already. `person` has the details that are new.
+  const hasNewDetails = !isEmpty(person);
+  if (delegate && hasNewDetails)
     await work.send(CorrectEntry, { id: delegate.id, ...person, ...listedAs(mandate) }, 'delegate');
-  const needsMandate = delegate ? isAppointed : !isEmpty(person);
+  const needsMandate = delegate ? isAppointed : hasNewDetails;
   if (!needsMandate) return;
-  const personId = delegate?.id ?? enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
+  let personId = delegate?.id ?? enteredId;
+  if (personId === undefined) {
+    const { commandId } = await enterPerson(work, person);
+    personId = newPersonId(commandId);
+  }
   await work.send(AppointDelegate, { ...mandate, personId, identity: hashLogin(work), scopes });
 }
