@@ -18,7 +18,9 @@ export async function auditorInterests(event: RecordedEvent, models: ReadModels)
   const auditor = await Viewer.of(personId, models);
   const members = await auditor.ownEnterprises();
   const isOfficer = auditor.roles.some((role) => role !== 'AUDITOR');
+  // These are the grounds on which the auditor may have a conflict of interest.
   const grounds = compact([members.length > 0 && 'AUDITOR_ACTS_FOR_MEMBER', isOfficer && 'AUDITOR_HOLDS_OFFICE']);
   // The figures are shown as changes that have new values and no old ones.
-  return listChanges({}, { grounds, actsFor: members, isFullPermit: isFull(scope) }, {});
+  const newValues = { grounds, actsFor: members, isFullPermit: isFull(scope) };
+  return listChanges({}, newValues, {});
 }

@@ -42,7 +42,7 @@ const changesShown = defineQuery({
     const changes =
       proposal.status === 'OPEN'
         ? await listOpenChanges(proposal, event, models)
-        : await nameArticles(listProposalChanges(event, undefined), proposal, models);
+        : await listDecidedChanges(proposal, event, models);
     const visibleChanges = await hideOthersDetails(changes, viewer, () =>
       findInterestedFirms(proposal, viewer, models),
     );
@@ -69,6 +69,12 @@ async function listOpenChanges(
   return [...changes, ...prices, ...interests, ...figures, ...order];
 }
 
+/** Lists the changes of a decided proposal. They have no old values, since those come from the present state. */
+function listDecidedChanges(proposal: ProposalDocument, event: RecordedEvent, models: ReadModels) {
+  const noPresentState = undefined;
+  return nameArticles(listProposalChanges(event, noPresentState), proposal, models);
+}
+
 /** Adds the names of the articles to the changes in an order round. Other changes have no articles. */
 const nameArticles = (changes: FieldChange[], { roundId }: ProposalDocument, models: ReadModels) =>
   roundId ? withArticleNames(changes, roundId, models) : changes;
@@ -78,10 +84,15 @@ const nameArticles = (changes: FieldChange[], { roundId }: ProposalDocument, mod
  * viewer who sees all members' figures may too, unless the proposal is about a dispute.
  */
 async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
-  if (proposal.proposedById === viewer.person || (viewer.seesMembers && proposal.kind !== 'DISPUTE')) return true;
+  if (proposal.proposedById === viewer.person) return true;
+  if (viewer.seesMembers && proposal.kind !== 'DISPUTE') return true;
   return proposal.status === 'OPEN' && mayDecide(viewer, proposal, models);
 }
 
+/**
+ * Whether the value is a contact, such as a phone number. An `EntryDetail` points to a name or a contact that is in the
+ * register of people and suppliers already.
+ */
 const isContact = ({ field, value }: TypedValue): boolean =>
   value instanceof EntryDetail ? value.detail !== 'name' : ['phone', 'email', 'listedAs'].includes(field);
 
@@ -99,17 +110,25 @@ async function hideOthersDetails(
 ) {
   if (viewer.seesMembers) return changes;
   const isOfficer = viewer.holds(...offices);
-  const visibleEnterprises = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findOfficersFirms())];
+  const ownEnterprises = await viewer.ownEnterprises();
+  const officersFirms = isOfficer ? [] : await findOfficersFirms();
+  const visibleEnterprises = [...ownEnterprises, ...officersFirms];
   const namesOtherMember = ({ type, value }: TypedValue) =>
     type === 'REFERENCE' && String(value).startsWith('enterprise_') && !visibleEnterprises.includes(String(value));
   const isAboutOtherMember = (row: readonly TypedValue[]) => row.length > 1 && row.some(namesOtherMember);
-  // An `EntryDetail` stands for a value that is in the register already.
-  const isWithheld = (cell: TypedValue) => isContact(cell) && (!isOfficer || cell.value instanceof EntryDetail);
-  const keepVisible = (row: readonly TypedValue[]) =>
-    !isOfficer && isAboutOtherMember(row) ? [] : row.filter((cell) => !isWithheld(cell));
+  const isWithheld = (cell: TypedValue) => {
+    if (!isContact(cell)) return false;
+    const isInRegister = cell.value instanceof EntryDetail;
+    return !isOfficer || isInRegister;
+  };
+  const keepVisible = (row: readonly TypedValue[]) => {
+    if (!isOfficer && isAboutOtherMember(row)) return [];
+    return row.filter((cell) => !isWithheld(cell));
+  };
   return changes.map(({ field, before, after }) => ({ field, before: keepVisible(before), after: keepVisible(after) }));
 }
 
+/** A person, a party or another thing that a change refers to. `SealedAt` is a text that is still encrypted. */
 type Entry = { readonly [Field in 'name' | 'title' | 'phone' | 'email']?: SealedAt | string | null };
 
 /**
@@ -146,10 +165,9 @@ async function createFormatter(
       const text = plainText(entries.get(value.id)?.[value.detail]);
       return text === null ? undefined : { text };
     }
+    if (type !== 'REFERENCE') return { text: String(value) };
     const entry = entries.get(value as string);
-    return type === 'REFERENCE'
-      ? { subjectId: String(value), text: plainText(entry?.name ?? entry?.title) }
-      : { text: String(value) };
+    return { subjectId: String(value), text: plainText(entry?.name ?? entry?.title) };
   };
 }
 

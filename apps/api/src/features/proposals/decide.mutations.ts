@@ -75,7 +75,8 @@ const withdrawnReason = 'Withdrawn by the person who entered it.';
  */
 function chooseReason(verdict: Decision['verdict'], commandType: string, reason: string | undefined) {
   if (verdict === 'FOR') return undefined;
-  return verdict === 'WITHDRAW' && requiresReason(commandType) ? (reason ?? withdrawnReason) : reason;
+  if (verdict === 'WITHDRAW' && requiresReason(commandType)) return reason ?? withdrawnReason;
+  return reason;
 }
 
 /** The type of the command that carries out the verdict. */
@@ -92,36 +93,39 @@ async function findCommand({ ask }: MutationContext, proposal: ProposalDocument,
  * command apply.
  */
 async function decideOnOne(
-  work: MutationContext,
+  context: MutationContext,
   { proposalId, verdict, reason, login }: Decision,
   { proposals, confirmsContacts }: DecisionData,
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw unknownId('proposal', 'proposalId');
-  const type = await findCommand(work, proposal, verdict);
+  const type = await findCommand(context, proposal, verdict);
   const recordedReason = chooseReason(verdict, type, reason);
   const reasonField = recordedReason === undefined ? undefined : { reason: recordedReason };
-  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(work, login), ...reasonField });
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(context, login), ...reasonField });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
   if (confirmsPerson && confirmsContacts) {
     // Whoever confirms their own successor loses the role, and could not confirm the contacts after that. So the
     // contacts are confirmed first. Before that, a dry run (`rehearsed`) checks that the approval will be accepted.
-    await work.rehearsed().send({ type }, input);
-    await work.send(ConfirmFirstContacts, { personId });
+    await context.rehearsed().send({ type }, input);
+    await context.send(ConfirmFirstContacts, { personId });
   }
   // `ConfirmJoin` merges a duplicate entry of the register into the original. The duplicate must have no history, and
   // may have got one while the proposal waited. The dry run comes first, so that only an officer learns of a history.
   if (type === ConfirmJoin.type) {
-    const { repeated } = await work.rehearsed().send({ type }, input);
-    if (!repeated) await requireNoHistory(work, proposal.subjectId);
+    const { repeated } = await context.rehearsed().send({ type }, input);
+    if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
-  const outcome = await work.send({ type }, input);
+  const outcome = await context.send({ type }, input);
   // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
   // recorded again while a meeting still has something to decide.
+  // `book` names the owner of the accounts that the entry belongs to.
   const book = proposal.data['book'] as string | undefined;
-  if (book?.startsWith('consortium_') && (await work.ask(hasOpenVote, book))) await noteNetAssets(work, book);
+  if (!book?.startsWith('consortium_')) return outcome;
+  const isVoteOpen = await context.ask(hasOpenVote, book);
+  if (isVoteOpen) await noteNetAssets(context, book);
   return outcome;
 }
 
@@ -153,7 +157,8 @@ export const decide = defineMutation(
         groupOf: areIndependent ? getId : () => 'all',
       };
       const { answer } = await carryOutEach(list, (item, itemEnvelope, inputPath) => {
-        const handle: MutationHandler = async (work) => decideOnOne(work, item, await loadDataFor(item, work.ask));
+        const handle: MutationHandler = async (context) =>
+          decideOnOne(context, item, await loadDataFor(item, context.ask));
         return run(itemEnvelope, { ...item }, handle, { within: inputPath });
       });
       return { ...answer, decidedOn: decisions.map(getId) };

@@ -29,8 +29,9 @@ async function isAskedToEnterPayments(person: Viewer, items: readonly ItemDocume
   const [firstItem] = items;
   if (!firstItem) return false;
   const mayEnter = await mapAsync(items, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
+  if (!mayEnter.includes(true)) return false;
   // The association's officers may stand in for a consortium's, but only those who keep its book are asked.
-  return mayEnter.includes(true) && mayEnterOn(associationBook, firstItem.bookId, person, models);
+  return mayEnterOn(associationBook, firstItem.bookId, person, models);
 }
 
 export const dueSteps = defineField(JointAction, 'dueSteps', {
@@ -44,12 +45,14 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     const { officers, seesTotals } = await viewer.withRightsIn(id);
     // While members are still answering, only viewers who see totals get the steps. Otherwise a member could change its
     // answer until a step becomes due, and so learn what the others have answered.
-    const steps = seesTotals || stageOf(action) !== 'GATHERING' ? await listDueSteps(action, models) : [];
+    const seesSteps = seesTotals || stageOf(action) !== 'GATHERING';
+    const steps = seesSteps ? await listDueSteps(action, models) : [];
     // These are the unpaid items, except those whose payment is entered already and waits for approval. Money has to be
     // received before it is paid out, so the items that are owed to the association come first.
     const unpaidItems = await loadUnentered({ actionId: id }, models);
     const receivableItems = unpaidItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-    const sampleItems = (receivableItems.length > 0 ? receivableItems : unpaidItems).slice(0, maxItems);
+    const itemsToPayNext = receivableItems.length > 0 ? receivableItems : unpaidItems;
+    const sampleItems = itemsToPayNext.slice(0, maxItems);
 
     const officersWithSteps = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
       const officer = await Viewer.of(personId, models);
@@ -66,7 +69,8 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
 
     // A proposal of the kind GAIN blocks no other step. So it counts as due only if somebody can decide on it.
     const awaitsApproval = proposal !== undefined && (proposal.kind !== 'GAIN' || deciders.length > 0);
-    return uniq(awaitsApproval ? ['decide', ...steps] : steps).map((command) => ({
+    const dueCommands = uniq(awaitsApproval ? ['decide', ...steps] : steps);
+    return dueCommands.map((command) => ({
       command,
       subjectId: id,
       isPayout: command === 'enterPayments' && receivableItems.length === 0,

@@ -13,7 +13,10 @@ import { addInvolvement, findWithdrawal, refusalOfStep } from './rights';
 /** Whether the rules would accept the command of this type on the proposal from the viewer now. */
 async function maySend(viewer: Viewer, type: string | undefined, proposal: ProposalDocument, models: ReadModels) {
   if (!type || proposal.status !== 'OPEN') return false;
-  return !(await refusalOfStep(viewer, type, await addInvolvement(viewer, proposal, models), models));
+  // The rules need to know how the viewer is involved, such as for which member they act.
+  const proposalWithInvolvement = await addInvolvement(viewer, proposal, models);
+  const refusal = await refusalOfStep(viewer, type, proposalWithInvolvement, models);
+  return refusal === undefined;
 }
 
 /** The command by which the viewer withdraws the proposal. Null unless they entered it. */
@@ -57,10 +60,13 @@ const obstacleToApproval = defineQuery({
     if (storedProposal.status !== 'OPEN' || storedProposal.proposedById === viewer.person) return null;
     const proposal = await addInvolvement(viewer, storedProposal, models);
     const refusal = await refusalOfStep(viewer, proposal.approve, proposal, models);
+    if (!refusal) return null;
     // A refusal that is only about who the viewer is does not count as an obstacle. A proposal of the kind CHANGE is
     // the exception: such a refusal can also mean that the proposer has lost the right to make the change.
-    if (!refusal || (isRefusalOfPerson(refusal) && proposal.kind !== 'CHANGE')) return null;
-    return (await maySend(viewer, proposal.reject, storedProposal, models)) ? userError(refusal) : null;
+    const isOnlyAboutViewer = isRefusalOfPerson(refusal) && proposal.kind !== 'CHANGE';
+    if (isOnlyAboutViewer) return null;
+    const viewerMayReject = await maySend(viewer, proposal.reject, storedProposal, models);
+    return viewerMayReject ? userError(refusal) : null;
   },
 });
 

@@ -1,4 +1,5 @@
-// The list of proposals: those that wait for the viewer, or all that they may see.
+// The list of proposals: those that wait for the viewer, or all that they may see. A proposal is an entry that takes
+// effect only once a second person has approved it.
 import { ID } from '@nestjs/graphql';
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
@@ -59,9 +60,11 @@ export const proposalList = defineField('Query', 'proposals', {
     const isSearch = Boolean(args.statuses?.length) || args.mine;
     const namedIds = await listIdsToMatch(viewer, args, models);
     const proposals: ProposalDocument[] = [];
+    const wantedCount = upToPage(args).first;
+    // The cursor is the number of the event that made the last proposal of the previous page (its `since`).
     let after: number | undefined;
     // Pages are read until enough proposals have passed the checks of the viewer's rights.
-    while (proposals.length < upToPage(args).first) {
+    while (proposals.length < wantedCount) {
       const request = { first: maxProposals, ...ifSet({ after }) };
       const page = isSearch
         ? await searchProposals(request, namedIds, args, viewer, models)
@@ -126,7 +129,8 @@ const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
  * an officer, or if no proposal comes from a signed paper.
  */
 async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  if (viewer.hasOfficeAnywhere || !proposals.some(({ kind }) => kind === 'WORD')) return new Set<string | undefined>();
+  const isAnyFromSignedPaper = proposals.some(({ kind }) => kind === 'WORD');
+  if (viewer.hasOfficeAnywhere || !isAnyFromSignedPaper) return new Set<string | undefined>();
   const firms = await flatMapAsync(viewer.officers, async (officer) =>
     (await Viewer.of(officer, models)).ownEnterprises(),
   );
@@ -137,24 +141,25 @@ async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer:
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (proposals.length === 0) return [];
   const ownEnterprises = await viewer.ownEnterprises();
-  const isInReach = await reachOfOffices(viewer, models);
+  const isOfficerFor = await reachOfOffices(viewer, models);
   const officersFirms = await findOfficersFirms(proposals, viewer, models);
   const isAboutOfficersFirm = ({ enterpriseId, terms }: ProposalDocument) =>
     [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id));
-  const mayNeedSubstitute = (proposal: ProposalDocument) =>
-    proposal.assetId ?? proposal.saleId ?? (proposal.kind === 'WORD' && isAboutOfficersFirm(proposal));
-  // Running the rules for every proposal would be slow. This cheap filter first drops most of those that a member can't
+  const mayNeedSubstitute = (proposal: ProposalDocument): boolean => {
+    const assetOrSaleId = proposal.assetId ?? proposal.saleId;
+    if (assetOrSaleId) return true;
+    return proposal.kind === 'WORD' && isAboutOfficersFirm(proposal);
+  };
+  // Running the rules for every proposal would be slow. This cheap test first drops most of those that a member can't
   // decide on.
-  const candidates = proposals.filter(
-    (proposal) =>
-      isInReach(proposal.subjectId) ||
-      !kindsFromLists.includes(proposal.kind) ||
-      ownEnterprises.some((id) => id === proposal.enterpriseId) ||
-      mayNeedSubstitute(proposal),
-  );
-  return filterAsync(await withOwnInvolvement(candidates, viewer, models), (proposal) =>
-    mayDecide(viewer, proposal, models),
-  );
+  const isWorthChecking = (proposal: ProposalDocument): boolean => {
+    if (isOfficerFor(proposal.subjectId)) return true;
+    if (!kindsFromLists.includes(proposal.kind)) return true;
+    const isAboutOwnEnterprise = ownEnterprises.some((id) => id === proposal.enterpriseId);
+    return isAboutOwnEnterprise || mayNeedSubstitute(proposal);
+  };
+  const candidates = await withOwnInvolvement(proposals.filter(isWorthChecking), viewer, models);
+  return filterAsync(candidates, (proposal) => mayDecide(viewer, proposal, models));
 }
 
 /**
@@ -166,7 +171,9 @@ async function isListed(proposal: ProposalDocument, { mine }: ProposalsArgs, vie
   const isInvolved =
     [proposal.proposedById, proposal.decidedBy].includes(viewer.person) ||
     ownEnterprises.some((id) => id === proposal.enterpriseId);
-  return (isInvolved || (await hasRoleOrOfficeAnywhere(viewer, models))) && maySee(viewer, proposal, models);
+  const isInvolvedOrOfficer = isInvolved || (await hasRoleOrOfficeAnywhere(viewer, models));
+  if (!isInvolvedOrOfficer) return false;
+  return maySee(viewer, proposal, models);
 }
 
 export const allProposals = defineField('Query', 'allProposals', {

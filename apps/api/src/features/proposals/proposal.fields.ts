@@ -55,7 +55,9 @@ function withOpenedInput(change: ProposalDocument, models: ReadModels): Proposal
   const paper = event.data['evidence'] as { readonly uri: unknown; readonly sha256: string } | undefined;
   const uri = decrypt(paper?.uri);
   const texts = Object.fromEntries(personalInput.map((field) => [field, decrypt(event.data[field])]));
-  const opened = ifSet({ ...texts, evidence: paper && uri ? { ...paper, uri } : undefined });
+  const decryptedPaper = paper && uri ? { ...paper, uri } : undefined;
+  // `ifSet` leaves out the fields that have no value.
+  const opened = ifSet({ ...texts, evidence: decryptedPaper });
   return { ...change, data: { ...change.data, ...ifSet({ reason: texts['reason'] }), opened } };
 }
 
@@ -112,8 +114,10 @@ export const payloadProposals = defineField(MutationPayload, 'proposals', {
     'The proposals that now wait for another person because of this mutation. For `decide`, the proposals that it decided on.',
   type: [proposalShape],
   async resolve({ commands, decidedOn }: Answer, { ask }): Promise<object[]> {
-    if (decidedOn?.length === 0) return [];
-    if (decidedOn) return (await ask(getEntityQuery(proposalShape), decidedOn)).filter((proposal) => proposal !== null);
-    return commands?.length ? ask(proposalsByCommands, commands) : [];
+    // Only the mutation `decide` sets `decidedOn`, to the ids of its proposals.
+    if (!decidedOn) return commands?.length ? ask(proposalsByCommands, commands) : [];
+    if (decidedOn.length === 0) return [];
+    const decidedProposals = await ask(getEntityQuery(proposalShape), decidedOn);
+    return decidedProposals.filter((proposal) => proposal !== null);
   },
 });

@@ -4,7 +4,7 @@
 import { mapAsync } from 'es-toolkit';
 import { allCommands, bookOfCommand, isRefusalOfPerson, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet, indexBy, orThrow, type JsonObject } from '@jointly/kernel';
+import { ifSet, indexBy, orThrow, type JsonObject, type Refusal } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow, type Who } from '../../core/queries/refusal';
@@ -44,8 +44,12 @@ const kindsOfTotals: readonly ProposalDocument['kind'][] = [
  * The viewer with their rights where the proposal belongs. Roles that are limited to its joint action count, and so do
  * offices in the consortium whose book it is in.
  */
-export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDocument, viewer: Viewer) =>
-  viewer.withRightsIn('book' in data ? bookOfCommand(data) : (assetId ?? roundId ?? subjectId));
+export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDocument, viewer: Viewer) => {
+  // A book is the set of accounts of the association or of a consortium.
+  if ('book' in data) return viewer.withRightsIn(bookOfCommand(data));
+  const jointActionOrSubjectId = assetId ?? roundId ?? subjectId;
+  return viewer.withRightsIn(jointActionOrSubjectId);
+};
 
 /**
  * Whether the viewer may see the proposal. People see a proposal if they may read the thing that it is about. They also
@@ -53,13 +57,18 @@ export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDoc
  */
 export async function maySee(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { kind, enterpriseId, proposedById, decidedBy, status } = proposal;
-  if (kind === 'DISPUTE') return (await disputesShownTo(viewer, [proposal.subjectId], models)).length > 0;
-  if (viewer.seesMembers || [proposedById, decidedBy].includes(viewer.person)) return true;
+  if (kind === 'DISPUTE') {
+    const visibleDisputes = await disputesShownTo(viewer, [proposal.subjectId], models);
+    return visibleDisputes.length > 0;
+  }
+  const hasProposedOrDecided = [proposedById, decidedBy].includes(viewer.person);
+  if (viewer.seesMembers || hasProposedOrDecided) return true;
   const viewerWithRights = await withRightsFor(proposal, viewer);
   const readsSubject = enterpriseId
     ? await viewerWithRights.sees(enterpriseId)
     : viewerWithRights.seesTotals && kindsOfTotals.includes(kind);
-  return readsSubject || viewerWithRights.seesMembers || (status === 'OPEN' && mayDecide(viewer, proposal, models));
+  if (readsSubject || viewerWithRights.seesMembers) return true;
+  return status === 'OPEN' && mayDecide(viewer, proposal, models);
 }
 
 /**
@@ -68,15 +77,21 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
  * names other members, and is removed unless the viewer may see such lists.
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  const sharedPapers = await models.proposals.sharedPapers(proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []));
+  // A paper is an uploaded photo or PDF. A proposal names it by its hash, in `evidence`.
+  const paperHashes = proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []);
+  const sharedPapers = await models.proposals.sharedPapers(paperHashes);
   return mapAsync(proposals, async (stored) => {
     const proposal = await addInvolvement(viewer, stored, models);
     const { contact, evidence, status } = proposal;
-    const seesLists = Boolean(contact ?? evidence) && (await seesContactsAndLists(proposal, viewer, models));
+    const hasContactOrPaper = Boolean(contact ?? evidence);
+    const seesLists = hasContactOrPaper && (await seesContactsAndLists(proposal, viewer, models));
+    const seesContact = seesLists && status === 'OPEN';
+    const isPaperShared = evidence ? sharedPapers.has(evidence.sha256) : false;
+    const seesPaper = seesLists || !isPaperShared;
     return {
       ...proposal,
-      contact: seesLists && status === 'OPEN' ? contact : null,
-      evidence: evidence && (seesLists || !sharedPapers.has(evidence.sha256)) ? { ...evidence, seesLists } : null,
+      contact: seesContact ? contact : null,
+      evidence: evidence && seesPaper ? { ...evidence, seesLists } : null,
     };
   });
 }
@@ -102,8 +117,10 @@ export async function addInvolvement(
   models: ReadModels,
 ): Promise<ProposalDocument> {
   const { kind, subjectId, data } = proposal;
-  if (kind === 'DISPUTE')
-    return { ...proposal, data: { ...(await findInvolvement(subjectId, viewer, models)), ...data } };
+  if (kind === 'DISPUTE') {
+    const involvement = await findInvolvement(subjectId, viewer, models);
+    return { ...proposal, data: { ...involvement, ...data } };
+  }
   const [memberId] = await viewer.ownEnterprises();
   return { ...proposal, data: { ...ifSet({ memberId }), ...data } };
 }
@@ -126,7 +143,8 @@ export function fieldsAcceptedBy(type: string, input: JsonObject): JsonObject {
 export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { kind, enterpriseId } = proposal;
   if (!(await rulesLetDecide(viewer, proposal, models))) return false;
-  if (!enterpriseId || (kind !== 'WORD' && kind !== 'PHONE_ORDER')) return true;
+  const isEnteredForMember = kind === 'WORD' || kind === 'PHONE_ORDER';
+  if (!enterpriseId || !isEnteredForMember) return true;
   const actsForMember = (await viewer.ownEnterprises()).length > 0;
   if (!actsForMember) return true;
   const viewerWithRights = await withRightsFor(proposal, viewer);
@@ -158,13 +176,19 @@ export async function rulesLetDecide(sender: Who, proposal: ProposalDocument, mo
   const { approve, reject, kind, proposedById } = proposal;
   const refusal = await refusalOfStep(sender, approve, proposal, models);
   if (!refusal) return true;
-  const isImpossible =
-    kind === 'PAYMENT' ||
-    kind === 'CHANGE' ||
-    !(isRefusalOfPerson(refusal) || temporaryRefusalCodes.includes(refusal.code));
-  if (!isImpossible || proposedById === sender.person) return false;
+  if (proposedById === sender.person) return false;
+  if (!showsImpossibility(refusal, kind)) return false;
   const refusalToReject = await refusalOfStep(sender, reject, proposal, models);
-  return !refusalToReject;
+  return refusalToReject === undefined;
+}
+
+/**
+ * Whether this refusal of an approval counts as a sign that the proposal has become impossible. For a payment or a
+ * change, every refusal does. For other kinds, a refusal does not if it is temporary or only about who approves.
+ */
+function showsImpossibility(refusal: Refusal, kind: ProposalDocument['kind']): boolean {
+  if (kind === 'PAYMENT' || kind === 'CHANGE') return true;
+  return !isRefusalOfPerson(refusal) && !temporaryRefusalCodes.includes(refusal.code);
 }
 
 /**
@@ -174,5 +198,7 @@ export async function rulesLetDecide(sender: Who, proposal: ProposalDocument, mo
 export async function findWithdrawal(sender: Who, proposal: ProposalDocument, models: ReadModels) {
   const { withdraw, reject, proposedById } = proposal;
   if (proposedById !== sender.person) return undefined;
-  return withdraw && !(await refusalOfStep(sender, withdraw, proposal, models)) ? withdraw : reject;
+  if (!withdraw) return reject;
+  const refusalToWithdraw = await refusalOfStep(sender, withdraw, proposal, models);
+  return refusalToWithdraw ? reject : withdraw;
 }

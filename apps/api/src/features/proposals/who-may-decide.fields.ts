@@ -61,7 +61,9 @@ const delegatesInPlaceOfOfficers = defineQuery({
   waitsFor: whoMayDecide.waitsFor,
   async answer(viewer, id: string, models): Promise<PersonId[]> {
     const [proposal] = await models.proposals.byIds([id]);
-    if (proposal?.status !== 'OPEN' || (await officersWhoMayDecide(proposal, viewer, models)).length > 0) return [];
+    if (proposal?.status !== 'OPEN') return [];
+    const officers = await officersWhoMayDecide(proposal, viewer, models);
+    if (officers.length > 0) return [];
     return (await findDeciders(id, viewer, models, { seesAll: true })) ?? [];
   },
 });
@@ -97,9 +99,12 @@ async function findDeciders(id: string, viewer: Viewer, models: ReadModels, { se
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
-  // The officers are those of the book that the command's input names. A proposed change keeps that input in `said`.
-  const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data['said'] ?? proposal.data));
-  return keepDeciders([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
+  const custodians = asset ? asset.custodianIds : [];
+  // A proposed change keeps the input of its command in `said`.
+  const commandInput = proposal.data['said'] ?? proposal.data;
+  // The input names a book: the accounts of the association or of a consortium. Each book has its own officers.
+  const { officers } = await viewer.withRightsIn(bookOfCommand(commandInput));
+  return keepDeciders([...officers, ...custodians], proposal, models);
 }
 
 /** The firms of the officers who can't decide on it because they have an interest. */
@@ -108,7 +113,8 @@ export async function findInterestedFirms(proposal: ProposalDocument, viewer: Vi
   return flatMapAsync([...viewer.officers], async (person): Promise<string[]> => {
     const officer = await Viewer.of(person, models);
     const refusal = await refusalOfStep(officer, proposal.approve, proposal, models);
-    return refusal && refusalsForInterest.includes(refusal.code) ? [...(await officer.ownEnterprises())] : [];
+    const hasInterest = refusal ? refusalsForInterest.includes(refusal.code) : false;
+    return hasInterest ? [...(await officer.ownEnterprises())] : [];
   });
 }
 

@@ -95,12 +95,12 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
     const ownEnterprises = await viewer.ownEnterprises();
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>
-      pageToConnection(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
-        ...holder,
-        // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
-        standing: licenceAt(holder.licences, now)?.standing ?? null,
-        ...(!viewer.seesTotals && !ownEnterprises.includes(holder.enterpriseId) && withoutFindings),
-      }));
+      pageToConnection(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => {
+        // The standing says whether the licence is valid now or, for example, suspended. It is null without a licence.
+        const standing = licenceAt(holder.licences, now)?.standing ?? null;
+        const seesFindings = viewer.seesTotals || ownEnterprises.includes(holder.enterpriseId);
+        return { ...holder, standing, ...(!seesFindings && withoutFindings) };
+      });
     // Members without a licence are listed only if the viewer may see their applications and audits.
     return matchingPage(list, page, ({ licences, audits }) => wasLicensed(licences) || audits !== null);
   },

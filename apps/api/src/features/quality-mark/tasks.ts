@@ -25,9 +25,8 @@ export const findMarkTasks: FindTasks = async (search) => {
  * that the audit has no consequence.
  */
 function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument, now: Instant): PossibleTask | [] {
-  const notice = audits?.find(
-    ({ passed, decidableAt, reply }) => !passed && !reply && decidableAt && decidableAt > now,
-  );
+  const unansweredFailures = audits?.filter(({ passed, reply }) => !passed && !reply);
+  const notice = unansweredFailures?.find(({ decidableAt }) => decidableAt && decidableAt > now);
   if (!notice?.decidableAt) return [];
   const input = { markId, enterpriseId };
   return { definition: AnswerMarkNotice, input, subjectId: markId, dueAt: notice.decidableAt, enterpriseId };

@@ -1,4 +1,6 @@
-// Finds the invoices and account items that the viewer may see.
+// Finds the invoices and account items that match a search and that the viewer may see. Each has a place, where the
+// viewer's rights decide on it. The place of a member's invoice is its joint action. The place of an account item is
+// its book, which is the accounts of the association or of a consortium.
 import { mapAsync, TimeoutError, withTimeout } from 'es-toolkit';
 import { isWithin } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -38,7 +40,8 @@ function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], part
   const partyIdsByTerm = new Map(terms.map((term) => [term, idsNamedBy(term)]));
   const matches: Match[] = [];
   for (const entry of entries) {
-    const entryRank = rank(terms, entry, (term) => partyIdsByTerm.get(term)?.has(entry.partyId) === true);
+    const matchesPartyName = (term: Term) => partyIdsByTerm.get(term)?.has(entry.partyId) === true;
+    const entryRank = rank(terms, entry, matchesPartyName);
     if (entryRank > 0) matches.push({ entry, rank: entryRank });
   }
   return matches;
@@ -49,23 +52,28 @@ function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], part
  * there is no limit in time, and undefined if the viewer may see only the entries of their own enterprises.
  */
 async function findVisiblePeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
-  if (group !== 'MEMBER_INVOICES' || placeId === null) return findPeriod(viewer, { book: placeId });
-  return (await viewer.withRightsIn(placeId)).seesMembers ? {} : undefined;
+  const isInJointAction = group === 'MEMBER_INVOICES' && placeId !== null;
+  if (!isInJointAction) return findPeriod(viewer, { book: placeId });
+  const { seesMembers } = await viewer.withRightsIn(placeId);
+  const allTime = {};
+  return seesMembers ? allTime : undefined;
 }
 
 /** Returns a hit for each matching invoice or account item that the viewer may see. */
 export async function findMoney(viewer: Viewer, terms: readonly Term[], parties: readonly Party[], models: ReadModels) {
   const matches = findMatches(await waitForEntries(models, parties), terms, parties);
   const ownEnterprises = new Set<string>(await viewer.ownEnterprises());
-  // A place is a book or a joint action. The viewer's rights are looked up once for each.
+  // The viewer's rights are looked up once for each place.
   const byPlace = groupBy(matches, ({ entry }) => entry.placeId ?? '');
   const hits = await mapAsync([...byPlace.values()], async (matchesInPlace) => {
-    const period = matchesInPlace[0] && (await findVisiblePeriod(viewer, matchesInPlace[0].entry));
+    const [firstMatch] = matchesInPlace;
+    if (!firstMatch) return [];
+    const period = await findVisiblePeriod(viewer, firstMatch.entry);
     return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
       const isInVisiblePeriod = period !== undefined && isWithin(period, datedAt);
-      return isInVisiblePeriod || ownEnterprises.has(partyId)
-        ? [{ group, subjectId: id, isSeenAsMember: !isInVisiblePeriod, rank, since }]
-        : [];
+      const isOwn = ownEnterprises.has(partyId);
+      if (!isInVisiblePeriod && !isOwn) return [];
+      return [{ group, subjectId: id, isSeenAsMember: !isInVisiblePeriod, rank, since }];
     });
   });
   return hits.flat();

@@ -78,8 +78,12 @@ type Invoices = readonly { readonly number: string; readonly total: Money }[];
  */
 async function loadInvoices(viewer: Viewer, action: Listed & { invoices?: Invoices | null }, models: ReadModels) {
   const isRunningPurchase = action.id.startsWith('purchase_') && ['RUNNING', 'SETTLING'].includes(stageOf(action));
-  if (!isRunningPurchase || !(await viewer.withRightsIn(action.id)).seesTotals) return action.invoices ?? [];
-  return (await models.bulkPurchases.purchase(action.id))?.invoices ?? [];
+  const listedInvoices = action.invoices ?? [];
+  if (!isRunningPurchase) return listedInvoices;
+  const { seesTotals } = await viewer.withRightsIn(action.id);
+  if (!seesTotals) return listedInvoices;
+  const purchase = await models.bulkPurchases.purchase(action.id);
+  return purchase?.invoices ?? [];
 }
 
 /**

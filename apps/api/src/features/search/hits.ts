@@ -38,6 +38,7 @@ export interface Hit extends Static<typeof hitShape> {
   readonly since: number;
 }
 
+/** Returns the group in which a search lists an account item. An OPENING item is an opening balance. */
 export function groupOfItem({ kind, paidAt, partyId, invoiceNumber }: ItemDocument): Group {
   if (paidAt && kind !== 'OPENING') return 'PAYMENTS';
   const isFromSupplier = kind === 'INVOICE' || (invoiceNumber !== null && partyId.startsWith('supplier_'));

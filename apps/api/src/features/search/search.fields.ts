@@ -35,7 +35,12 @@ async function findAll(viewer: Viewer, text: string, models: ReadModels): Promis
 }
 
 /** The largest key comes first. So hits are sorted by their group, and within a group by their rank. */
-const calculateSortKey = ({ group, rank }: Hit): number => rank - allGroups.indexOf(group) * ranks.whole;
+function calculateSortKey({ group, rank }: Hit): number {
+  const bestRank = ranks.whole;
+  // Each later group loses as much as the best rank is worth, so no hit overtakes one of an earlier group.
+  const groupPenalty = allGroups.indexOf(group) * bestRank;
+  return rank - groupPenalty;
+}
 
 /** Hits that the viewer may not see are left out before the list is counted and paged. @throws Fault */
 export const search = defineField('Query', 'search', {

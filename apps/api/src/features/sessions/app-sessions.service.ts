@@ -74,7 +74,10 @@ export class AppSessions {
     if (await this.sessions.hasEnded(session)) return refusal('CODE_USED');
     const listedSession = await this.sessions.noteUse(session, device);
     // A repeated request gets the tokens again only until the first refresh token was used.
-    return listedSession.rotation ? refusal('CODE_USED') : this.issueTokens(listedSession, 1);
+    const wasRefreshed = Boolean(listedSession.rotation);
+    if (wasRefreshed) return refusal('CODE_USED');
+    const firstRotation = 1;
+    return this.issueTokens(listedSession, firstRotation);
   }
 
   /** Exchanges a refresh token for a new access token and the next refresh token. @throws Fault RATE_LIMITED */
@@ -82,7 +85,8 @@ export class AppSessions {
     const claims = this.readRefreshToken(token);
     if (!claims) return refreshRefusals.UNKNOWN;
     this.chargeBudget(claims);
-    const session = (await this.sessions.of(claims)).find(({ id }) => id === claims.id);
+    const activeSessions = await this.sessions.of(claims);
+    const session = activeSessions.find(({ id }) => id === claims.id);
     if (!session) return refreshRefusals.ENDED;
     // If the log was restored from a backup, it may lack the sign-in that began this session.
     const person = await this.viewers.personOf(holderOfSession(accessGrant(session)), session.association);
@@ -122,7 +126,7 @@ export class AppSessions {
     return `${text}.${this.installation.keys.secrets.refreshProof(text)}`;
   }
 
-  /** Returns what a refresh token says, or undefined if its proof, the last of its parts, is wrong. */
+  /** Returns what a refresh token says, or undefined if its signature, the last of its parts, is wrong. */
   private readRefreshToken(token: string) {
     const parts = token.split('.').slice(0, -1);
     const sentToken = Buffer.from(token);

@@ -55,8 +55,10 @@ export class Codes {
     if (signInRefusal && !isReuseInDemo) return signInRefusal;
     // For a repeated request, the executor returns the first outcome without running the rules. The person may have
     // been signed out everywhere since then, so this is checked here.
-    if (repeated && !isCodeStillUsable(sheet, await loadPerson(person, models.of(association))))
-      return refusal('CODE_NOT_GOOD');
+    if (repeated) {
+      const personState = await loadPerson(person, models.of(association));
+      if (!isCodeStillUsable(sheet, personState)) return refusal('CODE_NOT_GOOD');
+    }
     return { id, association, person, subject, since: time.now() };
   }
 
@@ -73,12 +75,14 @@ export class Codes {
       for (const sheet of await loadValidSheets(models.of(association), time))
         for (const person of sheet.personIds) {
           const code = keys.secrets.signInCode(association, sheet.sheetId, person);
-          if (code.every((half) => halves.includes(half))) {
+          const matchingHalves = code.filter((half) => halves.includes(half));
+          const isRightCode = matchingHalves.length === code.length;
+          if (isRightCode) {
             // Even the right code is refused if one of its halves was in too many wrong ones.
             const spent = await mapAsync(code, (half) => this.wrongCodes.isSpent(half));
             return spent.includes(true) ? undefined : { association, sheet, person };
           }
-          for (const half of code) if (halves.includes(half)) rightHalves.add(half);
+          for (const half of matchingHalves) rightHalves.add(half);
         }
     }
     await mapAsync([...rightHalves], (half) => this.wrongCodes.add(half));

@@ -31,8 +31,11 @@ export class WrongCodes {
 
   /** Whether a code with this half was guessed too often to be accepted. */
   async isSpent(half: string): Promise<boolean> {
-    if ((this.localTries.get(half) ?? 0) >= maxTries) return true;
-    return ((await this.files.read(this.fileName(half)))?.length ?? 0) >= maxTries;
+    const triesOnThisServer = this.localTries.get(half) ?? 0;
+    if (triesOnThisServer >= maxTries) return true;
+    const file = await this.files.read(this.fileName(half));
+    const triesOnAllServers = file?.length ?? 0;
+    return triesOnAllServers >= maxTries;
   }
 
   private fileName(half: string): string {

@@ -115,9 +115,11 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
   private async officersWithCodes(association: AssociationId): Promise<Founded['officers']> {
     // This call only waits for the read model, which the officers' names and the check of their codes need.
     await loadAssociationIds(this.installation, 60_000);
+    // No message announces the first codes of a new association.
+    const isFirstCode = true;
     return mapAsync(await loadOfficers(this.installation.models.of(association)), async ({ id, ...officer }) => ({
       ...officer,
-      code: await this.signInLinks.newCode(association, id, true),
+      code: await this.signInLinks.newCode(association, id, isFirstCode),
     }));
   }
 

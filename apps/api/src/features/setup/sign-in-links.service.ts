@@ -54,7 +54,10 @@ export class SignInLinks {
     const data = { personId, ...ifSet({ isFirst }) };
     const { events, refusal } = await sendAsSystem(PrintSignInLink, data, models.of(association));
     if (refusal) throw new Fault('BAD_REQUEST', refusal.message, 409);
-    return keys.secrets.signInCode(association, events[0]?.data['sheetId'] as string, personId).join('');
+    // A code is not stored. Its two halves are computed from the id that the command has recorded.
+    const sheetId = events[0]?.data['sheetId'] as string;
+    const halves = keys.secrets.signInCode(association, sheetId, personId);
+    return halves.join('');
   }
 
   private async findBySubject(subject: string): Promise<FoundPerson[]> {

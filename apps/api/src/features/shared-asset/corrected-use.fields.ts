@@ -81,16 +81,20 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
   waitsFor: [sharedAssets, directory],
   async answer(viewer, { id, start, end, enterpriseId, firstReading, lastReading }, models) {
     const [booking] = await bookingsShownTo(viewer, [id], models);
-    if (!booking || end <= start || !(await assetVisibility(viewer, booking.assetId, models)).all) return null;
+    if (!booking || end <= start) return null;
+    const { all: seesEveryUse } = await assetVisibility(viewer, booking.assetId, models);
+    if (!seesEveryUse) return null;
     const asset = await loadAsset(booking.assetId, models);
     if (asset.status === 'ABSENT') return null;
     const use = asset.bookings.get(id);
     if (!use?.bill || !use.usage) return null;
     // Without an enterprise, only the times are corrected. With one, a new entry for that enterprise replaces the use.
-    if (!enterpriseId) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
+    const correctsOnlyTimes = !enterpriseId;
+    if (correctsOnlyTimes) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
     const [usingEnterprise] = await models.directory.enterprisesById([enterpriseId]);
     const readings = ifSet({ firstReading, lastReading });
     const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...readings };
-    return quoteEntry(asset, entry, models.clock.now(), usingEnterprise?.membership === 'MEMBER') ?? null;
+    const isMember = usingEnterprise?.membership === 'MEMBER';
+    return quoteEntry(asset, entry, models.clock.now(), isMember) ?? null;
   },
 });

@@ -14,11 +14,13 @@ export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'asset
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.sharedAssets.assets(wholeList);
-  const isInReach = await reachOfOffices(viewer, models);
-  const managedAssets = entries.filter(({ id, custodianIds }) => isInReach(id) || custodianIds.includes(viewer.person));
+  const isOfficerFor = await reachOfOffices(viewer, models);
+  const managedAssets = entries.filter(
+    ({ id, custodianIds }) => isOfficerFor(id) || custodianIds.includes(viewer.person),
+  );
   const nextSteps = await findNextSteps(managedAssets, search);
   const handOvers = await flatMapAsync(managedAssets, (asset) => findHandOversAndReturns(asset, search));
-  const isOfficerOfAnAsset = entries.some(({ id }) => isInReach(id));
+  const isOfficerOfAnAsset = entries.some(({ id }) => isOfficerFor(id));
   const missingCosts = isOfficerOfAnAsset ? await findMissingRunCosts(models) : [];
   const disputes = await flatMapAsync(managedAssets, (asset) => findDisputedUses(asset, models));
   return [...nextSteps, ...handOvers, ...missingCosts, ...disputes];
@@ -53,13 +55,18 @@ export async function listAssetSteps(
   { phase, downtime }: AssetDocument,
 ): Promise<Steps> {
   if (downtime?.isUnconfirmed) return ['reportDowntime'];
-  if (downtime) return [downtime.expectedEndAt <= models.clock.now() && 'endDowntime'];
+  if (downtime) {
+    const shouldHaveEnded = downtime.expectedEndAt <= models.clock.now();
+    return [shouldHaveEnded && 'endDowntime'];
+  }
   if (phase === 'ACQUIRED') return ['commissionAsset'];
-  const isFunded = phase === 'FUNDING' && (await models.fundings.ofAction(id)).at(-1)?.outcome === 'REACHED';
-  if (phase !== 'PROPOSED' && !isFunded) return [];
+  const latestFunding = phase === 'FUNDING' ? (await models.fundings.ofAction(id)).at(-1) : undefined;
+  const isReadyToBuy = phase === 'PROPOSED' || latestFunding?.outcome === 'REACHED';
+  if (!isReadyToBuy) return [];
   // A cost that waits for a second person does not have to be entered again.
   const { entries } = await models.proposals.open(wholeList, id);
-  return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
+  const isCostProposed = entries.some(({ kind }) => kind === 'INVOICE');
+  return [!isCostProposed && 'recordAcquisition'];
 }
 
 /**
@@ -70,7 +77,9 @@ async function findHandOversAndReturns(
   { id: assetId, custodianIds }: AssetDocument,
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  if (!custodianIds.includes(viewer.person) && !(await viewer.within(assetId)).holds('COORDINATOR')) return [];
+  const isCustodian = custodianIds.includes(viewer.person);
+  const isResponsible = isCustodian || (await viewer.within(assetId)).holds('COORDINATOR');
+  if (!isResponsible) return [];
   const filter = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
   const { entries } = await models.bookings.bookings({ first: searchLimit }, filter);
   const bookingsToRecord = entries.filter(({ isBilledAsBooked, handOver }) => {

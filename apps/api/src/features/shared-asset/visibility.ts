@@ -50,5 +50,6 @@ async function ownsAssetOrShare(
   if (owner.enterpriseId !== undefined && ownEnterprises.includes(owner.enterpriseId)) return true;
   if (!shareCapital?.issued || ownEnterprises.length === 0) return false;
   const details = await sharedAssets.file(id);
-  return visibleParts(details?.shares ?? [], { own: ownEnterprises }).length > 0;
+  const ownShares = visibleParts(details?.shares ?? [], { own: ownEnterprises });
+  return ownShares.length > 0;
 }

@@ -104,6 +104,9 @@ async function describeReport(viewer: Viewer, report: Report, models: ReadModels
   const may = async (command: Decision['command']): Promise<boolean> =>
     (await inputToDecide.answer(viewer, { command, personId, reportId }, models)).isAllowed;
   const halves = status === 'CODE_READY' ? models.signInCode(viewer.association, reportId, personId) : [];
+  // The reporter gets the first half, the person who confirmed the report the second, and everybody else none.
+  const holdersOfHalves = [reportedBy, confirmed?.by];
+  const viewersHalf = halves.find((_half, index) => holdersOfHalves[index] === viewer.person);
   return {
     id: reportId,
     personId,
@@ -111,8 +114,7 @@ async function describeReport(viewer: Viewer, report: Report, models: ReadModels
     reportedById: reportedBy,
     confirmedById: confirmed?.by ?? null,
     codeStartsAt: confirmed ? codePeriodAfter(confirmed.at).start : null,
-    // The reporter gets the first half, the person who confirmed it the second, and everybody else none.
-    half: halves[[reportedBy, confirmed?.by].indexOf(viewer.person)] ?? null,
+    half: viewersHalf ?? null,
     mayConfirm: await may('confirm'),
     mayCancel: await may('cancel'),
   };

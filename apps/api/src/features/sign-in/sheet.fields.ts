@@ -63,7 +63,9 @@ async function loadVisibleSheets(viewer: Viewer, models: ReadModels): Promise<Si
   // does not see such a sheet. Otherwise an access token that is valid for minutes could begin another session that
   // lasts for months.
   const isVisible = ({ preparedBy, handedOut, isOwn }: SignInSheet): boolean => {
-    const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : mayApprove);
+    const isSignedInWithSession = Boolean(viewer.sessionId);
+    const maySeeAsPreparer = isOwn ? !isSignedInWithSession : mayApprove;
+    const hasPrepared = preparedBy === person && maySeeAsPreparer;
     const handsOut = handedOut?.by === person && !isOwn && mayApprove;
     const awaitsApproval = !handedOut && mayApprove;
     return hasPrepared || handsOut || awaitsApproval;

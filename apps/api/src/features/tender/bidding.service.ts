@@ -103,11 +103,14 @@ export class Bidding {
       await this.write(invitedSupplier, (before) => ({ ...before, lateAt: at }));
       return [userError(latenessRefusal)];
     }
-    if (!bidInput) {
-      await this.write(invitedSupplier, () => ({}));
+    const isWithdrawal = !bidInput;
+    if (isWithdrawal) {
+      const emptyFile = {};
+      await this.write(invitedSupplier, () => emptyFile);
       return { at };
     }
-    const bid = checkedBid(purchase, tender, { ...bidInput, ...(scan && { paper: buildPaperReference(scan) }) });
+    const paperField = scan && { paper: buildPaperReference(scan) };
+    const bid = checkedBid(purchase, tender, { ...bidInput, ...paperField });
     // `checkedBid` returns the bid, which has `tiers`, or a list of refusals.
     if (!('tiers' in bid)) return bid.map((bidRefusal) => userError(bidRefusal));
     const evidence = createEvidence(bid, at);
@@ -135,7 +138,8 @@ export class Bidding {
     const unlessOpened = (before: SealedBid): SealedBid => {
       // This function is called again if another server changed the file meanwhile. After the deadline, that change was
       // the opening of the bids, so the bid that is being written came too late to be among them.
-      if (isRetry && lateBidRefusal(purchase, tender, this.models.clock.now()))
+      const wereBidsOpened = isRetry && lateBidRefusal(purchase, tender, this.models.clock.now()) !== undefined;
+      if (wereBidsOpened)
         throw new Fault('UNAVAILABLE', 'The bids were opened before this one was stored. It was not received.', 503);
       isRetry = true;
       return change(before);
@@ -156,10 +160,13 @@ export class Bidding {
     const { state } = await this.models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     const tender = state.status === 'ABSENT' ? undefined : state.tender;
     if (!tender?.approvedById) return undefined;
-    const givenHalves = [...halves].sort().join();
-    const supplierId = tender.supplierIds.find(
-      (id) => [...this.models.bidLink(association, tender.tenderId, id)].sort().join() === givenHalves,
-    );
+    // The halves may come in either order.
+    const joinSorted = (someHalves: readonly string[]) => [...someHalves].sort().join();
+    const givenLink = joinSorted(halves);
+    const supplierId = tender.supplierIds.find((id) => {
+      const expectedHalves = this.models.bidLink(association, tender.tenderId, id);
+      return joinSorted(expectedHalves) === givenLink;
+    });
     return supplierId === undefined ? undefined : { association, purchase: state as Purchase, tender, supplierId };
   }
 }

@@ -10,6 +10,9 @@ export function resultFor(purchase: Purchase, supplierId: string): Pick<Invitati
   if (areBidsSealed(tender)) return { result: status === 'UNDERWAY' ? 'SEALED' : 'OVER' };
   const winner = awardedOffer(purchase);
   if (!winner) return { result: status === 'UNDERWAY' ? 'OPENED' : 'OVER' };
-  const winningPrice = purchase.tender?.tellsPrice && landedPrice(winner, purchase, demandPool(purchase).quantity);
-  return { result: winner.supplierId === supplierId ? 'WON' : 'LOST', ...(winningPrice && { winningPrice }) };
+  const result = winner.supplierId === supplierId ? 'WON' : 'LOST';
+  if (!purchase.tender?.tellsPrice) return { result };
+  const pooledQuantity = demandPool(purchase).quantity;
+  const winningPrice = landedPrice(winner, purchase, pooledQuantity);
+  return { result, ...(winningPrice && { winningPrice }) };
 }
