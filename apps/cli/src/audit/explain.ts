@@ -90,9 +90,8 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
   if (!explanation) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. ${advice}`);
   if (json) return console.log(JSON.stringify({ figure, ...explanation }));
   const { value, steps } = explanation;
-  console.log(
-    `The ${figure} of ${enterprise}: ${figure === 'balance' ? formatFigure(value as Money) : JSON.stringify(value)}`,
-  );
+  const valueText = figure === 'balance' ? formatFigure(value as Money) : JSON.stringify(value);
+  console.log(`The ${figure} of ${enterprise}: ${valueText}`);
   for (const line of steps.flatMap(stepLines)) console.log(line);
 }
 
@@ -109,7 +108,8 @@ const verbsOfPurchase = { saved: 'saved', cost: 'cost', wouldSave: 'would save',
 
 function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generator<string> {
   const { enterprise, action, stage, basis, quantity, baselineCost, jointCost, steps } = saving;
-  const { saved, cost, wouldSave, wouldCost } = basis === gatePrice ? verbsOfSale : verbsOfPurchase;
+  const isSale = basis === gatePrice;
+  const { saved, cost, wouldSave, wouldCost } = isSale ? verbsOfSale : verbsOfPurchase;
   const isDone = stage === 'REALISED' || stage === 'VERIFIED';
   const saves = isDone ? saved : wouldSave;
   const costs = isDone ? cost : wouldCost;
@@ -123,8 +123,12 @@ function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generato
  * Keeps the latest saving of each joint action, part and basis, since earlier ones were estimates. In the map, a later
  * saving replaces an earlier one with the same key.
  */
-const latestStages = (savings: readonly ExplainedSaving[]): ExplainedSaving[] => [
-  ...new Map(
-    savings.map((saving) => [`${saving.action.id} ${saving.action.part ?? ''} ${saving.basis}`, saving]),
-  ).values(),
-];
+function latestStages(savings: readonly ExplainedSaving[]): ExplainedSaving[] {
+  const latestByKey = new Map<string, ExplainedSaving>();
+  for (const saving of savings) {
+    const { action, basis } = saving;
+    const key = `${action.id} ${action.part ?? ''} ${basis}`;
+    latestByKey.set(key, saving);
+  }
+  return [...latestByKey.values()];
+}

@@ -44,8 +44,10 @@ export async function exportLog(association: string, { dataDir, to, names, permi
     if (!rows.trees().some((tree) => tree.association === association))
       throw new Failure(`There are no events of ${association}. Check its id.`);
     const scope = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
-    if (scope && to && existsSync(to)) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
-    const written = to && existsSync(to) ? await cutToLastCheckpoint(to, association, rows) : new Map<string, number>();
+    const existingFile = to && existsSync(to) ? to : undefined;
+    if (scope && existingFile) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
+    const nothingWritten = new Map<string, number>();
+    const written = existingFile ? await cutToLastCheckpoint(existingFile, association, rows) : nothingWritten;
     // The server's figures are read before the events. So the export has every event that the figures follow from, even
     // if the server records more meanwhile.
     const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
@@ -94,9 +96,13 @@ function* selectForExport(
     if (!isNew) continue;
     // An input of the kind "opened" is the decrypted name in the event before it. It is exported only on request, and
     // only if that event is not hidden.
-    if (exportedInput.is !== 'opened' || (withNames && lastEntry?.event)) yield exportedInput;
-    if (exportedInput.is !== 'event' || treeAssociation !== association) continue;
-    for (const figure of shownFigures) if (figure.sequence === exportedInput.entry.sequence) yield figure;
+    const isName = exportedInput.is === 'opened';
+    const isEventShown = Boolean(lastEntry?.event);
+    if (!isName || (withNames && isEventShown)) yield exportedInput;
+    if (exportedInput.is === 'event' && treeAssociation === association) {
+      const { sequence } = exportedInput.entry;
+      yield* shownFigures.filter((figure) => figure.sequence === sequence);
+    }
   }
 }
 
@@ -152,9 +158,13 @@ async function cutToLastCheckpoint(path: string, association: string, rows: LogR
     readBytes += Buffer.byteLength(line) + 1;
     // A line break is counted for each line. If the last line has none, writing it was interrupted.
     const isCutOff = readBytes > size;
-    if (lineAssociation !== association && lineAssociation !== platform && (isFirst || !isCutOff))
+    const belongsToExport = lineAssociation === association || lineAssociation === platform;
+    // An interrupted line may be too short to name its association. The first line always has to name it.
+    const mayBeUnreadable = isCutOff && !isFirst;
+    if (!belongsToExport && !mayBeUnreadable)
       throw new Failure(`${path} exists, and is no export of ${association}. Name another file.`);
-    if (!lineAssociation || !events || !root || isCutOff) continue;
+    const isWholeCheckpoint = lineAssociation && events && root && !isCutOff;
+    if (!isWholeCheckpoint) continue;
     written.set(lineAssociation, Number(events));
     roots.set(lineAssociation, root);
     completeBytes = readBytes;

@@ -20,7 +20,8 @@ export async function serverFigures(
   if (association === platform) return [];
   const directory = join(dataDir, 'read');
   const positions = [facts, accounts].map((readModel) => readFileStatus(directory, readModel).position);
-  if (positions.includes(0n)) return [];
+  const isAnyReadModelEmpty = positions.includes(0n);
+  if (isAnyReadModelEmpty) return [];
   const indicators = openReadModel(directory, facts);
   const ledger = openReadModel(directory, accounts);
   try {
@@ -31,9 +32,12 @@ export async function serverFigures(
       results: new ResultQueries(new Reader(facts, indicators, association)),
       accounts: new AccountQueries(new Reader(accounts, ledger, association)),
     };
-    const isLimited = scope && (scope.actions ?? scope.start ?? scope.end);
+    const isLimited = scope !== undefined && hasLimit(scope);
     return await (isLimited ? shownPeriod(queries, scope) : shownFigures(queries));
   } finally {
     await Promise.all([indicators.destroy(), ledger.destroy()]);
   }
 }
+
+/** Whether a permit covers only certain joint actions, or only a certain period. */
+const hasLimit = ({ actions, start, end }: VisibleScope): boolean => Boolean(actions ?? start ?? end);

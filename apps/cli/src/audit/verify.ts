@@ -46,7 +46,10 @@ export async function verify(path: string, options: Options): Promise<void> {
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
   const key = keyArgument === undefined ? undefined : readArgument(() => parseNoteKey(readTextOrFile(keyArgument)));
-  if (isProof(path)) return console.log(proofInWords(readTextOrFile(path), checkpoint, key).join('\n'));
+  if (isProof(path)) {
+    const proofLines = proofInWords(readTextOrFile(path), checkpoint, key);
+    return console.log(proofLines.join('\n'));
+  }
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
   const source = openSource(path);
   const isExport = statSync(path).isFile();
@@ -61,12 +64,15 @@ export async function verify(path: string, options: Options): Promise<void> {
   if (verdict.associations.length === 0)
     throw new Failure(`There is no event in ${path}. It is empty, or is no export.`);
   const papersInFolder = folder === undefined ? undefined : await papers.in(folder);
-  const isWrong = verdict.faultsInAll > 0 || verdict.unmet.length > 0 || (papersInFolder?.unknown.length ?? 0) > 0;
-  if (!isWrong && isExport && verdict.associations.every(isUnconfirmedPlatform))
-    throw new Failure(describeCutOffExport(path));
-  if (json) console.log(JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) }));
-  else
-    for (const line of [...verdictInWords(verdict, isExport, key), ...papersInWords(papersInFolder)]) console.log(line);
+  const missesKeptCheckpoint = verdict.unmet.length > 0;
+  const hasUnknownPapers = papersInFolder !== undefined && papersInFolder.unknown.length > 0;
+  const isWrong = verdict.faultsInAll > 0 || missesKeptCheckpoint || hasUnknownPapers;
+  const looksCutOff = isExport && verdict.associations.every(isUnconfirmedPlatform);
+  if (!isWrong && looksCutOff) throw new Failure(describeCutOffExport(path));
+  const lines = json
+    ? [JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) })]
+    : [...verdictInWords(verdict, isExport, key), ...papersInWords(papersInFolder)];
+  for (const line of lines) console.log(line);
   if (isWrong) process.exitCode = exitCodeForFaults;
 }
 
@@ -151,7 +157,8 @@ function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Ge
   // Each of these says that the log does not match a checkpoint that somebody kept.
   for (const mismatch of unmet) yield `Wrong: ${mismatch}`;
   if (faultsInAll + unmet.length > 0) return;
-  yield associations.some(({ association, hidden }) => association !== platform && hidden > 0)
+  const hasHiddenEvents = associations.some(({ association, hidden }) => association !== platform && hidden > 0);
+  yield hasHiddenEvents
     ? 'No fault was found: no event is missing or changed. What hidden events contain could not be checked. A permit in the log leaves them out; --permit checks that it is yours.'
     : 'No fault was found: no event is missing or changed, everybody was allowed to do what they did, and all amounts add up.';
   if (figures === 0) yield 'No figures of the server were compared.';

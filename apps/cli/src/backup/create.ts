@@ -62,7 +62,9 @@ function requireOwnInstallation(dataDir: string): void {
   if (!isInstallation(dataDir))
     throw new Failure(`There is no installation in ${dataDir}. Set JOINTLY_DATA_DIR as for the server.`);
   const { uid } = statSync(join(dataDir, 'keys'));
-  if (uid !== (process.getuid?.() ?? uid))
+  // Windows has no user ids.
+  const currentUid = process.getuid?.();
+  if (currentUid !== undefined && currentUid !== uid)
     throw new Failure(`${dataDir} belongs to the user ${uid}. Run this as the user of the server, with its settings.`);
 }
 

@@ -31,7 +31,9 @@ async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void
     );
   // First the copy here gets the keys that other servers made, so that they are encrypted with the new master key too.
   if (isShared) await synchronizeKeys(url, dataDir);
-  rotateMasterKey(directory, presentKey && newKey ? { from: decodeKey(presentKey), to: decodeKey(newKey) } : undefined);
+  // Without keys in the settings, the key in the file keys/master.key is replaced.
+  const keysFromSettings = presentKey && newKey ? { from: decodeKey(presentKey), to: decodeKey(newKey) } : undefined;
+  rotateMasterKey(directory, keysFromSettings);
   if (isShared) await synchronizeKeys(url, dataDir, newKey ? decodeKey(newKey) : undefined);
   console.log('The new master key is in use. Keep a copy of it, apart from the copies of the log.');
   if (newKey) console.log('Set JOINTLY_MASTER_KEY to it before the start.');
@@ -42,8 +44,9 @@ async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void
  * @param masterKey by default the one in the settings or in the key directory
  */
 async function synchronizeKeys(url: string, dataDir: string, masterKey?: Buffer): Promise<void> {
-  // Opening the log exchanges the keys. The third argument is left out, so that a missing log is not created.
-  const log = await openLog(url, dataDir, undefined, masterKey);
+  // Opening the log exchanges the keys. Without a clock for a new log, a missing log is not created.
+  const noClockForNewLog = undefined;
+  const log = await openLog(url, dataDir, noClockForNewLog, masterKey);
   try {
     await orThrow(log.keys, 'the keys beside the log').settled();
   } finally {

@@ -105,13 +105,15 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   // Opening the store locks the log, so that no server starts while the read models are replaced. If a server is
   // running, it holds that lock already, and `store` is undefined.
   const store = await unlessLocked(() => openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }));
+  const isServerRunning = store === undefined;
   try {
     // If the log has lost events, the present read models are ahead of it, and rebuilding them would hide the loss. So
     // this is checked first. A running server has made this check itself. The local copy of a log on EventStoreDB is
     // not checked, since it may be incomplete.
-    if (store && logPath === logDirectory(dataDir, embedded)) await requireWholeLog(feed, directory, readModels);
+    const isEmbeddedLog = logPath === logDirectory(dataDir, embedded);
+    if (!isServerRunning && isEmbeddedLog) await requireWholeLog(feed, directory, readModels);
     verifyLog(logPath);
-    await buildFromLog(feed, directory, projections, { isInUse: !store });
+    await buildFromLog(feed, directory, projections, { isInUse: isServerRunning });
   } catch (error) {
     if (error instanceof ProjectionFaulted || error instanceof LogShortened)
       throw new Failure(`${error.message} The read models stay as they were.`);
@@ -122,7 +124,7 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   }
   const { length } = projections;
   console.log(length === 1 ? '1 read model was rebuilt.' : `${length} read models were rebuilt.`);
-  if (!store) console.log(await awaitHandOver(directory, projections));
+  if (isServerRunning) console.log(await awaitHandOver(directory, projections));
 }
 
 /** Returns what `open` opens, or undefined if another process holds its lock. */

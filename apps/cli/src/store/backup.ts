@@ -67,14 +67,21 @@ export async function verify(backup: string | undefined, { dataDir, eventStoreUr
   const events = await withPages('Reading every event', async (onPages) => verifyLog(directory, onPages));
   console.log(`${directory} has ${events} events. All are unchanged and in order.`);
   if (backup !== undefined) {
+    const backupLacksPapers = await reportLostPapers(directory, dataDir, backup, `in ${backup}`);
     // Such a copy never had papers, so it is not faulty without them.
-    if (await reportLostPapers(directory, dataDir, backup, `in ${backup}`))
+    if (backupLacksPapers)
       console.error('`jointly store backup` copies no papers. `jointly backup create` backs up everything.');
-  } else if (await reportLostPapers(directory, dataDir, locatePapers(dataDir), 'on this server'))
-    throw new Failure('Check JOINTLY_PAPERS_DIR, or put these files back from a backup.');
+    return;
+  }
+  const serverLacksPapers = await reportLostPapers(directory, dataDir, locatePapers(dataDir), 'on this server');
+  if (serverLacksPapers) throw new Failure('Check JOINTLY_PAPERS_DIR, or put these files back from a backup.');
 }
 
-/** @returns whether any paper that the log names is missing or damaged in `place` */
+/**
+ * Prints the uploaded papers that the log names and that are missing or damaged in `place`, a directory or a bucket.
+ * Returns whether there are any.
+ * @param where the place in words, for the message
+ */
 async function reportLostPapers(log: string, dataDir: string, place: string, where: string): Promise<boolean> {
   const files = storedFiles(place);
   const keys = keysIfAny(dataDir);

@@ -54,7 +54,9 @@ export async function openLog(
  */
 export function chooseEnds(from: string | undefined, to: string | undefined, setting: string | undefined) {
   const ends = { from: from ?? setting, to: to ?? setting };
-  if ((!from && !to) || !ends.from || !ends.to || (ends.from === embedded) === (ends.to === embedded))
+  const isAnyEndGiven = Boolean(from) || Boolean(to);
+  const embeddedEnds = [ends.from, ends.to].filter((url) => url === embedded);
+  if (!isAnyEndGiven || !ends.from || !ends.to || embeddedEnds.length !== 1)
     throw new Failure(
       'One end has to be sqlite: and the other esdb://…. ' +
         'Give --from sqlite: or --to sqlite:, and set JOINTLY_EVENT_STORE_URL to the other end.',
