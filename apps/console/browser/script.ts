@@ -56,7 +56,8 @@
     const shell = document.querySelector('.shell');
     const nextShell = page.querySelector('.shell');
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
-    if (!shownMain || !nextMain || !shell !== !nextShell) return location.assign(response.url);
+    const hasOnlyOneShell = Boolean(shell) !== Boolean(nextShell);
+    if (!shownMain || !nextMain || hasOnlyOneShell) return location.assign(response.url);
     updateStyleSheet(page);
     if (shell && nextShell) shell.replaceWith(nextShell);
     const focusedId = document.activeElement?.id;
@@ -133,7 +134,9 @@
   const keepTyped = async (sent: FormData): Promise<void> => {
     if (!unsentBasket?.isConnected) return;
     const body = readTyped(unsentBasket);
-    if (body.get('do') !== sent.get('do')) await fetch(unsentBasket.action, { method: 'post', body }).catch(() => {});
+    // The field `do` names the mutation of a form.
+    const isOtherForm = body.get('do') !== sent.get('do');
+    if (isOtherForm) await fetch(unsentBasket.action, { method: 'post', body }).catch(() => {});
   };
 
   document.addEventListener('submit', (event) => {

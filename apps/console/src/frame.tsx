@@ -33,8 +33,11 @@ export interface PageContent {
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
 /** Whether to tell an auditor that the permit limits what the page shows. The audit's own pages say so in their header. */
-const needsPermitNotice = (visit: MemberVisit): boolean =>
-  isOnlyAuditor(visit) && hasLimitedPermit(visit) && visit.address.pathname.split('/')[2] !== 'audit';
+function needsPermitNotice(visit: MemberVisit): boolean {
+  // A path has the form /<association>/<section>/….
+  const section = visit.address.pathname.split('/')[2];
+  return isOnlyAuditor(visit) && hasLimitedPermit(visit) && section !== 'audit';
+}
 
 /** What became of the form that was sent: why it was refused, or what happened. */
 function Outcome() {
@@ -62,7 +65,10 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
   // `hasStyle` says whether the browser has the style sheet in its cache. If not, the styles are sent inside the page.
   // It is undefined before the sign-in, where the style sheet is not linked at all.
   const { t, format, hasStyle } = visit;
+  const linksStyleSheet = hasStyle !== undefined;
   const hasShell = isSignedIn(visit) && !isForWall;
+  // The pages before the sign-in are narrow by default.
+  const hasNarrowColumn = isNarrow ?? !isSignedIn(visit);
   return (
     <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
       <head>
@@ -71,7 +77,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
         <title>{title}</title>
         {!hasStyle && <style dangerouslySetInnerHTML={{ __html: style }} />}
         {/* A browser fetches a sheet for printing without waiting for it, and keeps it for the next page. */}
-        {hasStyle !== undefined && <link rel="stylesheet" href={assets.style} media={hasStyle ? 'all' : 'print'} />}
+        {linksStyleSheet && <link rel="stylesheet" href={assets.style} media={hasStyle ? 'all' : 'print'} />}
         <link rel="icon" href={assets.icon} />
         <script src={assets.script} defer />
       </head>
@@ -80,7 +86,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           {t('frame.skipToContent')}
         </a>
         {hasShell && <Shell />}
-        <main id="main" class={(isNarrow ?? !isSignedIn(visit)) ? 'narrow' : undefined}>
+        <main id="main" class={hasNarrowColumn ? 'narrow' : undefined}>
           <p class="notice wait stale-note" role="status">
             {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
           </p>

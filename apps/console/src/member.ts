@@ -25,16 +25,19 @@ export async function loadMember(
   const firms = who.me?.enterprises ?? [];
   const chosenId = visit.address.searchParams.get('for');
   const firm = firms.find(({ id }) => id === chosenId) ?? chooseDefaultFirm(who);
-  const linkAs: MemberVisit['linkAs'] = (firmId, ...path) =>
-    ['', association, ...path].join('/') + (firmId ? `?for=${firmId}` : '');
+  const linkAs: MemberVisit['linkAs'] = (firmId, ...path) => {
+    const pathname = `/${[association, ...path].join('/')}`;
+    return firmId ? `${pathname}?for=${firmId}` : pathname;
+  };
+  // A link names the firm (`?for=`) only if the address of this page does. Otherwise an officer who also acts for a
+  // firm would get from the pages for officers to those for the firm.
+  const firmIdInLinks = chosenId === null ? undefined : firm?.id;
   return {
     ...visit,
     format: visit.format.inZone(who.association?.timeZone ?? 'UTC'),
     who,
     firm: firm && { id: firm.id, name: visit.format.name(firm) },
-    // A link names the firm (`?for=`) only if the address of this page does. Otherwise an officer who also acts for a
-    // firm would get from the pages for officers to those for the firm.
-    linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
+    linkTo: (...path) => linkAs(firmIdInLinks, ...path),
     linkAs,
     lists,
     readList: server.readList,

@@ -25,11 +25,17 @@ export const needsId =
   async (visit, ...path) =>
     path.length > 0 ? page(visit, ...path) : undefined;
 
-/** In a consortium's book, only its chair and manager get this page. Elsewhere it is not restricted. */
+/**
+ * Restricts a page about a consortium's accounts (its book) to its chair and manager, who count as coordinators there.
+ * A page about the association's own accounts is not restricted.
+ */
 export const forOfficersOfBook =
   (page: Page): Page =>
-  (visit, ...path) =>
-    !visit.book || isCoordinator(visit) ? page(visit, ...path) : undefined;
+  (visit, ...path) => {
+    const isAboutConsortium = Boolean(visit.book);
+    if (isAboutConsortium && !isCoordinator(visit)) return undefined;
+    return page(visit, ...path);
+  };
 
 /** A page that only coordinators have. */
 export const forCoordinators =

@@ -72,6 +72,7 @@ export async function respond(request: Request, server: Server): Promise<Respons
   }
 }
 
+/** The waiting page for a request that was turned away unread. An empty form stands in for the one that was sent. */
 function busyPage(request: Request, fault: Error): Response {
   const form = request.method === 'POST' ? new FormData() : undefined;
   return waitingPage({ ...createVisit(request, new Date().toISOString()), form }, asUnavailable(fault));
@@ -171,13 +172,15 @@ async function respondForAssociation(
   const formOutcome = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
   // A form without reasons for a refusal was carried out, and leads to the next page. A form that made a key is the
   // exception: the key's secret is shown in this answer, since a redirect would have to store it somewhere.
-  if (formOutcome?.reasons.length === 0 && !formOutcome.secret) return redirectAfterForm(member, path, formOutcome);
+  const wasCarriedOut = formOutcome?.reasons.length === 0;
+  const hasMadeKey = Boolean(formOutcome?.secret);
+  if (wasCarriedOut && !hasMadeKey) return redirectAfterForm(member, path, formOutcome);
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
   const viewer = formOutcome ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
   return showPage(findPath(formOutcome?.movedTo), request, {
     ...(await withNavigation(viewer, request, server)),
     form: formOutcome?.form ?? form,
-    refused: formOutcome?.secret ? undefined : formOutcome,
+    refused: hasMadeKey ? undefined : formOutcome,
     secret: formOutcome?.secret,
     done: readDone(request),
     hasStyle: readCookie(request.headers, 'style') === assets.style,
@@ -234,9 +237,12 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
 
 /** Finds the page at the path, and answers with its HTML, its file or its redirect. @throws Withheld, Unavailable */
 async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
+  // A path can name a consortium whose accounts (its book) the page is about. The page is found without that part.
   const [name = 'home', ...rest] = withoutBook(path);
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const viewer = page ? await withOwnEntries(await withBookOfPage(member, path), rest[0]) : member;
+  const [subjectId] = rest;
+  const visitWithBook = page ? await withBookOfPage(member, path) : member;
+  const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
   // The leader of a network who has no firm of their own first has to choose for whom they act.
   const firmChoice = page && choiceOfFirm(viewer, path);
   const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
@@ -252,7 +258,9 @@ async function renderPageAt(path: string[], member: MemberVisit, request: Reques
     { ...content, ...(member.refused && { status: 422 }) },
   );
   const download = downloads.at(-1);
-  return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : pageResponse;
+  if (!download) return pageResponse;
+  const [sheet, format] = download;
+  return downloadResponse(sheet, format, getLocale(request.headers, member.t.language));
 }
 
 function notFoundPage(member: MemberVisit): PageContent {

@@ -118,5 +118,7 @@ export function hasCutList(part: unknown, document: string): boolean {
   if (!isPlainObject(part)) return false;
   const length = (part as Partial<Connection<unknown>>).nodes?.length ?? 0;
   if (length < smallestFullPage) return Object.values(part).some((value) => hasCutList(value, document));
-  return document.includes(`first: ${length}`) && !('pageInfo' in part || 'totalCount' in part);
+  const isFullPage = document.includes(`first: ${length}`);
+  const tellsOfMoreRows = 'pageInfo' in part || 'totalCount' in part;
+  return isFullPage && !tellsOfMoreRows;
 }

@@ -38,7 +38,8 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
   if (faults.length === 0) return undefined;
   const percents = faults.map(({ percent }) => percent).filter((percent) => typeof percent === 'number');
   const isLate = faults.every(({ code }) => code === 'PROJECTION_BEHIND');
-  return new Unavailable(isLate, isLate && percents.length > 0 ? Math.min(...percents) : undefined);
+  const lowestPercent = isLate && percents.length > 0 ? Math.min(...percents) : undefined;
+  return new Unavailable(isLate, lowestPercent);
 }
 
 /**
@@ -49,8 +50,13 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
 export function asUnavailable(error: unknown): Unavailable {
   if (error instanceof Unavailable) return error;
   const { name, percent, status, extensions } = error as Error & Pick<Unavailable, 'percent' | 'status'> & ApiError;
-  if (extensions?.['retryAfter']) return new Unavailable(false, undefined, Number(extensions['retryAfter']), status);
-  if (name === 'ProjectionBehind' || name === 'ProjectionFaulted')
-    return new Unavailable(name === 'ProjectionBehind', percent);
+  const retryAfter = extensions?.['retryAfter'];
+  if (retryAfter) {
+    const isLate = false;
+    const noPercent = undefined;
+    return new Unavailable(isLate, noPercent, Number(retryAfter), status);
+  }
+  const isReadModelLate = name === 'ProjectionBehind';
+  if (isReadModelLate || name === 'ProjectionFaulted') return new Unavailable(isReadModelLate, percent);
   throw error;
 }

@@ -30,17 +30,22 @@ function roundUp(value: number): number {
 export function chooseTicks(values: readonly number[]): number[] {
   const low = Math.min(0, ...values);
   const high = Math.max(0, ...values);
+  // A step is at least half the range of the values, and at least 1.
   const step = roundUp(Math.max((high - low) / 2, 1));
-  const first = Math.floor(low / step);
-  const last = Math.max(Math.ceil(high / step), low < 0 ? 0 : 1);
-  return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
+  // The lines are counted in steps from zero. If all values are zero, the axis still gets one line above zero.
+  const firstLine = Math.floor(low / step);
+  const lowestLastLine = low < 0 ? 0 : 1;
+  const lastLine = Math.max(Math.ceil(high / step), lowestLastLine);
+  return Array.from({ length: lastLine - firstLine + 1 }, (_, index) => (firstLine + index) * step);
 }
 
 /** Returns the label of each month, such as "Feb". With more than twelve months it has the year too: "Feb 2026". */
 const monthNames = ({ format }: Visit, months: ChartProps['months']): string[] =>
   months.map(({ endsAt }) => {
     const at = lastMomentBefore(endsAt);
-    return months.length > 12 ? `${format.month(at)} ${format.field(at).slice(0, 4)}` : format.month(at);
+    if (months.length <= 12) return format.month(at);
+    const year = format.field(at).slice(0, 4);
+    return `${format.month(at)} ${year}`;
   });
 
 interface Scale {
@@ -67,6 +72,7 @@ function Frame({ draw, ...chart }: ChartProps & { readonly draw: (scale: Scale) 
   const plotHeight = height - topMargin - bottomMargin;
   const y = (value: number) => Math.round(topMargin + ((high - value) / (high - low)) * plotHeight);
   const x = (index: number) => (index + 0.5) / months.length;
+  // The class `slim` or `broad` fits the margin to the longest label of the vertical axis.
   const digits = Math.max(...ticks.map((tick) => write(tick).length));
   return (
     <figure class={classes('chart', digits <= 4 && 'slim', digits > 9 && 'broad')}>
@@ -95,17 +101,21 @@ const lettersInNarrowChart = 22;
  * also hides those with the class `minor`.
  */
 function Labels({ labels, x, y }: Pick<Scale, 'x'> & { readonly labels: readonly string[]; readonly y: number }) {
-  const letters = labels.length * (Math.max(...labels.map(({ length }) => length)) + 1);
-  const interval = Math.ceil(letters / lettersInWideChart);
-  const narrowInterval = interval * Math.ceil(letters / interval / lettersInNarrowChart);
+  const longestLabel = Math.max(...labels.map(({ length }) => length));
+  // Each label needs a blank beside it.
+  const lettersOfAllLabels = labels.length * (longestLabel + 1);
+  const interval = Math.ceil(lettersOfAllLabels / lettersInWideChart);
+  const lettersOfShownLabels = lettersOfAllLabels / interval;
+  const narrowInterval = interval * Math.ceil(lettersOfShownLabels / lettersInNarrowChart);
   return labels.map((label, index) => {
     const fromEnd = labels.length - 1 - index;
+    const isShown = fromEnd % interval === 0;
+    const isShownIfNarrow = fromEnd % narrowInterval === 0;
+    if (!isShown) return null;
     return (
-      fromEnd % interval === 0 && (
-        <text class={fromEnd % narrowInterval ? 'minor' : undefined} x={toPercent(x(index))} y={y} text-anchor="middle">
-          {label}
-        </text>
-      )
+      <text class={isShownIfNarrow ? undefined : 'minor'} x={toPercent(x(index))} y={y} text-anchor="middle">
+        {label}
+      </text>
     );
   });
 }
@@ -144,6 +154,7 @@ function AsTable({ label, months, values, texts, write }: ChartProps & { readonl
 /** Gold columns, for what was pooled or saved. With `isUnfinished`, the last one is dashed. */
 export function BarChart({ isUnfinished, ...chart }: ChartProps & { isUnfinished?: boolean }) {
   const { values } = chart;
+  // A bar fills 65% of its month's column, but at most 12% of the chart.
   const width = Math.min(0.65 / values.length, 0.12);
   const draw = ({ x, y }: Scale) =>
     values.map((value, index) => (

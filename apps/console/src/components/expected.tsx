@@ -33,7 +33,7 @@ function toFiguresByChoice(figure: ExpectedFigure) {
 export function Expected({ figure, form, ...field }: ExpectedProps) {
   const { by, of: figuresByChoice } = toFiguresByChoice(figure);
   const figures = mapValues(figuresByChoice, toDecimal);
-  const hasNonZeroFigure = Object.values(figures).some(Number);
+  const hasNonZeroFigure = Object.values(figures).some((decimal) => Math.abs(Number(decimal)) > 0);
   if (!hasNonZeroFigure) return null;
   return <input type="hidden" name="expected" value={JSON.stringify({ ...field, by, figures })} form={form} />;
 }

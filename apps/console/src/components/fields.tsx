@@ -55,7 +55,9 @@ const shownAt = new WeakMap<object, string>();
 
 /** Whether a refusal belongs beside this field. One about `quantity` also belongs beside `quantity.value`. */
 function belongsBeside(refusal: { readonly path?: string | null }, fieldName: string): boolean {
-  if (!refusal.path || !`${fieldName}.`.startsWith(`${refusal.path}.`)) return false;
+  if (!refusal.path) return false;
+  const isAboutField = fieldName === refusal.path || fieldName.startsWith(`${refusal.path}.`);
+  if (!isAboutField) return false;
   return !shownAt.has(refusal) || shownAt.get(refusal) === fieldName;
 }
 
@@ -114,7 +116,8 @@ function useNoteFirstValue({ name, label, type, options, blank, value, required 
   if (type === 'file') return;
   if (!choices) return noteFirstValue({ ...field, value });
   // A list without a blank option begins with its first option, unless `value` names another.
-  const hasPreset = type !== 'radio' && (blank === undefined || isOnlyChoice(choices, { blank, required }));
+  const showsBlankOption = blank !== undefined && !isOnlyChoice(choices, { blank, required });
+  const hasPreset = type !== 'radio' && !showsBlankOption;
   const keys = choices.map(([key]) => key);
   const preset = hasPreset ? keys[0] : undefined;
   const chosen = keys.find((key) => key === value) ?? preset;

@@ -60,9 +60,12 @@ export function MutationForm({
   const visitOfThisForm = { ...visit, refused, draft: draftFor(visit, { mutation, values }) };
   // In a form that replaces a record, each field adds the value with which it begins to this list. The list is sent
   // with the form, so that the server can merge the person's changes with those that others made meanwhile.
-  const firstValues: FirstValue[] | undefined = visit.forms?.get(mutation)?.replacesRecord ? [] : undefined;
+  const replacesRecord = visit.forms?.get(mutation)?.replacesRecord;
+  const firstValues: FirstValue[] | undefined = replacesRecord ? [] : undefined;
+  // A draft is an earlier entry that fills this form. Links jump to such a form by its id.
+  const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
   return (
-    <form method="post" encType="multipart/form-data" id={visitOfThisForm.draft && draftId} {...props}>
+    <form method="post" encType="multipart/form-data" id={idIfDrafted} {...props}>
       <VisitContext.Provider value={visitOfThisForm}>
         <FirstValuesContext.Provider value={firstValues}>
           <Hidden values={{ do: mutation, ...values }} isFixed />

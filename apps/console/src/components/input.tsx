@@ -55,10 +55,12 @@ export function Input({
 }: InputProps) {
   const { t, format } = useVisit();
   const declaredField = useDeclaredField(name);
+  const findUsualLabel = () => (currency ? t('common.amountIn', { currency }) : findLabel(t, declaredField.name));
+  const isRequiredByDefault = declaredField.isRequired && !rest.options;
   const field = {
     name,
-    label: label ?? (currency ? t('common.amountIn', { currency }) : findLabel(t, declaredField.name)),
-    required: required ?? (declaredField.isRequired && !rest.options),
+    label: label ?? findUsualLabel(),
+    required: required ?? isRequiredByDefault,
     ...rest,
   };
   // A draft is an earlier entry that the person enters again. Its value is preferred to both `value` and `text`.
@@ -111,10 +113,10 @@ export function Input({
           <Hidden values={{ [unitFrom ? `same.${name}.unit` : `${name}.unit`]: unit ?? unitFrom }} />
         </>
       );
-    case 'DateTime':
-      return (
-        <Moment {...field} day={day} value={text ?? (firstValueAsText && writeMoment(format, firstValueAsText, day))} />
-      );
+    case 'DateTime': {
+      const momentText = text ?? (firstValueAsText && writeMoment(format, firstValueAsText, day));
+      return <Moment {...field} day={day} value={momentText} />;
+    }
     case 'EvidenceInput':
       return <Evidence {...field} label={label} />;
     default:

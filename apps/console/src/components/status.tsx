@@ -128,7 +128,9 @@ export const Tasks = ({ children }: WithChildren) => <ul>{children}</ul>;
 
 /** A card with rows of `Task`. Without any rows, it shows `empty`. If `empty` is `false`, the card is then left out. */
 export function TaskCard({ children, empty, ...card }: CardProps & { readonly empty?: ComponentChildren }) {
-  const content = empty === undefined || toChildArray(children).length > 0 ? <Tasks>{children}</Tasks> : empty;
+  const hasRows = toChildArray(children).length > 0;
+  const showsEmptyState = !hasRows && empty !== undefined;
+  const content = showsEmptyState ? empty : <Tasks>{children}</Tasks>;
   return (
     content && (
       <Card {...card} isFlush>
