@@ -46,10 +46,11 @@ const fixedParts = {
  */
 class Styles {
   static readonly bold = 1;
+  private static readonly firstFreeNumber = 2;
   private readonly ofFormat = new Map<string, number>();
 
   numberFor(format: string): number {
-    return getOrAdd(this.ofFormat, format, () => this.ofFormat.size + 2);
+    return getOrAdd(this.ofFormat, format, () => Styles.firstFreeNumber + this.ofFormat.size);
   }
 
   write(): string {
@@ -97,12 +98,15 @@ function writeCell(reference: string, cell: SheetCell, styles: Styles): string {
   if ('day' in cell) {
     // A workbook has no time zones, so a local time is written as if it were UTC.
     const hasTime = cell.day.includes('T');
-    const day = Date.parse(hasTime ? `${cell.day}Z` : cell.day) / days(1) + dayOfEpoch;
-    return numberCell(reference, day, styles.numberFor(hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd'));
+    const milliseconds = Date.parse(hasTime ? `${cell.day}Z` : cell.day);
+    const dayCount = milliseconds / days(1) + dayOfEpoch;
+    const dateFormat = hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd';
+    return numberCell(reference, dayCount, styles.numberFor(dateFormat));
   }
   // The format has a zero for each decimal: "85.50" gets "#,##0.00".
-  const decimals = cell.amount.split('.')[1]?.replace(/./g, '0');
-  return numberCell(reference, Number(cell.amount), styles.numberFor(decimals ? `#,##0.${decimals}` : '#,##0'));
+  const [, decimals] = cell.amount.split('.');
+  const amountFormat = decimals ? `#,##0.${'0'.repeat(decimals.length)}` : '#,##0';
+  return numberCell(reference, Number(cell.amount), styles.numberFor(amountFormat));
 }
 
 /** Returns the letters of a column: "A" for 0, and "AA" for 26. */
@@ -151,15 +155,17 @@ export async function* writeWorkbook(head: readonly string[], batches: Batches<S
     archive.add(part);
     return part;
   };
-  const addPart = (path: string, xml: string) => beginPart(path).push(Buffer.from(declaration + xml), true);
+  const isLastPiece = true;
+  const addPart = (path: string, xml: string) => beginPart(path).push(Buffer.from(declaration + xml), isLastPiece);
+  const takePendingBytes = () => Buffer.concat(pendingBytes.splice(0));
   for (const [path, xml] of Object.entries(fixedParts)) addPart(path, xml);
   const styles = new Styles();
   const sheet = beginPart('xl/worksheets/sheet1.xml');
   for await (const xml of writeSheet(head, batches, styles)) {
     sheet.push(Buffer.from(xml));
-    yield Buffer.concat(pendingBytes.splice(0));
+    yield takePendingBytes();
   }
-  sheet.push(Buffer.from('</sheetData></worksheet>'), true);
+  sheet.push(Buffer.from('</sheetData></worksheet>'), isLastPiece);
   // The styles come last, because the number formats are known only after all cells are written.
   addPart('xl/styles.xml', styles.write());
   archive.end();

@@ -32,12 +32,13 @@ export function Navigation() {
   );
   const renderGroup = (entries: readonly Section[], className?: string) =>
     entries.length > 0 && <div class={className}>{entries.map(renderLink)}</div>;
+  const isCurrentUnderMore = sections.some(isCurrent) && !barSections.some(isCurrent);
   return (
     <nav aria-label={t('frame.mainNavigation')}>
       {barSections.map(renderLink)}
       {/* The menu's content (`sheet`) is outside `details`, so that a laptop can show it while "More" is closed. */}
       <details class="menu">
-        <summary class={sections.some(isCurrent) && !barSections.some(isCurrent) ? 'here' : undefined}>
+        <summary class={isCurrentUnderMore ? 'here' : undefined}>
           <Icon name="menu" />
           {t('common.more')}
         </summary>

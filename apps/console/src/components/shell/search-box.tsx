@@ -8,7 +8,9 @@ import { Icon } from '../icon';
  */
 export function SearchBox() {
   const { t, address, linkAs } = useMemberVisit();
-  const action = linkAs(undefined, 'search');
+  const noFirm = undefined;
+  const action = linkAs(noFirm, 'search');
+  const isOnResultsPage = address.pathname === action;
   const { searchParams } = address;
   return (
     <form class="find" role="search" aria-label={t('search.label')} action={action}>
@@ -16,7 +18,7 @@ export function SearchBox() {
       <input
         type="search"
         name="text"
-        value={address.pathname === action ? (searchParams.get('text') ?? '') : undefined}
+        value={isOnResultsPage ? (searchParams.get('text') ?? '') : undefined}
         aria-label={t('search.label')}
         placeholder={t('search.placeholder')}
         maxLength={100}

@@ -88,13 +88,20 @@ const getsMoneyEntry: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) 
 
 type Cluster = ResultRow<typeof document, 'clusters'>;
 
+/** The roles that are about planning. `CDA` is the cluster development agent. */
+const planningRoles = ['CDA', 'COMMISSION', 'PROGRAMME'];
+
 /**
  * Whether the entry "Clusters" is unused. Every association has one cluster from the start, so one cluster is no sign
  * of use. The signs are a second cluster, a study, a plan, or a viewer whose role is about planning.
  */
-function plansNothing({ who }: MemberVisit, [firstCluster, secondCluster]: readonly Cluster[]): boolean {
-  if (secondCluster || firstCluster?.study || firstCluster?.plans.length) return false;
-  return !who.me?.roles.some((role) => ['CDA', 'COMMISSION', 'PROGRAMME'].includes(role));
+function areClustersUnused({ who }: MemberVisit, [firstCluster, secondCluster]: readonly Cluster[]): boolean {
+  const hasSecondCluster = secondCluster !== undefined;
+  if (hasSecondCluster) return false;
+  const hasStudyOrPlan = Boolean(firstCluster?.study) || Boolean(firstCluster?.plans.length);
+  if (hasStudyOrPlan) return false;
+  const hasPlanningRole = who.me?.roles.some((role) => planningRoles.includes(role));
+  return !hasPlanningRole;
 }
 
 const entries: readonly Entry[] = [
@@ -116,9 +123,14 @@ const entries: readonly Entry[] = [
   { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
 ];
 
-/** Returns the loaded lists, except those whose read model is late. An entry without a list counts as used. */
+/**
+ * Returns the loaded lists, except those that the API can't give for the moment because their read model is late. An
+ * entry without a list counts as used.
+ */
 function withoutLateLists({ data, errors = [] }: Answer): Lists {
-  const latePages = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
+  const isTemporary = (error: (typeof errors)[number]) => Boolean(unavailableBy([error]));
+  // The path of an error begins with the name of its list, which is the name of a page.
+  const latePages = errors.filter(isTemporary).map(({ path }) => path?.[0]);
   return Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !latePages.includes(page)));
 }
 
@@ -126,7 +138,7 @@ function withoutLateLists({ data, errors = [] }: Answer): Lists {
 function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | undefined {
   const nodes = lists[page]?.nodes;
   if (!nodes) return undefined;
-  if (page === 'clusters') return plansNothing(visit, nodes as Cluster[]);
+  if (page === 'clusters') return areClustersUnused(visit, nodes as Cluster[]);
   // Most associations begin with an order round. So an association without any joint action still sees that entry.
   if (page === 'rounds' && !hasAnyAction(lists)) return false;
   return nodes.length === 0;
@@ -144,9 +156,11 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   const lists = withoutLateLists(answer);
   // `actionCount` is null if the permit covers all joint actions. Only such a permit covers the books.
   const auditsBooks = access?.actionCount === null;
-  const limits = access?.isFull === false && access;
+  const isPermitLimited = access?.isFull === false;
+  const limits = isPermitLimited ? access : false;
   const isOffered = ({ page, isFor }: Entry): boolean => {
-    if (!pages.includes(page) || lists[page] === null) return false;
+    const isListWithheld = lists[page] === null;
+    if (!pages.includes(page) || isListWithheld) return false;
     return isFor ? isFor(visit, auditsBooks) : true;
   };
   return entries.filter(isOffered).map((entry) => ({ ...entry, limits, isUnused: isUnused(visit, entry.page, lists) }));

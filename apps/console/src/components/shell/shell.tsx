@@ -1,4 +1,5 @@
 // What surrounds the pages of an association: its name, the navigation, and the person's own menu.
+// A consortium keeps its own accounts, which are called its book. `visit.book` is the consortium that a page is about.
 import { languageTags, translatorFor } from '@jointly/languages';
 import {
   hasRoleOrOffice,
@@ -74,6 +75,9 @@ function Account() {
   const visit = useMemberVisit();
   const { t, who, firm, linkTo } = visit;
   const { person, roles = [] } = who.me ?? {};
+  const [firstRole] = roles;
+  const firmOrRoleName = firm?.name ?? (firstRole && t(`code.role.${firstRole}`));
+  const noFirm = undefined;
   return (
     <details class="menu account">
       <summary>
@@ -81,13 +85,13 @@ function Account() {
         <span class="hide">{t('frame.account')}</span>
         <span>
           {person?.name}
-          <small>{firm?.name ?? (roles[0] && t(`code.role.${roles[0]}`))}</small>
+          <small>{firmOrRoleName}</small>
         </span>
         <Icon name="switch" />
       </summary>
       <div class="sheet">
         {roles.length > 0 && <a href="/my-day">{t('myDay.title')}</a>}
-        {takesPart(visit) && <a href={visit.linkAs(undefined, 'people', 'me')}>{t('myDetails.title')}</a>}
+        {takesPart(visit) && <a href={visit.linkAs(noFirm, 'people', 'me')}>{t('myDetails.title')}</a>}
         <LanguageButtons without={t.language} />
         <hr />
         {takesPart(visit) && <a href={linkTo('devices')}>{t('devices.title')}</a>}
@@ -103,10 +107,12 @@ function Account() {
 }
 
 /** The person's office in the consortium that the page is about, or else the first of their roles. */
-function nameRole({ t, who, book }: MemberVisit): string | undefined {
-  const office = book?.officers.find((officer) => isViewer(who, officer))?.office;
-  if (book && office)
-    return t('book.officeIn', { office: t(`consortium.offices.${office as 'CHAIR'}`), name: book.title });
+function nameRole({ t, who, book: consortium }: MemberVisit): string | undefined {
+  const office = consortium?.officers.find((officer) => isViewer(who, officer))?.office;
+  if (consortium && office) {
+    const officeName = t(`consortium.offices.${office as 'CHAIR'}`);
+    return t('book.officeIn', { office: officeName, name: consortium.title });
+  }
   const [role] = who.me?.roles ?? [];
   return role && t(`code.role.${role}`);
 }
@@ -118,17 +124,19 @@ export function RoleSwitch() {
   // A consortium takes no part in its own joint actions.
   const enterprises = (who.me?.enterprises ?? []).filter(({ id }) => id !== visit.book?.enterpriseId);
   const role = nameRole(visit);
-  const path = address.pathname.split('/').slice(2);
-  // `for` in the address names the chosen firm. The choice without an id means "in my role". There is only one such
-  // choice, because all roles of a person use the same pages.
-  const chosenId = address.searchParams.has('for') || !hasRoleOrOffice(visit) ? firm?.id : undefined;
+  const pathBelowAssociation = address.pathname.split('/').slice(2);
+  // The choice "in my role" has no firm's id. There is only one such choice, because all roles use the same pages.
+  const idOfRoleChoice = undefined;
+  // `for` in the address names the chosen firm.
+  const actsForFirm = address.searchParams.has('for') || !hasRoleOrOffice(visit);
+  const chosenId = actsForFirm ? firm?.id : idOfRoleChoice;
   const firmChoices = enterprises.map(({ id, name }) => ({ id, name: format.name(name) }));
-  const choices = role ? [{ id: undefined, name: role }, ...firmChoices] : firmChoices;
+  const choices = role ? [{ id: idOfRoleChoice, name: role }, ...firmChoices] : firmChoices;
   if (choices.length < 2) return null;
   // A page about a consortium's book stays about that book.
   const book = address.searchParams.get('book');
   const linkFor = (firmId: string | undefined) => {
-    const link = linkAs(firmId, ...path);
+    const link = linkAs(firmId, ...pathBelowAssociation);
     if (!book) return link;
     const separator = firmId ? '&' : '?';
     return `${link}${separator}${new URLSearchParams({ book })}`;

@@ -73,13 +73,23 @@ export function getFigure(value: Value): string | undefined {
   return typeof value === 'string' || isDay(value) ? undefined : toDecimal(value);
 }
 
-const getCurrency = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
-const getUnit = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
+/** Returns the currency of an amount of money, and an empty text for any other value. */
+function getCurrency(value: Value): string {
+  if (typeof value !== 'object' || value === null) return '';
+  return 'currency' in value ? value.currency : '';
+}
+
+/** Returns the unit of a quantity, and an empty text for any other value. */
+function getUnit(value: Value) {
+  if (typeof value !== 'object' || value === null) return '';
+  return 'unit' in value ? value.unit : '';
+}
 
 /** Returns the currency that the values share, or an empty text if they have none or several. */
 export function findCommonCurrency(values: readonly Value[]): string {
-  const [currency = '', secondCurrency] = new Set(values.map(getCurrency).filter(Boolean));
-  return secondCurrency ? '' : currency;
+  const currencies = new Set(values.map(getCurrency).filter(Boolean));
+  const [firstCurrency = ''] = currencies;
+  return currencies.size === 1 ? firstCurrency : '';
 }
 
 /**
@@ -97,15 +107,17 @@ export function writeValue(value: Value, format: Formatter, currency = ''): stri
 /** Adds up the figures among the values. Returns undefined if there are none, or if currencies or units differ. */
 export function sumValues(values: readonly Value[]): Value {
   const summands = values.filter((value) => getFigure(value) !== undefined);
-  const measures = new Set(summands.map((value) => getCurrency(value) + getUnit(value)));
-  if (measures.size !== 1) return undefined;
+  const currenciesAndUnits = new Set(summands.map((value) => getCurrency(value) + getUnit(value)));
+  if (currenciesAndUnits.size !== 1) return undefined;
   const figures = summands.flatMap((value) => getFigure(value) ?? []);
   const sum = figures.reduce((total, figure) => total.plus(figure), new Decimal(0));
-  const [first] = summands;
-  if (typeof first === 'number') return sum.toNumber();
-  if (getUnit(first)) return { value: sum.toFixed(), unit: getUnit(first) };
-  const decimals = figures.reduce((most, figure) => Math.max(most, countDecimals(figure)), 0);
-  return { amount: sum.toFixed(decimals), currency: getCurrency(first) };
+  // The sum is of the same type as the summands: a number, a quantity or an amount of money.
+  const [firstSummand] = summands;
+  if (typeof firstSummand === 'number') return sum.toNumber();
+  const unit = getUnit(firstSummand);
+  if (unit) return { value: sum.toFixed(), unit };
+  const mostDecimals = figures.reduce((most, figure) => Math.max(most, countDecimals(figure)), 0);
+  return { amount: sum.toFixed(mostDecimals), currency: getCurrency(firstSummand) };
 }
 
 /** Returns the text or number by which a value is sorted. Returns undefined for an empty value. */

@@ -36,9 +36,12 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
     .filter(({ isSortable }) => isSortable)
     .flatMap(({ name: column, label }) => [[column, `${label} ↑`] as const, [`-${column}`, `${label} ↓`] as const]);
   if (!hasSearch && !filters) return null;
+  const otherParameters = Object.fromEntries(state.with({ q: null, show: null, sort: null }));
+  // `downloadFrom` is the page that gives the file. If it is empty, the link leads to this page.
+  const linkToDownload = (format: string) => downloadFrom.split('?')[0] + state.link({ download: format });
   return (
     <form class="toolbar" role="search" aria-label={name}>
-      <Hidden values={Object.fromEntries(state.with({ q: null, show: null, sort: null }))} />
+      <Hidden values={otherParameters} />
       {hasSearch && (
         <label class="search">
           <Icon name="search" />
@@ -72,7 +75,7 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
         />
       )}
       <button>{t('table.apply')}</button>
-      {download && <DownloadMenu link={(format) => downloadFrom.split('?')[0] + state.link({ download: format })} />}
+      {download && <DownloadMenu link={linkToDownload} />}
     </form>
   );
 }
@@ -96,8 +99,9 @@ function describePaging<Row>({ state, connection, page, pages, matching }: List<
   }
   // The API's cursors only lead forward, so the way back is to the first page.
   const { hasNextPage, endCursor } = connection.pageInfo;
+  const isOnLaterPage = state.get('after') !== null;
   return {
-    back: state.get('after') ? state.link({}) : undefined,
+    back: isOnLaterPage ? state.link({}) : undefined,
     next: hasNextPage ? state.link({ after: endCursor }) : undefined,
     total: connection.totalCount,
   };

@@ -94,16 +94,13 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const matchingRows = connection
     ? loadedRows
     : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
+  // A page from the API is shown whole.
   const largestPageSize = connection ? Infinity : (props.pageSize ?? rowsPerPage);
-  const pageSize = Math.min(largestPageSize, matchingRows.length || 1);
-  const pages = Math.ceil(matchingRows.length / pageSize) || 1;
-  const requestedPage = Math.trunc(Number(state.get('page'))) || 1;
-  const page = Math.min(Math.max(requestedPage, 1), pages);
-  const start = (page - 1) * pageSize;
-  // `q` is the search, `show` is the filter, and `after` is the cursor of a later page.
-  const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
+  const { page, pages, start, end } = findCurrentPage(state, matchingRows.length, largestPageSize);
   // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
-  const isEmpty = loadedRows.length === 0 && !(connection && (isNarrowed || props.filters));
+  const isFiltered = isNarrowed(state) || Boolean(props.filters);
+  const mayHaveOtherRows = connection !== undefined && isFiltered;
+  const isEmpty = loadedRows.length === 0 && !mayHaveOtherRows;
   return {
     name: props.name ?? props.title,
     state,
@@ -116,8 +113,25 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     pages,
     start,
     isEmpty,
-    shown: matchingRows.slice(start, start + pageSize),
+    shown: matchingRows.slice(start, end),
   };
+}
+
+/** Whether the address has a search (`q`), a filter (`show`), or the cursor of a later page (`after`). */
+const isNarrowed = (state: TableState): boolean =>
+  (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
+
+/**
+ * Finds the page that the address asks for, or the nearest page that exists. Pages are counted from 1, and a table
+ * without rows has one page. The page's rows have the indexes from `start` up to, but not including, `end`.
+ */
+function findCurrentPage(state: TableState, rowCount: number, largestPageSize: number) {
+  const pageSize = Math.min(largestPageSize, Math.max(rowCount, 1));
+  const pages = Math.ceil(rowCount / pageSize) || 1;
+  const requestedPage = Math.trunc(Number(state.get('page'))) || 1;
+  const page = Math.min(Math.max(requestedPage, 1), pages);
+  const start = (page - 1) * pageSize;
+  return { page, pages, start, end: start + pageSize };
 }
 
 /** The order "-amount" is by the column "amount". */
@@ -127,18 +141,21 @@ const getSortColumnName = (sort: string): string => sort.replace(/^-/, '');
 function findChosenSort<Row>(state: TableState, columns: readonly ShownColumn<Row>[]): string | undefined {
   const sort = state.get('sort');
   if (sort === null) return undefined;
-  return columns.some(({ name, isSortable }) => isSortable && name === getSortColumnName(sort)) ? sort : undefined;
+  const isPossible = columns.some(({ name, isSortable }) => isSortable && name === getSortColumnName(sort));
+  return isPossible ? sort : undefined;
 }
 
 function buildColumns<Row>(
   { columns, rows, sortable, hasSearch }: TableProps<Row>,
   loadedRows: readonly Row[],
 ): ShownColumn<Row>[] {
+  const hasAllRows = !('nodes' in rows);
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
     const value = getReader(column);
     const values = loadedRows.map((row) => value?.(row));
     const currency = column.hasCounts ? '' : findCommonCurrency(values);
+    const isSortableByDefault = Boolean(hasSearch) && hasAllRows && value !== undefined;
     return {
       ...column,
       name,
@@ -146,7 +163,7 @@ function buildColumns<Row>(
       currency,
       heading: currency ? `${column.label} (${currency})` : column.label,
       isFigure: values.some((cellValue) => getFigure(cellValue) !== undefined),
-      isSortable: sortable?.includes(name) ?? Boolean(hasSearch && value && !('nodes' in rows)),
+      isSortable: sortable?.includes(name) ?? isSortableByDefault,
     };
   });
 }
@@ -159,10 +176,13 @@ function selectAndSortRows<Row>(
   visit: Visit,
 ): readonly Row[] {
   const chosenFilter = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1];
-  const filter = chosenFilter ?? Object.values(filters)[0];
+  const [defaultFilter] = Object.values(filters);
+  const filter = chosenFilter ?? defaultFilter;
+  // A filter that is only a label keeps all rows.
   const filteredRows = typeof filter === 'object' ? loadedRows.filter(filter.keeps) : loadedRows;
   const search = hasSearch && state.get('q');
   const matchingRows = search ? searchRows(filteredRows, columns, search, visit) : filteredRows;
   const sortColumn = columns.find(({ name }) => name === getSortColumnName(sort));
-  return sortColumn ? sortRows(matchingRows, sortColumn, sort.startsWith('-'), visit) : matchingRows;
+  const isDescending = sort.startsWith('-');
+  return sortColumn ? sortRows(matchingRows, sortColumn, isDescending, visit) : matchingRows;
 }

@@ -19,7 +19,8 @@ export function Table<Row>(props: TableProps<Row>) {
   const list = buildList(props, visit);
   // If the address asks for a download, the file is sent in place of the page, and nothing needs to be rendered.
   const buildSheet = download && prepareSheet(download, props, list, visit as MemberVisit);
-  if (buildSheet && sendIfAsked(visit, buildSheet, list.state.nameOf('download'))) return null;
+  const sendsFile = buildSheet && sendIfAsked(visit, buildSheet, list.state.nameOf('download'));
+  if (sendsFile) return null;
   if (list.isEmpty && empty === false) return null;
   const content = list.isEmpty ? (
     (empty ?? <EmptyState title={visit.t('table.empty')} />)
@@ -86,11 +87,17 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
     // One page from the API is not enough to add up the whole list.
     return list.connection ? undefined : sumValues(matching.map((row) => value?.(row)));
   };
-  const nameRow = (row: Row) => writeValue(orThrow(columns[0], 'the first column of a table').value?.(row), format);
+  const writeTotal = (column: ShownColumn<Row>) => writeValue(calculateTotal(column), format, column.currency);
+  const hasTotals = columns.some(({ total }) => total !== undefined);
+  const nameRow = (row: Row) => {
+    const firstColumn = orThrow(columns[0], 'the first column of a table');
+    return writeValue(firstColumn.value?.(row), format);
+  };
   return (
     <table class="table" aria-label={name}>
       <thead>
         <tr>
+          {/* A table that ticks rows by itself has no "Select all". */}
           {select && (select.isTicked ? <td /> : <SelectAll name={select.name} values={matching.map(select.value)} />)}
           {columns.map((column) => (
             <Heading column={column} list={list} />
@@ -119,13 +126,13 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
           </tr>
         ))}
       </tbody>
-      {columns.some(({ total }) => total !== undefined) && (
+      {hasTotals && (
         <tfoot>
           <tr>
             {select && <td class="pick" />}
             {columns.map((column, index) => (
               <Cell column={column} isFirst={index === 0}>
-                {writeValue(calculateTotal(column), format, column.currency) || (index === 0 && t('table.total'))}
+                {writeTotal(column) || (index === 0 && t('table.total'))}
               </Cell>
             ))}
           </tr>
@@ -189,14 +196,17 @@ function Cell<Row>({
   children: ComponentChildren;
 }) {
   const { place, isFigure, label, isSelfExplanatory } = column;
+  const holdsButtons = place === 'end';
+  const isTextBesideFirstColumn = place === 'key' && !isFigure;
   // A phone shows no headings, so the style sheet writes `data-label` into the cell.
-  const hidesLabel = isSelfExplanatory || place === 'end' || (place === 'key' && !isFigure);
+  const hidesLabel = isSelfExplanatory || holdsButtons || isTextBesideFirstColumn;
+  const alignsLikeNumber = isFigure || holdsButtons;
   return isFirst ? (
     <th scope="row" class="lead">
       {children}
     </th>
   ) : (
-    <td class={classes((isFigure || place === 'end') && 'num', place)} data-label={hidesLabel ? undefined : label}>
+    <td class={classes(alignsLikeNumber && 'num', place)} data-label={hidesLabel ? undefined : label}>
       {children}
     </td>
   );
