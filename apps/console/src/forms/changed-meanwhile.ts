@@ -35,8 +35,14 @@ const listFixedNames = (values: readonly FirstValue[]): string[] =>
  * Whether two forms do the same thing. One mutation can have separate forms to enter, correct and withdraw a record.
  * Such forms differ in the names of their fixed values, or in whether they have fields to fill in.
  */
-const hasSamePurpose = (firstValues: readonly FirstValue[], values: readonly FirstValue[]): boolean =>
-  xor(listFixedNames(firstValues), listFixedNames(values)).length === 0 && hasFields(firstValues) === hasFields(values);
+function hasSamePurpose(firstValues: readonly FirstValue[], values: readonly FirstValue[]): boolean {
+  const hasSameFixedNames = countDifferences(listFixedNames(firstValues), listFixedNames(values)) === 0;
+  return hasSameFixedNames && hasFields(firstValues) === hasFields(values);
+}
+
+/** Counts the names that are in only one of the two lists. */
+const countDifferences = (names: readonly string[], otherNames: readonly string[]): number =>
+  xor(names, otherNames).length;
 
 /**
  * Finds the sent form among the forms of the newly rendered page, and returns its present values. A page can have
@@ -51,7 +57,7 @@ function findSameForm(
   const candidates = shownForms.filter(
     (values) => isForSameRecord(form, values) && hasSamePurpose(firstValues, values),
   );
-  return minBy(candidates, (values) => xor(names, listTypedNames(values)).length);
+  return minBy(candidates, (values) => countDifferences(names, listTypedNames(values)));
 }
 
 /** Renders the page again. Each form on it that replaces a record reports its values by calling `onForm`. */
@@ -63,7 +69,10 @@ async function loadPresentValues(form: FormData, visit: MemberVisit, render: Ren
 
 /** Builds the refusal for a field that both the person and somebody else have changed. */
 function describeClash({ t }: Visit, { field, typed }: Clash): Refusal {
-  const write = (value = '') => field.options?.[value] ?? (value || t('frame.emptyField'));
+  const write = (value = '') => {
+    const optionLabel = field.options?.[value];
+    return optionLabel ?? (value || t('frame.emptyField'));
+  };
   const values = { label: field.label ?? t('frame.oneField'), present: write(field.value), typed: write(typed) };
   return { ...unclear('CHANGED_MEANWHILE', values), path: field.name };
 }
@@ -88,6 +97,7 @@ export async function keepOthersChanges(sentForm: FormData, visit: MemberVisit, 
   const presentValues = movedTo ? await loadPresentValues(sentForm, visit, render, movedTo) : valuesOnOwnPage;
   if (!presentValues) return { form: sentForm, reasons: [unclear('FORM_GONE', {})] };
   const { form, clashes, hasLostRow } = mergeChanges(sentForm, presentValues);
-  const reasons = clashes.filter(({ field }) => field.kind !== 'hidden').map((clash) => describeClash(visit, clash));
+  const visibleClashes = clashes.filter(({ field }) => field.kind !== 'hidden');
+  const reasons = visibleClashes.map((clash) => describeClash(visit, clash));
   return { form, movedTo, reasons: hasLostRow ? [...reasons, unclear('ROW_GONE', {})] : reasons };
 }

@@ -51,7 +51,8 @@ function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, fo
   const expectedFigure = figures[choice];
   if (expectedFigure === undefined) return [];
   // The API says what is wrong with an unclear figure.
-  if (typeof figure !== 'string' || !isFar(Number(figure), Number(expectedFigure), usualUpTo)) return [];
+  if (typeof figure !== 'string') return [];
+  if (!isFar(Number(figure), Number(expectedFigure), usualUpTo)) return [];
   const write = (value: string) => {
     // Somebody who typed 1,372 and meant 1.372 would not notice the mistake in "1,372 kg", so it is written "1372 kg".
     // From a million on, a figure has two separators, which nobody mistakes for a decimal mark.

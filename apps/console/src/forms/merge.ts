@@ -53,7 +53,8 @@ export function mergeChanges(sentForm: FormData, present: readonly FirstValue[])
   // Others may have added or removed rows, so the field `lines.3.price` may have become `lines.2.price`.
   const findPresentName = followRows(first, present);
   const form = renameFields(sentForm, findPresentName);
-  const renamedFirstValues = first.map((field) => ({ ...field, name: findPresentName(field.name) ?? '' }));
+  const nameInLostRow = '';
+  const renamedFirstValues = first.map((field) => ({ ...field, name: findPresentName(field.name) ?? nameInLostRow }));
   const versions = listVersions(renamedFirstValues, form, present);
   const clashes: Clash[] = [];
   for (const group of groupForMerging(versions, present)) clashes.push(...mergeGroup(form, group));
@@ -100,8 +101,11 @@ function hasChangedAny(sentForm: FormData, first: readonly FirstValue[]): boolea
 function groupForMerging(versions: readonly Versions[], present: readonly FirstValue[]): (readonly Versions[])[] {
   const rows = listRows(present);
   const findGroupName = ({ field: { name } }: Versions): string => {
-    const row = findRowPrefix(name) ?? name;
-    return rows.get(row)?.isNamed ? name : row;
+    const rowPrefix = findRowPrefix(name);
+    const isOutsideRows = rowPrefix === undefined;
+    if (isOutsideRows) return name;
+    const isRowKnownByContent = rows.get(rowPrefix)?.isNamed;
+    return isRowKnownByContent ? name : rowPrefix;
   };
   return [...groupBy(versions, findGroupName).values()];
 }
@@ -118,7 +122,7 @@ function mergeGroup(form: FormData, group: readonly Versions[]): Clash[] {
   if (!group.some(isOthersChange)) return [];
   const onlyField = group.length === 1 ? group[0] : undefined;
   if (onlyField?.field.kind === 'tick') {
-    setValues(form, onlyField.field.name, mergeTicks(onlyField));
+    setValues(form, onlyField.field.name, mergeTicks(onlyField), 'tick');
     return [];
   }
   if (group.some(isOwnChange))
@@ -133,7 +137,7 @@ function mergeGroup(form: FormData, group: readonly Versions[]): Clash[] {
  * Replaces the values of a field. A typed field without a value stays in the form as an empty text. If it were missing,
  * a page that shows the form again would fill it in.
  */
-function setValues(form: FormData, name: string, values: readonly string[], kind = 'tick'): void {
+function setValues(form: FormData, name: string, values: readonly string[], kind: FirstValue['kind']): void {
   form.delete(name);
   for (const value of values) form.append(name, value);
   if (kind === 'typed' && values.length === 0) form.set(name, '');

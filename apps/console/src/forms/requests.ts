@@ -42,11 +42,12 @@ export const pathInRequest = (name: string): string => name.replace(/^each\.+/, 
  */
 export function splitIntoRequests(sentForm: FormData): FormData[] {
   const form = unpack(sentForm);
-  for (const [name, source] of fieldsAfter('same.', form)) form.set(name, form.get(source as string) ?? '');
-  for (const [name, value] of fieldsAfter('else.', form)) if (!readText(form, name).trim()) form.set(name, value);
+  copySameValues(form);
+  fillEmptyFields(form);
   const { rows, shared } = findRows(form);
   if (rows.length === 0) return [form];
-  const requests = groupIntoRequests(rows, shared, form.has('isOneRequest') ? rows.length : batchSize);
+  const rowsPerRequest = form.has('isOneRequest') ? rows.length : batchSize;
+  const requests = groupIntoRequests(rows, shared, rowsPerRequest);
   const key = readText(form, 'idempotencyKey');
   return requests.map((fields, index) => {
     const request = toForm(fields);
@@ -57,6 +58,19 @@ export function splitIntoRequests(sentForm: FormData): FormData[] {
   });
 }
 
+/** Applies the fields that begin with `same.`. It changes the given form. */
+function copySameValues(form: FormData): void {
+  for (const [name, sourceName] of fieldsAfter('same.', form)) form.set(name, form.get(sourceName as string) ?? '');
+}
+
+/** Applies the fields that begin with `else.`. It changes the given form. */
+function fillEmptyFields(form: FormData): void {
+  for (const [name, fallback] of fieldsAfter('else.', form)) {
+    const isEmpty = readText(form, name).trim() === '';
+    if (isEmpty) form.set(name, fallback);
+  }
+}
+
 /** Returns the fields of each request. Every request also has the `shared` fields, which stand outside the rows. */
 function groupIntoRequests(rows: readonly Row[], shared: readonly Field[], rowsPerRequest: number): Field[][] {
   const singleRows = rows.filter(isSentAlone);
@@ -65,8 +79,11 @@ function groupIntoRequests(rows: readonly Row[], shared: readonly Field[], rowsP
 }
 
 /** A row outside of any list is a request of its own, if it is chosen or has a quantity. */
-const isSentAlone = ({ list, fields, choice }: Row): boolean =>
-  list === '' && (choice !== undefined || fields.some(isQuantity));
+function isSentAlone({ list, fields, choice }: Row): boolean {
+  const isOutsideLists = list === '';
+  const isChosen = choice !== undefined;
+  return isOutsideLists && (isChosen || fields.some(isQuantity));
+}
 
 /** Replaces the ticks of a list with all its values, if "Select all" was ticked. It changes the given form. */
 export function withAllSelected(form: FormData): FormData {
@@ -117,22 +134,38 @@ function findRows(form: FormData): { readonly rows: readonly Row[]; readonly sha
       continue;
     }
     const row = rows.get(number) ?? { list, fields: [] };
-    // `with` replaces the row's fields, any other name adds a field, and a value without a field name chooses the row.
-    if (field === 'with') rows.set(number, { ...row, fields: [...new URLSearchParams(value as string)] });
-    else if (field) rows.set(number, { ...row, fields: [...row.fields, [field, value]] });
-    else if (value) rows.set(number, { ...row, choice: [...new URLSearchParams(value as string)] });
+    const isEmptyChoice = field === '' && value === '';
+    if (!isEmptyChoice) rows.set(number, addToRow(row, [field, value]));
   }
   return { rows: [...rows.values()], shared };
 }
+
+/** Returns the row with one more of the form's fields. The field's name is what follows the row's number. */
+function addToRow(row: Row, [name, value]: Field): Row {
+  if (name === 'with') return { ...row, fields: decodeFields(value) };
+  const choosesRow = name === '';
+  if (choosesRow) return { ...row, choice: decodeFields(value) };
+  return { ...row, fields: [...row.fields, [name, value]] };
+}
+
+/** Reads the fields in a value such as `partyId=…&obligationId=…`. */
+const decodeFields = (value: FormDataEntryValue): Field[] => [...new URLSearchParams(value as string)];
 
 const isQuantity = ([name, value]: Field): boolean => name.endsWith('.value') && value !== '';
 
 /** Returns the fields of the chosen rows in batches, each numbered from 0. Without such rows, it is one empty batch. */
 function batchChosen(rows: readonly Row[], size: number): Field[][] {
   const chosenRows = rows.filter(({ choice }) => choice);
-  return chosenRows.length === 0 ? [[]] : chunk(chosenRows, size).map((batch) => batch.flatMap(numberRowFields));
+  const emptyBatch: Field[] = [];
+  if (chosenRows.length === 0) return [emptyBatch];
+  return chunk(chosenRows, size).map((batch) => batch.flatMap(numberRowFields));
 }
 
 /** Gives a row's fields their paths in the mutation's input, such as `payments.0.amount`. */
-const numberRowFields = ({ list, fields, choice = [] }: Row, index: number): Field[] =>
-  [...fields, ...choice].map(([name, value]) => [name === '' ? `${list}.${index}` : `${list}.${index}.${name}`, value]);
+function numberRowFields({ list, fields, choice = [] }: Row, index: number): Field[] {
+  const rowPath = `${list}.${index}`;
+  return [...fields, ...choice].map(([name, value]) => {
+    const isPlainValue = name === '';
+    return [isPlainValue ? rowPath : `${rowPath}.${name}`, value];
+  });
+}

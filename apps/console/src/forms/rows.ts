@@ -7,6 +7,9 @@ import type { FirstValue } from './first-values';
 /** The beginning of the names in a row, such as `lines.3.`. Undefined for a field outside of rows. */
 export const findRowPrefix = (name: string): string | undefined => /^.*?\.\d+\./.exec(name)?.[0];
 
+/** Stands for the prefix of a field that is in no row. */
+const outsideRows = '';
+
 /** Hidden fields identify a row, except for a currency or a unit, which is the same in many rows. */
 const tellsRowsApart = ({ kind, name }: FirstValue): boolean => kind === 'hidden' && !/\.(currency|unit)$/.test(name);
 
@@ -20,16 +23,19 @@ export interface Row {
 /** Returns the rows of a form by their prefixes, such as `lines.3.`. */
 export function listRows(values: readonly FirstValue[]): Map<string, Row> {
   const rows = new Map<string, Row>();
-  const counts = new Map<string, number>();
-  for (const [row, fields] of groupBy(values, ({ name }) => findRowPrefix(name) ?? '')) {
-    if (!row) continue;
-    const identifyingValues = fields.filter(tellsRowsApart).map(({ name, value }) => [name.slice(row.length), value]);
-    const listName = row.replace(/\d+\.$/, '');
+  const countsByIdentity = new Map<string, number>();
+  const fieldsByPrefix = groupBy(values, ({ name }) => findRowPrefix(name) ?? outsideRows);
+  for (const [prefix, fields] of fieldsByPrefix) {
+    if (prefix === outsideRows) continue;
+    const identifyingValues = fields
+      .filter(tellsRowsApart)
+      .map(({ name, value }) => [name.slice(prefix.length), value]);
+    const listName = prefix.replace(/\d+\.$/, '');
     const identity = JSON.stringify([listName, identifyingValues]);
     // Rows with the same identity are told apart by their order.
-    const occurrence = counts.get(identity) ?? 0;
-    counts.set(identity, occurrence + 1);
-    rows.set(row, { key: `${identity} ${occurrence}`, isNamed: identifyingValues.length > 0 });
+    const occurrence = countsByIdentity.get(identity) ?? 0;
+    countsByIdentity.set(identity, occurrence + 1);
+    rows.set(prefix, { key: `${identity} ${occurrence}`, isNamed: identifyingValues.length > 0 });
   }
   return rows;
 }
@@ -43,12 +49,13 @@ export function followRows(
   present: readonly FirstValue[],
 ): (name: string) => string | undefined {
   const firstRows = listRows(first);
-  const presentRows = new Map([...listRows(present)].map(([row, { key }]) => [key, row]));
+  const presentPrefixesByKey = new Map([...listRows(present)].map(([prefix, { key }]) => [key, prefix]));
   return (name) => {
-    const row = findRowPrefix(name) ?? '';
-    const key = firstRows.get(row)?.key;
-    if (key === undefined) return name;
-    const presentRow = presentRows.get(key);
-    return presentRow && `${presentRow}${name.slice(row.length)}`;
+    const prefix = findRowPrefix(name) ?? outsideRows;
+    const key = firstRows.get(prefix)?.key;
+    const wasInNoRow = key === undefined;
+    if (wasInNoRow) return name;
+    const presentPrefix = presentPrefixesByKey.get(key);
+    return presentPrefix && `${presentPrefix}${name.slice(prefix.length)}`;
   };
 }

@@ -44,7 +44,8 @@ export interface Outcome extends Pick<Sent, 'awaitsApproval'> {
 export async function sendForm(sender: Sender, form: FormData, declaration: FormDeclaration): Promise<Outcome> {
   const { server, member } = sender;
   const checkedForm = await runChecks(declaration, form, member);
-  if (!(checkedForm instanceof FormData)) return { reasons: [checkedForm] };
+  const isRefused = !(checkedForm instanceof FormData);
+  if (isRefused) return { reasons: [checkedForm] };
   const questions = await askQuestions(declaration, form, member, sender.aboutRepeat);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
@@ -60,11 +61,15 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     hasCreated ||= Boolean(result.createdId);
     completeNextPage(form, result);
     // A form that was not split is its own request, and its refusals need not name a row.
+    const isWholeForm = request === checkedForm;
     for (const reason of result.refused)
-      reasons.push({ ...reason, about: request === checkedForm ? undefined : nameRow(request, reason) });
+      reasons.push({ ...reason, about: isWholeForm ? undefined : nameRow(request, reason) });
   }
-  if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval, hasCreated };
-  return { ...(await sendFollowUp({ ...sender, aboutRepeat: [] }, form)), hasCreated };
+  const isFullyDone = reasons.length === 0 && !awaitsApproval;
+  const sendsFollowUp = isFullyDone && form.has('followUp');
+  if (!sendsFollowUp) return { reasons, awaitsApproval, hasCreated };
+  const followUpOutcome = await sendFollowUp({ ...sender, aboutRepeat: [] }, form);
+  return { ...followUpOutcome, hasCreated };
 }
 
 /**
@@ -95,11 +100,12 @@ async function sendFollowUp(sender: Sender, form: FormData): Promise<Outcome> {
  * id of what was created replaces `{id}`. After the import of a list, an address with parameters also gets the numbers
  * of added and changed members.
  */
-function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
+function completeNextPage(form: FormData, { createdId, listed: importCounts }: Sent): void {
   for (const name of ['then', 'followUp'])
     if (createdId && form.has(name)) form.set(name, readText(form, name).replace('{id}', createdId));
-  const then = readText(form, 'then');
-  if (listed && then.includes('?')) form.set('then', `${then}&${new URLSearchParams(listed as never)}`);
+  const nextAddress = readText(form, 'then');
+  const hasParameters = nextAddress.includes('?');
+  if (importCounts && hasParameters) form.set('then', `${nextAddress}&${new URLSearchParams(importCounts as never)}`);
 }
 
 /** What a refused row is about: the field `about` if there is one, or else the row's reference or name. */

@@ -19,7 +19,10 @@ export const languageNames = (): Record<string, string> =>
  * Returns the field `language` for the mutation `chooseMessages`: "es-MX" gives `{ language: 'es' }`. The mutation
  * takes only codes of two letters, so a tag with a longer code gives `{}`.
  */
-export const languageOfMessages = (tag: string) => (/^..\b/.test(tag) ? { language: tag.slice(0, 2) } : {});
+export function languageOfMessages(tag: string) {
+  const hasTwoLetterCode = /^..\b/.test(tag);
+  return hasTwoLetterCode ? { language: tag.slice(0, 2) } : {};
+}
 
 type StoppedChannels = { readonly myMessages: { readonly stopped: readonly string[] } | null } | null;
 
@@ -32,7 +35,8 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   // `chooseMessages` replaces the list of stopped channels. So the present list has to be known, and is sent again.
   const temporaryFault = unavailableBy(errors);
   if (temporaryFault) throw temporaryFault;
-  for (const channel of (data as StoppedChannels)?.myMessages?.stopped ?? []) form.append('stopped', channel);
+  const stoppedChannels = (data as StoppedChannels)?.myMessages?.stopped ?? [];
+  for (const channel of stoppedChannels) form.append('stopped', channel);
   const format = new Formatter(translatorFor(language), 'UTC', server.now);
   await server.act('chooseMessages', form, readerFor(format));
 }
@@ -50,7 +54,8 @@ export async function switchLanguage(request: Request, server: Server, language:
 /** Records the language of this page as the language of the person's messages, if the two differ. */
 export async function adoptLanguage({ headers }: Request, server: Server, { t, who }: MemberVisit): Promise<void> {
   // English is also the fallback for languages without a translation. So it counts only if the person chose it.
-  const isWanted = t.language !== 'en' || readCookie(headers, 'language');
+  const hasChosenLanguage = readCookie(headers, 'language') !== undefined;
+  const isWanted = t.language !== 'en' || hasChosenLanguage;
   const isRecorded = who.myMessages?.language === languageOfMessages(t.language).language;
   // A failure is ignored, because the page has to be shown even while nothing can be recorded.
   if (isWanted && !isRecorded) await recordLanguage(server, t.language).catch(() => undefined);

@@ -39,15 +39,17 @@ export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => (
 const mostInMail = 20;
 
 /** Writes the same paragraphs as a mail (`subject` and `text`) and as a text message (`short`). */
-export function writeLetter(visit: MemberVisit, topics: readonly Paragraph[], input: MessageInput): Letter {
+export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragraph[], input: MessageInput): Letter {
   const { t, who } = visit;
-  const { origin, to, stop, shortLink } = input;
+  const { origin, to: endOfPersonId, stop: unsubscribeLink, shortLink } = input;
   const person = oneLine(who.me?.person?.name ?? '');
   const association = oneLine(who.association?.name ?? '');
-  // `to` is the end of the person's id. With it, a code can be sent to a person who has to sign in first.
-  // `stop` is the address of the page that stops messages.
-  const linkTo = (href: string): string => `${origin}${href}${href.includes('?') ? '&' : '?'}to=${to}`;
-  const paragraphs = topics.map((paragraph) => withMember(visit, paragraph));
+  const linkTo = (href: string): string => {
+    const separator = href.includes('?') ? '&' : '?';
+    // With the end of the person's id, a code can be sent to a person who has to sign in first.
+    return `${origin}${href}${separator}to=${endOfPersonId}`;
+  };
+  const paragraphs = givenParagraphs.map((paragraph) => withMember(visit, paragraph));
   const includedParagraphs = paragraphs.slice(0, mostInMail);
   const omittedCount = paragraphs.length - includedParagraphs.length;
   const texts = includedParagraphs.map(({ sentences, details = [] }) => joinSentences([...sentences, ...details]));
@@ -56,30 +58,33 @@ export function writeLetter(visit: MemberVisit, topics: readonly Paragraph[], in
     const sharesNextLink = paragraph.href === includedParagraphs[index + 1]?.href;
     return sharesNextLink ? texts[index] : `${texts[index]}\n${linkTo(paragraph.href)}`;
   });
-  const { headline, href } = orThrow(topics[0], 'the first paragraph of a message');
-  const isAboutOnePage = topics.every((paragraph) => paragraph.href === href);
-  const link = linkTo(isAboutOnePage ? href : visit.linkTo());
+  const { headline, href } = orThrow(givenParagraphs[0], 'the first paragraph of a message');
+  const isAboutOnePage = givenParagraphs.every((paragraph) => paragraph.href === href);
+  const homePage = visit.linkTo();
+  const link = linkTo(isAboutOnePage ? href : homePage);
   const body = [
     t('message.greeting', { person }),
     ...textsWithLinks,
     omittedCount > 0 && t('message.more', { count: omittedCount }),
     association,
-    `-- \n${t('message.unsubscribe')}\n${stop}`,
+    `-- \n${t('message.unsubscribe')}\n${unsubscribeLink}`,
   ];
   return {
     type: 'tasks.waiting',
     language: t.language,
-    subject: oneLine(t('message.subject', { association, headline, more: topics.length - 1 })),
+    subject: oneLine(t('message.subject', { association, headline, more: givenParagraphs.length - 1 })),
     text: body.filter(Boolean).join('\n\n'),
     short: textMessage(listWordings(visit, paragraphs, association, person), `\n${shortLink}`),
-    parts: { person, association, tasks: texts.join('\n'), link, stop },
+    parts: { person, association, tasks: texts.join('\n'), link, stop: unsubscribeLink },
   };
 }
 
 /** Puts the member's name before the paragraph, if the person acts for several members. */
 function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
   const firms = who.me?.enterprises ?? [];
-  const name = firms.length > 1 && firms.find(({ id }) => id === paragraph.enterpriseId)?.name;
+  const actsForSeveral = firms.length > 1;
+  if (!actsForSeveral) return paragraph;
+  const name = firms.find(({ id }) => id === paragraph.enterpriseId)?.name;
   return name ? withPrefix(t('message.forMember', { name }), paragraph) : paragraph;
 }
 
@@ -97,19 +102,16 @@ function listWordings(
   const counts = [5, 4, 3, 2, 1].filter((count) => count <= paragraphs.length);
   const mentionRest = (count: number) =>
     count < paragraphs.length && t('message.more', { count: paragraphs.length - count });
-  const inFull = (count: number) => [
+  const writeFirstInFull = (count: number) => [
     ...paragraphs.slice(0, count).flatMap(({ sentences }) => sentences),
     ...paragraphs.slice(count).map(writeHeadline),
   ];
-  const asHeadlines = (count: number) => [...paragraphs.slice(0, count).map(writeHeadline), mentionRest(count)];
-  const bodies = [
-    paragraphs.flatMap(({ sentences, details = [] }) => [...sentences, ...details]),
-    ...counts.map(inFull),
-    ...counts.map(asHeadlines),
-  ];
+  const writeFirstHeadlines = (count: number) => [...paragraphs.slice(0, count).map(writeHeadline), mentionRest(count)];
+  const withAllDetails = paragraphs.flatMap(({ sentences, details = [] }) => [...sentences, ...details]);
+  const bodies = [withAllDetails, ...counts.map(writeFirstInFull), ...counts.map(writeFirstHeadlines)];
   // The person's name is the last thing to go, since several people may share a phone.
   return [
     ...bodies.map((body) => joinSentences([`${association}:`, hello, ...body])),
-    joinSentences([`${person}:`, ...asHeadlines(1)]),
+    joinSentences([`${person}:`, ...writeFirstHeadlines(1)]),
   ];
 }

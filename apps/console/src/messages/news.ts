@@ -24,9 +24,9 @@ const getIdPrefix = (id: string): string => id.replace(/_.*/s, '');
  * Returns the path of the page that a piece of news links to. News with an invoice number links to the invoice. Other
  * news links to its joint action or meeting, or else to the member's account.
  */
-function getPagePath({ subjectId: id, number, became }: News): string[] {
+function getPagePath({ subjectId: id, number: invoiceNumber, became }: News): string[] {
   if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
-  if (number) return ['invoices', id];
+  if (invoiceNumber) return ['invoices', id];
   const page = pagesByIdPrefix[getIdPrefix(id)];
   return page ? [page, id] : ['money'];
 }
@@ -36,21 +36,22 @@ function getPagePath({ subjectId: id, number, became }: News): string[] {
  * invoice are joined into one paragraph.
  */
 export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: readonly Paragraph[]): Paragraph[] {
-  const otherTasks = new Set(tasks);
+  const unjoinedTasks = new Set(tasks);
   const newsParagraphs = input.news.map((news): Paragraph => {
     const paragraph = writeNews(visit, news);
     const isItsBill = ({ bill, enterpriseId }: Paragraph): boolean =>
       news.became === 'INVOICE' && bill?.title === news.title && enterpriseId === news.enterpriseId;
-    const [task, ...others] = [...otherTasks].filter(isItsBill);
+    const billTasks = [...unjoinedTasks].filter(isItsBill);
     // If several bills have the invoice's title, it is unclear which one belongs to it, and none is joined.
-    if (task?.bill && others.length === 0) {
-      otherTasks.delete(task);
+    const task = billTasks.length === 1 ? billTasks[0] : undefined;
+    if (task?.bill) {
+      unjoinedTasks.delete(task);
       return { ...task, headline: paragraph.headline, sentences: [...paragraph.sentences, ...task.bill.afterInvoice] };
     }
     const { sentences = [], details = [] } = writeParticulars(visit, news, input.withAmounts);
     return { ...paragraph, sentences: [...paragraph.sentences, ...sentences], details };
   });
-  return [...newsParagraphs, ...otherTasks];
+  return [...newsParagraphs, ...unjoinedTasks];
 }
 
 function writeNews({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
@@ -100,7 +101,10 @@ const writeStartAndEnd = ({ format }: MemberVisit, { at, dueAt }: News) => ({
   end: dueAt ? format.dayAndTime(dueAt) : '',
 });
 
-/** Writes what follows the first sentence of a piece of news. `withAmounts` also allows quantities and prices. */
+/**
+ * Writes what follows the first sentence of a piece of news. `withAmounts` also allows quantities and prices. A text
+ * message that is too long drops the `details` first. Entries that are false or undefined are left out later.
+ */
 function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
   const { t, format } = visit;
   const { became, amount, place, dueAt } = news;
@@ -121,6 +125,7 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
       const [first, ...others] = describeLines('message.took');
       return { sentences: [first], details: [...others, t('message.disputeTaken')] };
     }
+    // The member gets less than it ordered.
     case 'CUT': {
       const lines = describeLines('message.cut');
       const others = lines.length > 1 && t('message.otherCuts', { count: lines.length - 1 });

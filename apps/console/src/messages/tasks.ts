@@ -59,7 +59,9 @@ function classifyBill(dueAt: string | null, now: string): 'open' | 'overdue' | '
 function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
   const { t, format, linkAs } = visit;
   const { command, subject, dueAt, enterprise } = waitingTask;
-  if (command !== null || subject?.__typename !== 'AccountItem') return undefined;
+  // A bill is an item on the member's account, whose task names no command.
+  const isBill = command === null && subject?.__typename === 'AccountItem';
+  if (!isBill) return undefined;
   const title = subject.action?.title ?? subject.purpose ?? t('message.bill.otherCharges');
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
   const billStatus = classifyBill(dueAt, format.now);
@@ -82,7 +84,9 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting): Paragraph | und
   const headline = enterprise && t.optional(`request.${command}.subject`, values);
   if (!headline) return undefined;
   // The task `giveProxy` is the invitation to a meeting. It names the meeting's time, and has no deadline to answer.
-  const day = dueAt && command !== 'giveProxy' && format.deadline(dueAt);
+  const isInvitation = command === 'giveProxy';
+  const deadline = isInvitation ? null : dueAt;
+  const day = deadline && format.deadline(deadline);
   return {
     headline: day ? t('message.withDeadline', { headline, day }) : headline,
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
@@ -116,9 +120,9 @@ function writeStep(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefi
 
 /** A task in the words of the home page. */
 function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedTask, 'standsIn'>): Paragraph {
-  const { as: about, title, go, due, href } = toDo;
+  const { as: about, title, go: request, due, href } = toDo;
   const { t, format } = visit;
-  const task = [title, go].filter(Boolean).join('. ');
+  const task = [title, request].filter(Boolean).join('. ');
   return {
     headline: about ? t('message.task.subject', { about, task }) : task,
     sentences: [
