@@ -32,10 +32,11 @@ const document = graphql(`
 type Permit = ResultRow<typeof document, 'auditPermits'>;
 
 /** The list of permits at `/audit/auditors`, and the form that invites an auditor at `/audit/auditors/new`. */
-export const auditors: AuditPage = async (visit, part) => {
+export const auditors: AuditPage = async (visit, subpage) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
-  if (part !== undefined) return part === 'new' && isCoordinator(visit) ? invite(visit) : undefined;
+  if (subpage === 'new' && isCoordinator(visit)) return invite(visit);
+  if (subpage !== undefined) return undefined;
   const { auditPermits: permits } = await visit.query(document);
   const { logEntries: auditorLooks } = await visit.query(entriesDocument, { first: 20, topics: ['LOOKS'] });
   const actions = isCoordinator(visit) && (

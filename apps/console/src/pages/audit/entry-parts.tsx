@@ -1,5 +1,5 @@
 // An entry is one event of the log. This file has the parts of an entry that all audit pages show alike: the sentence
-// that describes it, the people who decided it, and its papers.
+// that describes it, the people who decided it, and its papers. A paper is a photo or a PDF that serves as evidence.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { PaperLink, Row } from '../../components';

@@ -95,8 +95,10 @@ const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
 function renderLinks(visit: AuditVisit, { within, sequence, type, topic }: Entry) {
   const { t } = visit;
   // `within` is usually the entry's joint action. But entries of these topics belong to no joint action.
-  const actionId = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
-  const replaySubject = topic === 'MONEY' && visit.access.isFull ? 'books' : actionId;
+  const isOutsideActions = ['PLAN', 'PEOPLE', 'RULES'].includes(topic);
+  const actionId = isOutsideActions ? undefined : within?.id;
+  const replaysBooks = topic === 'MONEY' && visit.access.isFull;
+  const replaySubject = replaysBooks ? 'books' : actionId;
   return (
     <Row>
       {replaySubject && (

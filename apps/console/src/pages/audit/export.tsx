@@ -52,13 +52,14 @@ const toDataUrl = (text: string): string => `data:text/plain;charset=utf-8,${enc
 export const logExport: AuditPage = async (visit) => {
   const { t } = visit;
   const { checkpoint, logCheck } = await visit.query(document);
+  const isOfficer = keepsBooks(visit);
   return inAuditFrame(
     visit,
     { tab: 'export' },
     <Columns hasAside>
       <Stack>
         <SaveCheckpoint checkpoint={orThrow(checkpoint, 'the checkpoint')} />
-        {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog {...visit.access} />}
+        {isOfficer ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog {...visit.access} />}
         <Card title={t('logExport.check')}>
           <p>{t('logExport.checkHelp')}</p>
           <Row>
@@ -101,14 +102,17 @@ function SaveCheckpoint({ checkpoint }: { readonly checkpoint: NonNullable<Resul
 /** A script shows the progress of the download. If it doesn't run, the browser downloads the file as usual. */
 function DownloadLog({ isFull, start, actionCount }: Access) {
   const { t, linkAs } = useMemberVisit();
+  // A permit has an `actionCount` if it is limited to some joint actions.
+  const coversAllActions = !actionCount;
+  const noFirm = undefined;
   return (
     <Card title={t('logExport.download')}>
       <p>
         {t('logExport.downloadHelp')} {!isFull && t('logExport.limited')}
       </p>
-      {start && !actionCount && <p>{t('logExport.opening')}</p>}
+      {start && coversAllActions && <p>{t('logExport.opening')}</p>}
       <Row>
-        <SaveLink class="btn primary" id="log" href={linkAs(undefined, ...logExportPath)}>
+        <SaveLink class="btn primary" id="log" href={linkAs(noFirm, ...logExportPath)}>
           {t('logExport.saveLog')}
         </SaveLink>
         <progress id="log-progress" aria-label={t('logExport.saveLog')} hidden />

@@ -47,8 +47,10 @@ function describeCell(visit: Visit, fieldName: string, values: readonly Value[])
 /** Gives accounts the names that they have in the journal. Other fields stay as they are. */
 function withAccountNames({ t }: Visit, field: Field): Field {
   if (field.field !== 'accounts') return field;
-  const nameAccount = (value: Field['after'][number]): typeof value =>
-    value.text && value.type !== 'REFERENCE' ? { ...value, type: 'TEXT', text: groupName(t, value.text) } : value;
+  const nameAccount = (value: Field['after'][number]): typeof value => {
+    if (!value.text || value.type === 'REFERENCE') return value;
+    return { ...value, type: 'TEXT', text: groupName(t, value.text) };
+  };
   return { ...field, before: field.before.map(nameAccount), after: field.after.map(nameAccount) };
 }
 
@@ -83,12 +85,14 @@ export function Fields({ title, of: fields, cut = [], children }: FieldsProps) {
   const groups = groupByField(fields.map((field) => withAccountNames(visit, field)));
   const singleValues = groups.filter((group) => !isList(group)).flat();
   const terms = singleValues.filter(isTerm).map((term) => ({ ...term, label: dropFirstWord(term.label) }));
+  const otherValues = singleValues.filter((field) => !isTerm(field));
+  const findFullRowCount = ([firstRow]: FieldGroup<Field>) => cut.find(({ field }) => field === firstRow.field)?.count;
   return (
     <>
-      <Values title={title} of={singleValues.filter((field) => !isTerm(field))} />
+      <Values title={title} of={otherValues} />
       {children}
       {groups.filter(isList).map((rows) => (
-        <ListTable rows={rows} total={cut.find(({ field }) => field === rows[0].field)?.count} />
+        <ListTable rows={rows} total={findFullRowCount(rows)} />
       ))}
       <Values title={visit.t('audit.field.terms')} of={terms} />
     </>
@@ -123,10 +127,12 @@ const buildSharedColumn = (visit: Visit, samples: readonly Value[]): Column<Fiel
   label: visit.t('common.details'),
   value: ({ after }) => {
     const cells = after.filter(({ field }) => samples.some((sample) => sample.field === field));
-    return describeCell(visit, '', cells);
+    const noCommonName = '';
+    return describeCell(visit, noCommonName, cells);
   },
 });
 
+/** Shows one list as a table. `total` is the full number of rows, and is set only if the list was shortened. */
 function ListTable({ rows, total }: { readonly rows: FieldGroup<Field>; readonly total: number | undefined }) {
   const visit = useVisit();
   const { t } = visit;
@@ -158,8 +164,11 @@ function ListTable({ rows, total }: { readonly rows: FieldGroup<Field>; readonly
 }
 
 /** The name of the account, if the row is one of the books' accounts. */
-const getAccountName = ({ field, before, after }: Field) =>
-  field === 'accounts' ? (after[0] ?? before[0])?.text : null;
+function getAccountName({ field, before, after }: Field) {
+  if (field !== 'accounts') return null;
+  const firstCell = after[0] ?? before[0];
+  return firstCell?.text;
+}
 
 function describeChangedField(visit: Visit, field: Field): string {
   return [getHeading(visit, field), getAccountName(field)].filter(Boolean).join(', ');
@@ -168,7 +177,8 @@ function describeChangedField(visit: Visit, field: Field): string {
 /** Describes the value of a field before or after an event. For an account, that is only its balance. */
 function describeSide(visit: Visit, field: Field, side: 'before' | 'after'): string {
   const values = field[side];
-  const balance = getAccountName(field) && values.find(({ money }) => money)?.money;
+  const isAccount = Boolean(getAccountName(field));
+  const balance = isAccount ? values.find(({ money }) => money)?.money : undefined;
   return balance ? visit.format.money(balance) : describeCell(visit, field.field, values);
 }
 

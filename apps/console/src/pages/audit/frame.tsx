@@ -52,8 +52,11 @@ const tabs: readonly Tab[] = [
  * Whether the viewer's permit covers a tab. `actionCount` is set if the permit is limited to some joint actions. Such a
  * permit doesn't cover the tabs that show the association's books.
  */
-export const isOpenTo = ({ actionCount }: Access, tab: Tab): boolean =>
-  !actionCount || (tab !== 'review' && tab !== 'recompute');
+export function isOpenTo({ actionCount }: Access, tab: Tab): boolean {
+  const coversAllActions = !actionCount;
+  const showsBooks = tab === 'review' || tab === 'recompute';
+  return coversAllActions || !showsBooks;
+}
 
 interface Header {
   readonly tab: Tab;
@@ -94,5 +97,6 @@ export function inAuditFrame(
 /** Builds the address of an audit page with query parameters. Parameters without a value are left out. */
 export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string {
   const parameters = new URLSearchParams(ifSet(values) as Record<string, string>);
-  return `${linkAs(undefined, 'audit', ...path)}?${parameters}`;
+  const noFirm = undefined;
+  return `${linkAs(noFirm, 'audit', ...path)}?${parameters}`;
 }

@@ -91,6 +91,9 @@ const topics = [...usualTopics, 'LOOKS', 'ACCESS'] as const;
 /** A file with more entries would take the server too long. */
 const mostEntriesInFile = 20_000;
 
+/** Whether the auditor's permit covers only some joint actions. */
+const isLimitedToActions = ({ actionCount }: Access): boolean => Boolean(actionCount);
+
 /** Reads the filter from the address. `error` says why one of its days can't be read. */
 function readFilter(visit: AuditVisit, subjects: Subjects) {
   const { address, access } = visit;
@@ -99,9 +102,11 @@ function readFilter(visit: AuditVisit, subjects: Subjects) {
   const type = readId(visit, 'type') ?? null;
   const chosenTopic = topics.find((topic) => topic === address.searchParams.get('kind'));
   // A search for one type of event covers all topics.
-  const defaultTopics = type ? null : [...usualTopics];
+  const allTopics = null;
+  const defaultTopics = type ? allTopics : [...usualTopics];
   // A permit that is limited to some joint actions does not cover the history of the whole association.
-  const defaultAboutId = access.actionCount ? subjects.actions[0]?.id : null;
+  const wholeAssociation = null;
+  const defaultAboutId = isLimitedToActions(access) ? subjects.actions[0]?.id : wholeAssociation;
   // "Bookkeeping" means the events that follow automatically from what people did, or from time.
   const filter: Filter = {
     aboutId: readId(visit, 'about') ?? defaultAboutId ?? null,
@@ -122,8 +127,10 @@ export const history: AuditPage = async (visit) => {
   const page = { first: 50, after: isDownload(visit) ? null : address.searchParams.get('after') };
   const rows = error ? null : (await visit.query(entriesDocument, { ...filter, ...page })).logEntries;
   const total = rows?.totalCount ?? 0;
-  const isTooLong = isDownload(visit) && total > mostEntriesInFile;
-  const sendsFile = findFormat(address) && rows && !isTooLong;
+  const fitsInFile = total <= mostEntriesInFile;
+  const refusesDownload = isDownload(visit) && !fitsInFile;
+  const asksForKnownFormat = findFormat(address) !== undefined;
+  const sendsFile = asksForKnownFormat && rows && !refusesDownload;
   const sheet = sendsFile && (await beginHistoryFile(visit, filter));
   // Rendering `Download` makes the server send the file in place of the page.
   if (sheet) return inAuditFrame(visit, { tab: 'history' }, <Download sheet={() => sheet} />);
@@ -132,15 +139,15 @@ export const history: AuditPage = async (visit) => {
       <Alert>{error}</Alert>
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
-      {total > mostEntriesInFile && <Notice>{t('audit.history.tooLong', { total, most: mostEntriesInFile })}</Notice>}
-      {rows && total <= mostEntriesInFile && (
+      {!fitsInFile && <Notice>{t('audit.history.tooLong', { total, most: mostEntriesInFile })}</Notice>}
+      {rows && fitsInFile && (
         <div class="toolbar">
           <DownloadMenu />
         </div>
       )}
     </>
   );
-  return { ...inAuditFrame(visit, { tab: 'history' }, body), ...(isTooLong && { status: 422 }) };
+  return { ...inAuditFrame(visit, { tab: 'history' }, body), ...(refusesDownload && { status: 422 }) };
 };
 
 interface FiltersProps {
@@ -153,7 +160,7 @@ function Filters({ access, subjects, filter }: FiltersProps) {
   const { t, format, address, linkTo } = useMemberVisit();
   const readParameter = (name: string) => address.searchParams.get(name) ?? '';
   const aboutOptions = {
-    ...(!access.actionCount && { '': t('audit.history.association') }),
+    ...(!isLimitedToActions(access) && { '': t('audit.history.association') }),
     ...format.namesById([...subjects.actions, ...subjects.members]),
   };
   const personOptions = { '': t('audit.history.anybody'), ...format.namesById(subjects.people) };

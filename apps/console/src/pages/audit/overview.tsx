@@ -11,6 +11,7 @@ const steps = ['review', 'findings', 'savings', 'history', 'recompute', 'replay'
 
 export const overview: AuditPage = (visit) => {
   const { t, linkTo, access } = visit;
+  const coversBooks = !access.actionCount;
   return inAuditFrame(
     visit,
     { tab: 'overview', title: t('audit.title') },
@@ -19,7 +20,7 @@ export const overview: AuditPage = (visit) => {
         <Scope {...access} />
       </Card>
       <TaskCard title={t('audit.steps.title')}>
-        {!access.actionCount && (
+        {coversBooks && (
           <Task
             title={t('audit.steps.books')}
             note={t('audit.about.books')}

@@ -40,7 +40,8 @@ export async function loadPastAction(
   // The id begins with the kind of the joint action, as in "purchase_…".
   const kind = actionId.slice(0, actionId.indexOf('_'));
   const loadSummary = visit.summaries[kind];
-  if (!loadSummary || state.length === 0) return undefined;
+  const existedThen = state.length > 0;
+  if (!loadSummary || !existedThen) return undefined;
   const loadSummaryAfter = (sequence: number, moment: string) => {
     // This `query` answers as if the log ended with the given event, so the usual loader returns the past summary.
     const query = visit.queryAt({ actionId, upTo: sequence, asOf: moment });

@@ -105,6 +105,7 @@ function Comparison({ period, reported }: ComparisonProps) {
 
 /** Whether the association's totals for the period are those of the report. A share is `k` out of `n`. */
 function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }: ReportTotals): boolean {
+  // A figure without a party is about the whole association.
   const totalAmounts = period.amounts.filter(({ party }) => !party);
   const totalCounts = period.counts.filter(({ party }) => !party);
   const hasCount = (countName: string, count: number) =>

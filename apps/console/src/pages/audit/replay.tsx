@@ -87,7 +87,8 @@ function buildChoices(
   { actions, members }: Subjects,
 ): Record<string, string> {
   // The books and the indicators follow from all joint actions, so a permit for only some does not cover them.
-  if (actionCount) return format.namesById(actions);
+  const isLimitedToActions = Boolean(actionCount);
+  if (isLimitedToActions) return format.namesById(actions);
   return {
     ...t.labels('audit.replay.of', ['books', 'indicators']),
     ...format.namesById(actions),
@@ -99,8 +100,10 @@ export const replay: AuditPage = async (visit) => {
   const { t, format, access } = visit;
   const subjects = await loadSubjects(visit, readId(visit, 'of'));
   const choices = buildChoices(visit, access, subjects);
-  const subject = readId(visit, 'of') ?? Object.keys(choices)[0];
-  if (subject !== undefined && !Object.hasOwn(choices, subject)) return undefined;
+  const [firstChoice] = Object.keys(choices);
+  const subject = readId(visit, 'of') ?? firstChoice;
+  const isUnknownSubject = subject !== undefined && !Object.hasOwn(choices, subject);
+  if (isUnknownSubject) return undefined;
   const day = readDay(visit, 'day', 'end');
   const showPage = (shownDay: string, content: JSX.Element) =>
     inAuditFrame(
@@ -146,8 +149,8 @@ async function loadReplay(visit: AuditVisit, subject: string, end: string | null
     if (!loadedReplay) return visit.t('audit.outsidePeriod');
     return { ...loadedReplay, action: await loadPastAction(visit, subject, loadedReplay) };
   } catch (error) {
-    if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence')
-      return visit.t('audit.replay.tooLong');
+    const isSequenceRefused = error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence';
+    if (isSequenceRefused) return visit.t('audit.replay.tooLong');
     throw error;
   }
 }
@@ -194,6 +197,7 @@ function PastState({ subject, name, replay }: PastProps) {
     </Row>
   );
   const title = t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) });
+  // A joint action that existed but has no last entry had its last event before the period of the viewer's permit.
   if (!lastEntry && action)
     return (
       <ActionSummary title={title} of={action.summary}>

@@ -128,7 +128,8 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   // The API gives only today's balances, so they are shown only if the period reaches until today.
   const isUntilToday = access.isFull && end > format.now;
   const { results, cashBookTotals, bookSummary } = await visit.query(totalsDocument, { start, end, isUntilToday });
-  const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, 100, after));
+  const linesPerPage = 100;
+  const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, linesPerPage, after));
   const totals = await loadTotals(visit, { start, end });
   const { total } = orThrow(results, 'the results of the period');
   const { moneyIn, moneyOut } = orThrow(cashBookTotals, 'the totals of the cash book');
@@ -172,10 +173,13 @@ export const report: AuditPage = async (visit) => {
     ]);
   const { start, end } = readPeriod(visit, usualDays);
   if (!start || !end || end <= start) return inFrame();
-  const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoneySection(visit, start, end));
+  const isLimitedToActions = Boolean(access.actionCount);
+  const totals = await (isLimitedToActions ? loadSavingsOfActions(visit) : loadMoneySection(visit, start, end));
   const findings = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);
   // The checkpoint is loaded last, so that it covers all that the report shows.
   const { checkpoint, logCheck } = await visit.query(document);
+  // The log records what auditors read, and not what officers read.
+  const isAuditor = access.isRecorded;
   return inFrame(
     <PrintSheet
       from={orThrow(who.association, 'the association').name}
@@ -192,7 +196,7 @@ export const report: AuditPage = async (visit) => {
       }
     >
       <h3>{t('report.scope')}</h3>
-      <Facts of={[[t(access.isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name]]} />
+      <Facts of={[[t(isAuditor ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name]]} />
       <Scope {...access} start={start} end={end} />
       <h3>{t('report.verified')}</h3>
       <ServerCheck {...orThrow(logCheck, 'the check of the log')} />

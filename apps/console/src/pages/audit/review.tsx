@@ -105,7 +105,8 @@ export async function loadReview(visit: AuditVisit, selection: Selection, first:
 function chooseLines({ address }: AuditVisit, part: Part | undefined): Selection {
   if (part) return { group: part.group, routine: part.routine, isRoutine: part.routine !== null };
   if (address.searchParams.get('show') === 'marked') return { isMarked: true };
-  return address.searchParams.has('download') ? {} : { isRoutine: false };
+  const allLines = {};
+  return address.searchParams.has('download') ? allLines : { isRoutine: false };
 }
 
 export const review: AuditPage = async (visit) => {

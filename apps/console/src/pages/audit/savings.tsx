@@ -112,14 +112,18 @@ export const savings: AuditPage = async (visit, ...path) => {
   const { t, access } = visit;
   const [actionId = null, enterpriseId = null] = path;
   if (!path.every(couldBeId)) return undefined;
-  if (!actionId && !access.isFull) return inAuditFrame(visit, { tab: 'savings' }, await listPermittedActions(visit));
+  const isAssociationLevel = !actionId;
+  if (isAssociationLevel && !access.isFull)
+    return inAuditFrame(visit, { tab: 'savings' }, await listPermittedActions(visit));
   const { savingTrace: trace } = await visit.query(document, { actionId, enterpriseId });
   if (!trace) return undefined;
+  const isPermitForPeriod = Boolean(access.start ?? access.end);
+  const hasNoSavings = trace.totals.length === 0 && trace.parts.length === 0;
   const body = (
     <>
       {trace.within && <Breadcrumbs action={trace.within} trace={trace} isOfMember={enterpriseId !== null} />}
-      {(access.start ?? access.end) && <Notice>{t('audit.savings.whole')}</Notice>}
-      {trace.totals.length + trace.parts.length === 0 && (
+      {isPermitForPeriod && <Notice>{t('audit.savings.whole')}</Notice>}
+      {hasNoSavings && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>
             {t('audit.savings.noneHelp')}
@@ -158,7 +162,9 @@ interface BreadcrumbsProps {
 
 function Breadcrumbs({ action: { id, name }, trace, isOfMember }: BreadcrumbsProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const member = isOfMember && format.name(trace.parts[0]?.of ?? trace.totals[0]?.parts[0]?.of);
+  // At a member's level, every part is about that member.
+  const findMember = () => trace.parts[0]?.of ?? trace.totals[0]?.parts[0]?.of;
+  const member = isOfMember && format.name(findMember());
   return (
     <h2>
       <a href={linkTo('audit', 'savings')}>{t('audit.savings.all')}</a>
@@ -180,10 +186,12 @@ function partColumn(
   { t, format, linkTo }: MemberVisit,
   path: readonly string[],
 ): Column<Pick<Trace['parts'][number], 'of'>> {
+  const listsActions = path.length === 0;
+  const hasNextLevel = path.length < 2;
   return {
-    label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),
+    label: t(listsActions ? 'audit.history.action' : 'audit.savings.member'),
     value: (part) => format.name(part.of),
-    href: (part) => (path.length < 2 ? linkTo('audit', 'savings', ...path, part.of.id) : undefined),
+    href: (part) => (hasNextLevel ? linkTo('audit', 'savings', ...path, part.of.id) : undefined),
   };
 }
 
@@ -240,10 +248,14 @@ interface PartsProps {
   readonly path: readonly string[];
 }
 
-/** The joint actions or the members that add up to one total. */
+/**
+ * The joint actions or the members that add up to one total. A total `isHard` if its price of buying alone was quoted
+ * or paid independently of the offers.
+ */
 function Parts({ total, id, path }: PartsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
+  const listsActions = path.length === 0;
   return (
     <Table
       id={id}
@@ -253,7 +265,7 @@ function Parts({ total, id, path }: PartsProps) {
       rows={total.parts}
       pageSize={10}
       hasSearch={total.parts.length > 10}
-      download={path.length === 0 ? 'auditSavings' : 'auditSavings.members'}
+      download={listsActions ? 'auditSavings' : 'auditSavings.members'}
       columns={{
         name: partColumn(visit, path),
         ...savingColumns(t.labels('audit.savings', ['alone', 'together', 'saving'])),

@@ -84,7 +84,8 @@ function listDeductingInvoices(invoices: readonly Invoice[], items: readonly Ite
   const deductingInvoices: Invoice[] = [];
   for (const invoice of invoices) {
     if (!undeductedAmount || !isAboveZero(undeductedAmount)) break;
-    if (!invoice.prepaid || invoice.replacedByNumber) continue;
+    const isReplaced = Boolean(invoice.replacedByNumber);
+    if (!invoice.prepaid || isReplaced) continue;
     undeductedAmount = subtract(undeductedAmount, invoice.prepaid);
     deductingInvoices.push(invoice);
   }
@@ -113,8 +114,9 @@ function buildInvoiceGroup(
 /** The account decides what is owed. If the papers add up to another amount, a row shows the difference. */
 function buildDifferenceRows({ t }: MemberVisit, items: readonly Item[], rows: readonly BillRow[]): BillRow[] {
   const postedAmounts = items.map((item) => withSign(item, item.originalAmount));
-  const amount = sum([...postedAmounts, ...rows.map((row) => negate(row.amount))]);
-  return amount ? [{ name: t('money.entryKinds.CORRECTION'), amount }] : [];
+  const negatedRowAmounts = rows.map((row) => negate(row.amount));
+  const difference = sum([...postedAmounts, ...negatedRowAmounts]);
+  return difference ? [{ name: t('money.entryKinds.CORRECTION'), amount: difference }] : [];
 }
 
 /** The rows that count under one heading of the member's results, the earliest first. Write-offs come last. */
@@ -134,7 +136,6 @@ export function listBillRows(visit: MemberVisit, bills: Bills, heading: Heading)
   const sortedGroups = sortBy(groups, ['recordedAt']);
   const paperRows = sortedGroups.flatMap(({ rows }) => rows);
   const writeOffs = sortedGroups.flatMap((group) => buildWriteOffRows(visit, group));
-  return [...paperRows, ...buildDifferenceRows(visit, items, paperRows), ...writeOffs].filter(
-    ({ amount }) => !isZero(amount),
-  );
+  const allRows = [...paperRows, ...buildDifferenceRows(visit, items, paperRows), ...writeOffs];
+  return allRows.filter(({ amount }) => !isZero(amount));
 }

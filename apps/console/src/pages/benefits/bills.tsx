@@ -18,7 +18,8 @@ interface Props {
 /** Says which part of the table's total does not count in the calculation of the saving, and why. */
 function explainTotal({ t, format }: Visit, { heading, results }: Props, total: Money | undefined) {
   const isCompared = heading === 'BILLED' || heading === 'EARNED';
-  if (!isCompared || !total || !results?.kind || results.kind === 'CONSORTIUM') return undefined;
+  if (!isCompared || !total) return undefined;
+  if (!results?.kind || results.kind === 'CONSORTIUM') return undefined;
   const comparedAmount = heading === 'BILLED' ? results.costTogether : results.incomeTogether;
   const uncomparedAmount = subtract(total, comparedAmount);
   if (isZero(uncomparedAmount)) return undefined;

@@ -13,11 +13,11 @@ import { actionPage, duesPage } from './sources';
 import { loadBenefits, type ActionRow, type Benefits } from './query';
 
 /** `/benefits/<member>`. The bills are at `/benefits/<member>/<joint action>` and `/benefits/<member>/dues`. */
-export const benefits: Page = async (visit, id = visit.firm?.id, part) => {
+export const benefits: Page = async (visit, id = visit.firm?.id, subpage) => {
   const { t, format, linkTo } = visit;
   const figures = id && (await loadBenefits(visit, id));
   if (!figures) return undefined;
-  if (part) return part === 'dues' ? duesPage(visit, figures) : actionPage(visit, figures, part);
+  if (subpage) return subpage === 'dues' ? duesPage(visit, figures) : actionPage(visit, figures, subpage);
   const name = format.name(figures.enterprise);
   return withHeader(
     {
@@ -82,8 +82,12 @@ function useActionColumn({ id }: Benefits['enterprise']) {
 }
 
 /** Whether the member used the joint action. It did if it has a proven or an estimated saving, a bill or earnings. */
-const wasUsed = (row: ActionRow): boolean =>
-  isCompared(row) || [row.softSaved, row.account?.billed, row.account?.earned].some(unlessZero);
+function wasUsed(row: ActionRow): boolean {
+  const { softSaved: estimatedSaving, account } = row;
+  return isCompared(row) || [estimatedSaving, account?.billed, account?.earned].some(isNonZero);
+}
+
+const isNonZero = (amount: Money | undefined): boolean => Boolean(unlessZero(amount));
 
 /** Names what was billed or earned where that differs from the compared amount, and any write-off or subsidy. */
 function describeAccount({ t, format }: Visit, { account, costTogether, incomeTogether, subsidy }: ActionRow) {
@@ -129,7 +133,7 @@ function Savings({ enterprise, byAction }: Benefits) {
         saving: {
           label: t('results.saving'),
           value: 'membersSaved',
-          total: rows.length > 1 || undefined,
+          total: rows.length > 1 ? true : undefined,
           place: 'key',
         },
       }}
@@ -144,7 +148,7 @@ function Dividends({ enterprise, byAction }: Benefits) {
     <Table
       id="dividends"
       title={t('benefits.dividends')}
-      rows={byAction.filter(({ account }) => unlessZero(account?.dividends))}
+      rows={byAction.filter(({ account }) => isNonZero(account?.dividends))}
       columns={{
         action: useActionColumn(enterprise),
         amount: { label: t('common.amount'), value: ({ account }) => account?.dividends, place: 'key' },
@@ -159,7 +163,7 @@ function Stakes({ enterprise, stakes, byAction }: Benefits) {
   const unusedAssets = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !wasUsed(row));
   const unusedAssetIds = new Set(unusedAssets.map(({ action }) => action?.id));
   // A row of totals is shown only for several stakes.
-  const total = stakes.length > 1 || undefined;
+  const total = stakes.length > 1 ? true : undefined;
   return (
     <Table
       id="stakes"

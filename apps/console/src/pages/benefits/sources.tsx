@@ -18,10 +18,12 @@ const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefit
     isNarrow: true,
   }) as const;
 
+const noJointAction = null;
+
 export const duesPage = async (visit: MemberVisit, benefits: Benefits): Promise<PageContent> =>
   withHeader(
     buildHeader(visit, benefits, visit.t('benefits.dues')),
-    <BillTable of={await loadBills(visit, benefits.enterprise.id, null)} heading="DUES" />,
+    <BillTable of={await loadBills(visit, benefits.enterprise.id, noJointAction)} heading="DUES" />,
   );
 
 export async function actionPage(visit: MemberVisit, benefits: Benefits, id: string): Promise<PageContent | undefined> {

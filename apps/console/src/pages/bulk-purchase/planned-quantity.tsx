@@ -37,8 +37,9 @@ export function PlannedQuantity({ row = '', label, purchase: { phase, threshold 
     [`${row}plan.label`]: label,
   };
   // `Expected` makes the server also ask about an order that is far above or below the member's request.
-  const expectedQuantity =
-    phase === 'COMMITTING' && requestedQuantity <= usualMaximum ? member?.demand?.quantity : null;
+  const isOrdering = phase === 'COMMITTING';
+  const isRequestPlausible = requestedQuantity <= usualMaximum;
+  const expectedQuantity = isOrdering && isRequestPlausible ? member?.demand?.quantity : null;
   return (
     <>
       <Hidden values={hiddenFields} />

@@ -47,7 +47,8 @@ export const purchaseProgress = (purchase: Staged, { t }: Visit): StageProgress 
 export function PurchaseStages({ of }: { readonly of: Staged }) {
   const visit = useVisit();
   const { stages: steps, current, dueAt } = purchaseProgress(of, visit);
-  const note = dueAt && dueAt > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(dueAt) });
+  const isDeadlineAhead = dueAt && dueAt > visit.format.now;
+  const note = isDeadlineAhead && visit.t('common.closes', { day: visit.format.lastDay(dueAt) });
   return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
 }
 
@@ -55,9 +56,9 @@ export function PurchaseStages({ of }: { readonly of: Staged }) {
 export function ExpectedDelivery({ purchase }: { readonly purchase: Staged & { readonly deliveryAt: string | null } }) {
   const { t, format } = useVisit();
   const { phase, deliveryAt } = purchase;
-  return deliveryAt && stageByPhase[phase] === stageByPhase.ORDERED ? (
-    <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice>
-  ) : null;
+  const isAtDeliveryStage = stageByPhase[phase] === stageByPhase.ORDERED;
+  if (!deliveryAt || !isAtDeliveryStage) return null;
+  return <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice>;
 }
 
 export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);

@@ -31,25 +31,32 @@ export function getAnsweredQuantity({ part }: MyPurchase) {
  * Whether the member is asked to order after the deadline. This happens only if members who did not pay were left out,
  * and the price rose.
  */
-const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
-  findAnswerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
+function isAskedAgain(visit: MemberVisit, { purchase }: Parts): boolean {
+  const mayOrder = findAnswerMutation(purchase) === 'makeCommitment';
+  const isPastDeadline = purchase.commitmentsCloseAt <= visit.format.now;
+  return mayOrder && isPastDeadline;
+}
 
 /**
  * Returns the member's binding order, or undefined if the page offers a new order in its place. The page does so if the
  * member typed another quantity, if the price has risen above the order's maximum (the order no longer `counts`), or if
  * the member is asked again.
  */
-function findStandingOrder(visit: MemberVisit, parts: Parts) {
-  const { purchase, quantity } = parts;
+function findStandingOrder(visit: MemberVisit, pageData: Parts) {
+  const { purchase, quantity } = pageData;
   const order = purchase.part?.commitment;
   if (order?.status !== 'BINDING') return undefined;
-  const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(visit, parts);
-  return isUnchanged || !findAnswerMutation(purchase) ? order : undefined;
+  const mayAnswer = findAnswerMutation(purchase) !== undefined;
+  if (!mayAnswer) return order;
+  const isPriceAboveMaximum = !order.counts;
+  const showsOtherQuantity = order.quantity.value !== quantity?.value;
+  const needsNewOrder = isPriceAboveMaximum || showsOtherQuantity || isAskedAgain(visit, pageData);
+  return needsNewOrder ? undefined : order;
 }
 
 /** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
-export const getHighestPrice = (visit: MemberVisit, parts: Parts) =>
-  findStandingOrder(visit, parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
+export const getHighestPrice = (visit: MemberVisit, pageData: Parts) =>
+  findStandingOrder(visit, pageData)?.maximumLandedUnitPrice ?? pageData.quote?.highest.unitPrice;
 
 /** Whether the member answered that it takes no part. It can still change its mind while members answer. */
 export const isDeclined = ({ part }: MyPurchase): boolean => part?.response === 'DECLINED';
@@ -59,10 +66,11 @@ const isTakenBack = (purchase: MyPurchase): boolean =>
   purchase.part?.commitment?.status === 'WITHDRAWN' && !isDeclined(purchase);
 
 /** Whether the page shows the answer that is saved, so that there is nothing to send. */
-export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
-  const { purchase, quantity } = parts;
-  if (findAnswerMutation(purchase) === 'makeCommitment') return findStandingOrder(visit, parts) !== undefined;
-  return quantity !== undefined && !isOutdated(purchase) && getAnsweredQuantity(purchase)?.value === quantity.value;
+export function isAnswered(visit: MemberVisit, pageData: Parts): boolean {
+  const { purchase, quantity } = pageData;
+  if (findAnswerMutation(purchase) === 'makeCommitment') return findStandingOrder(visit, pageData) !== undefined;
+  if (quantity === undefined || isOutdated(purchase)) return false;
+  return getAnsweredQuantity(purchase)?.value === quantity.value;
 }
 
 /**
@@ -71,7 +79,7 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
  */
 function isOutdated({ part, answersCountFrom }: MyPurchase): boolean {
   const answeredVersion = part?.demand?.termsVersion;
-  return (answeredVersion ?? answersCountFrom) < answersCountFrom;
+  return typeof answeredVersion === 'number' && answeredVersion < answersCountFrom;
 }
 
 /**
@@ -84,8 +92,10 @@ export const requireShownQuantity: Check = (form, { format }) => {
   const typedQuantity = read('quantity.value');
   // An object is the reason why the typed text is no quantity.
   if (typeof typedQuantity === 'object') return typedQuantity;
+  const buttonQuantity = read('said.quantity.value');
+  if (typedQuantity === buttonQuantity) return form;
   // The page has its own text for this code.
-  return typedQuantity === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
+  return { code: 'CHANGED_SINCE', message: '' };
 };
 
 function buildHiddenValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
@@ -104,18 +114,18 @@ function buildHiddenValues({ format }: MemberVisit, { firm, purchase, quantity, 
 }
 
 /** Shows the saved answer, or else the button that sends an answer. Both say until when the answer can be changed. */
-export function AnswerForm(parts: Parts) {
+export function AnswerForm(pageData: Parts) {
   const visit = useMemberVisit();
-  const { purchase, quantity } = parts;
+  const { purchase, quantity } = pageData;
   const { t, format } = visit;
   const mutation = findAnswerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
-  const form = { mutation, id: formId, values: buildHiddenValues(visit, parts) };
-  const deadlineNote = describeDeadline(visit, parts);
+  const form = { mutation, id: formId, values: buildHiddenValues(visit, pageData) };
+  const deadlineNote = describeDeadline(visit, pageData);
   // These hidden fields make the server ask for a confirmation if the quantity is implausibly large.
   const plannedQuantity = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
-  if (isAnswered(visit, parts))
+  if (isAnswered(visit, pageData))
     return (
       <MutationForm {...form}>
         <Notice
@@ -142,16 +152,16 @@ export function AnswerForm(parts: Parts) {
         {deadlineNote}
       </small>
       {plannedQuantity}
-      <SendButton {...parts} />
+      <SendButton {...pageData} />
     </MutationForm>
   );
 }
 
 /** Says until when the member can change its answer, or why it is asked again after the deadline. */
-function describeDeadline(visit: MemberVisit, parts: Parts): ComponentChildren {
+function describeDeadline(visit: MemberVisit, pageData: Parts): ComponentChildren {
   const { t, format } = visit;
-  const { purchase } = parts;
-  if (isAskedAgain(visit, parts)) return t('purchase.prepayment.priceRose');
+  const { purchase } = pageData;
+  if (isAskedAgain(visit, pageData)) return t('purchase.prepayment.priceRose');
   const isOrder = findAnswerMutation(purchase) === 'makeCommitment';
   return t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
     day: format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt),
@@ -168,8 +178,8 @@ function SendButton({ firm, purchase, quantity, quote }: Parts) {
   if (findAnswerMutation(purchase) === 'registerDemand')
     return <button class="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</button>;
   if (!quote || !quantity) return <PriceButton />;
-  const text =
-    purchase.part?.commitment?.status === 'BINDING' ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
+  const hasOrdered = purchase.part?.commitment?.status === 'BINDING';
+  const text = hasOrdered ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
   return <button class="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</button>;
 }
 

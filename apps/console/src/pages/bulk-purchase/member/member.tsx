@@ -24,16 +24,17 @@ import { withHeader } from '../../../parts/page-content';
  * purchase goes ahead. The member's answer is at first a request for a quantity, and later a binding order.
  */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
-  const pageData = await loadPurchase(visit, firm, id);
-  if (!pageData) return undefined;
-  const { parts, proposals } = pageData;
-  const { purchase } = parts;
+  const loaded = await loadPurchase(visit, firm, id);
+  if (!loaded) return undefined;
+  const { parts: pageData, proposals } = loaded;
+  const { purchase } = pageData;
   const invoices = await loadInvoices(visit, purchase, firm.id);
   const billChanges = await loadBillChanges(visit, id, firm.id);
   const isWrittenOff = isAboveZero(billChanges?.writtenOff);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
   const showsOtherQuantity =
-    parts.quantity && Number(parts.quantity.value) !== Number(getSavedQuantity(purchase)?.value);
+    pageData.quantity && Number(pageData.quantity.value) !== Number(getSavedQuantity(purchase)?.value);
+  const mayAnswer = findAnswerMutation(purchase) !== undefined;
   return withHeader(
     {
       back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
@@ -46,22 +47,22 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {isBuyer(purchase) && <ExpectedDelivery purchase={purchase} />}
       <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
-      <MaximumTooLow {...parts} />
-      <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />
+      <MaximumTooLow {...pageData} />
+      <Bill {...pageData} invoices={invoices} isWrittenOff={isWrittenOff} />
       <ChangedBills of={billChanges} />
-      {findAnswerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
-      {isAnswered(visit, parts) && <AnswerForm {...parts} />}
-      <Price {...parts} />
-      {!showsOtherQuantity && <Prepayment {...parts} isWrittenOff={isWrittenOff} />}
+      {mayAnswer ? <Quantity {...pageData} /> : <FinalQuantity {...pageData} />}
+      {isAnswered(visit, pageData) && <AnswerForm {...pageData} />}
+      <Price {...pageData} />
+      {!showsOtherQuantity && <Prepayment {...pageData} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (
         <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
       )}
-      <Pool {...parts} />
-      <Terms {...parts} />
-      <Wishes {...parts} />
-      <Decline {...parts} />
+      <Pool {...pageData} />
+      <Terms {...pageData} />
+      <Wishes {...pageData} />
+      <Decline {...pageData} />
       {/* The button comes last, so that it stays in view. */}
-      {!isAnswered(visit, parts) && <AnswerForm {...parts} />}
+      {!isAnswered(visit, pageData) && <AnswerForm {...pageData} />}
     </>,
   );
 }
@@ -79,7 +80,7 @@ async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
   const hasPrice = problem === undefined;
   const isTyped = typeof typedQuantity === 'string' && typedQuantity !== '';
   const quantity = isTyped ? { value: typedQuantity, unit: purchase.item.unit } : getSavedQuantity(purchase);
-  const parts: Parts = {
+  const pageData: Parts = {
     firm,
     purchase,
     quantity: hasPrice ? quantity : undefined,
@@ -88,7 +89,7 @@ async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
     problem: visit.refused ? undefined : problem,
     rules: association?.rules,
   };
-  return { parts, proposals };
+  return { parts: pageData, proposals };
 }
 
 /**
@@ -108,28 +109,31 @@ async function queryWithPrice(
   try {
     return { data: await query(typedQuantity ?? null), problem: undefined };
   } catch (error) {
-    if (!(error instanceof QueryFailed && typedQuantity)) throw error;
+    const isQuantityRefused = error instanceof QueryFailed && Boolean(typedQuantity);
+    if (!isQuantityRefused) throw error;
     return { data: await query(null), problem: orThrow(error.errors[0], 'the error of the refused quantity').message };
   }
 }
 
 /** Warns a member whose order would not count at the present price. */
-function MaximumTooLow({ purchase: { part, phase, currency } }: Parts) {
+function MaximumTooLow({ purchase: { part: participation, phase, currency } }: Parts) {
   const { t, format } = useVisit();
-  const order = part?.commitment;
-  if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
+  const order = participation?.commitment;
+  if (phase !== 'COMMITTING' || order?.status !== 'BINDING') return null;
+  const isPriceAboveMaximum = !order.counts;
+  if (!isPriceAboveMaximum) return null;
   const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
   return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
 }
 
 /** What the member agrees to by its order, in a few sentences. */
-function Terms(parts: Parts) {
+function Terms(pageData: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { purchase, quote, rules } = parts;
+  const { purchase, quote, rules } = pageData;
   if (findAnswerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
-  const maximumPrice = orThrow(getHighestPrice(visit, parts), 'the highest price of a quoted order');
+  const maximumPrice = orThrow(getHighestPrice(visit, pageData), 'the highest price of a quoted order');
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),

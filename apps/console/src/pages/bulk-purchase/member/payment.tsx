@@ -1,4 +1,5 @@
 // What a member has to pay for a purchase.
+// `Parts` holds the data of the member's page. `purchase.part` is this member's share in the purchase.
 import { Badge, Card, Figure, Row } from '../../../components';
 import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
@@ -66,7 +67,9 @@ export function Bill({
   const openBills = bills.filter(({ settled }) => !settled).flatMap(listOpenAmounts);
   const latestBill = bills.at(-1);
   if (!latestBill) return null;
-  const settledTitle = isWrittenOff || !hasBill(bills) ? 'money.empty.payables' : 'purchase.allPaid';
+  // "All paid" would be misleading after a write-off, or if the bills add up to nothing.
+  const wasSettledByPaying = !isWrittenOff && hasBill(bills);
+  const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>

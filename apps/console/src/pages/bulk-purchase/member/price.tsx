@@ -10,13 +10,15 @@ import { useMemberVisit } from '../../../visit';
  * times the quantity, plus sales tax, rounded up to whole units of the currency. The saving is the cost of buying
  * alone, rounded down, minus that maximum. So the three figures on the card add up.
  */
-export function Price(parts: Parts) {
+export function Price(pageData: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { purchase, quote, quantity, rules } = parts;
-  const maximumUnitPrice = getHighestPrice(visit, parts);
+  const { purchase, quote, quantity, rules } = pageData;
+  const maximumUnitPrice = getHighestPrice(visit, pageData);
+  if (!quote || !quantity || !maximumUnitPrice) return null;
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
-  if (!quote || !quantity || !maximumUnitPrice || purchase.part?.allocations.length) return null;
+  const areCostsShared = Boolean(purchase.part?.allocations.length);
+  if (areCostsShared) return null;
   const taxFactor = new Decimal(1).plus(rules?.salesTax ?? 0);
   const maximumTotal = new Decimal(maximumUnitPrice.amount).times(quantity.value).times(taxFactor).ceil();
   // After a short delivery, the quote is for more than the member gets. No saving is shown then.

@@ -33,7 +33,8 @@ function roundDownToStep(limit: number): number {
 function chooseStep(value: number, { item, threshold, packSize }: MyPurchase): number {
   if (packSize !== null) return Number(packSize);
   if (value === 0) return roundDownToStep(Number(threshold.quantity.value) / threshold.members);
-  return item.unitDecimals > 0 && value < 10 ? 0.5 : roundDownToStep(value / 10);
+  const stepsByHalves = item.unitDecimals > 0 && value < 10;
+  return stepsByHalves ? 0.5 : roundDownToStep(value / 10);
 }
 
 /**
@@ -84,9 +85,9 @@ function StepButton({ id, value, step, unit, isWhole }: StepButtonProps) {
 }
 
 /** The field for the quantity, with − and +, while the member can answer. */
-export function Quantity(parts: Parts) {
+export function Quantity(pageData: Parts) {
   const visit = useMemberVisit();
-  const { purchase, quantity, problem } = parts;
+  const { purchase, quantity, problem } = pageData;
   const { t, format } = visit;
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);

@@ -1,4 +1,5 @@
 // Shows the goods that are left over, and gives them to a member without an order.
+// A member's order is its `commitment`, and `committed` sums up all orders. A member `isBound` if its order is binding.
 import Decimal from 'decimal.js';
 import { Input, Notice, SignedPaperInput, Stat } from '../../../components';
 import { formPage } from '../../../parts/page-content';
@@ -14,7 +15,9 @@ import { mayPassOnGoods } from './move';
  */
 function findLeftover({ acceptedQuantity, committed, participants }: StaffPurchase) {
   const shares = participants.filter(isBound).flatMap((participant) => participant.acceptedQuantity?.value ?? []);
-  if (!acceptedQuantity || !committed || shares.length !== committed.members) return undefined;
+  if (!acceptedQuantity || !committed) return undefined;
+  const seesEveryShare = shares.length === committed.members;
+  if (!seesEveryShare) return undefined;
   const acceptedTotal = new Decimal(acceptedQuantity.value);
   const total = acceptedTotal.minus(Decimal.sum(0, ...shares));
   if (!total.gt(0)) return undefined;

@@ -23,7 +23,8 @@ function maySendCorrection({ viewerActions }: StaffPurchase, mutation: string, i
 export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, corrects }: Baseline): boolean {
   if (schedule === null) return false;
   const ignoredRefusals: string[] = [];
-  if (status === 'VERIFIED' || corrects !== null) {
+  const isCorrection = corrects !== null;
+  if (status === 'VERIFIED' || isCorrection) {
     ignoredRefusals.push('BASELINES_ARE_FIXED');
     if (purchase.phase === 'CLOSED') ignoredRefusals.push('PURCHASE_IS_OVER');
   }
@@ -37,17 +38,23 @@ export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, 
  */
 export function mayCorrectOffer(purchase: StaffPurchase, { id, isOnPaper }: Offer): boolean {
   const { offers, offerComparison, award, phase, confirmation, tender } = purchase;
-  const hasBids = tender?.isSealed === true || offers.some(({ receivedAt, expired }) => receivedAt && !expired);
-  const isValid = offerComparison?.offers.some(({ offerId }) => offerId === id) === true;
+  const isUnexpiredBid = ({ receivedAt, expired }: Offer) => Boolean(receivedAt) && !expired;
+  const hasBids = tender?.isSealed === true || offers.some(isUnexpiredBid);
+  const validOffers = offerComparison?.offers ?? [];
+  const isValid = validOffers.some(({ offerId }) => offerId === id);
   const hasLost = phase === 'COMMITTING' && award?.offerId !== id;
-  if (!isValid || confirmation || hasLost) return false;
+  const areGoodsOrdered = Boolean(confirmation);
+  if (!isValid || areGoodsOrdered || hasLost) return false;
   if (isOnPaper) return maySendCorrection(purchase, 'recordOffer', ['ALREADY_AWARDED', 'BIDS_WERE_OPENED']);
   return !hasBids && maySendCorrection(purchase, 'recordOffer', ['ALREADY_AWARDED']);
 }
 
 /** A delivery can be withdrawn as long as no inspection has accepted any of its goods. */
-export const mayWithdrawDelivery = (purchase: StaffPurchase, { inspection }: Delivery): boolean =>
-  maySend(purchase, 'recordDelivery') && !Number(inspection?.accepted.value);
+export function mayWithdrawDelivery(purchase: StaffPurchase, { inspection }: Delivery): boolean {
+  if (!maySend(purchase, 'recordDelivery')) return false;
+  const acceptedQuantity = Number(inspection?.accepted.value ?? 0);
+  return acceptedQuantity === 0;
+}
 
 export const mayWithdrawInspection = (purchase: StaffPurchase, { inspection }: Delivery): boolean =>
   inspection !== null && maySend(purchase, 'withdrawInspection');
@@ -60,10 +67,12 @@ export const mayCorrectInspection = ({ who }: MemberVisit, purchase: StaffPurcha
  * An invoice can be withdrawn only after its credit notes. An invoice that awaits approval can also be rejected by a
  * coordinator, who need not be allowed to record one.
  */
-export const mayWithdrawInvoice = (purchase: StaffPurchase, { id, awaitsApproval }: Invoice): boolean =>
-  maySend(purchase, 'voidInvoice') &&
-  (awaitsApproval || maySend(purchase, 'recordInvoice')) &&
-  validInvoices(purchase).every(({ creditsId }) => creditsId !== id);
+export function mayWithdrawInvoice(purchase: StaffPurchase, { id, awaitsApproval }: Invoice): boolean {
+  if (!maySend(purchase, 'voidInvoice')) return false;
+  if (!awaitsApproval && !maySend(purchase, 'recordInvoice')) return false;
+  const hasCreditNote = validInvoices(purchase).some(({ creditsId }) => creditsId === id);
+  return !hasCreditNote;
+}
 
 export const mayCorrectInvoice = (purchase: StaffPurchase, invoice: Invoice): boolean =>
   mayWithdrawInvoice(purchase, invoice) && maySend(purchase, 'recordInvoice');

@@ -1,4 +1,5 @@
 // Moves a request or an order that was entered for the wrong member.
+// A member's request is its `demand`, and its order is its `commitment`. A member `isBound` if its order is binding.
 import { Input, Notice, SignedPaperInput } from '../../../components';
 import { formPage } from '../../../parts/page-content';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
@@ -22,12 +23,9 @@ type OfMember = OfPurchase & { readonly member: Participant };
  */
 export function mayPassOnGoods(purchase: StaffPurchase): boolean {
   const { phase, viewerActions } = purchase;
-  return (
-    phase !== 'FAILED' &&
-    phase !== 'CANCELLED' &&
-    viewerActions.some(({ command }) => command === 'absorbExcessCost') &&
-    !isHandOutWaiting(purchase)
-  );
+  if (phase === 'FAILED' || phase === 'CANCELLED') return false;
+  const isCoordinatorOrTreasurer = viewerActions.some(({ command }) => command === 'absorbExcessCost');
+  return isCoordinatorOrTreasurer && !isHandOutWaiting(purchase);
 }
 
 export function mayMoveOrder(purchase: StaffPurchase, member: Participant): boolean {
@@ -63,9 +61,10 @@ function OrderFields({ purchase: { confirmation, currency, item }, member }: OfM
   const { t } = useVisit();
   if (!member.commitment || !isBound(member)) return null;
   const { quantity, maximumLandedUnitPrice } = member.commitment;
+  const areGoodsOrdered = Boolean(confirmation);
   return (
     <>
-      {confirmation && (
+      {areGoodsOrdered && (
         <Input
           name="quantity"
           label={t('common.quantity')}

@@ -1,4 +1,5 @@
 // Corrects the quantity that a member asked for or ordered.
+// A member's request is its `demand`, and its order is its `commitment`. A member `isBound` if its order is binding.
 import { maySend } from '../../../api/mutations';
 import { Input, SignedPaperInput } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
@@ -23,7 +24,9 @@ function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: 
   const { thresholdMet, phase, viewerActions, participants } = purchase;
   // A member `isTakenOut` if its quantity was corrected to zero. That correction can be corrected too.
   const hasOrder = isBound(member) || member.isTakenOut;
-  if (!hasOrder || thresholdMet === null || phase === 'FAILED' || phase === 'CANCELLED') return false;
+  const isMinimumDecided = thresholdMet !== null;
+  const hasEndedEarly = phase === 'FAILED' || phase === 'CANCELLED';
+  if (!hasOrder || !isMinimumDecided || hasEndedEarly) return false;
   // `viewerActions` lists no command that is about one member, so the viewer's role is recognised by another one.
   const isCoordinatorOrTreasurer = viewerActions.some(({ command }) => command === 'absorbExcessCost');
   const isOwnFirm = who.me?.enterprises.some(({ id }) => id === member.enterprise?.id);
@@ -38,7 +41,8 @@ export function findQuantityForm(visit: MemberVisit, purchase: StaffPurchase, me
   if (acceptedQuantity && maySend(purchase, 'recordHandOut')) return ['hand-out'];
   if (enterprise && demand && mayOpenRequestsAgain(purchase)) return ['request', enterprise.id];
   const hasAnswered = isBound(member) || demand !== null;
-  return hasAnswered && membersCanAnswer(purchase) && isCoordinator(visit) ? ['answers'] : undefined;
+  const mayEnterNewAnswer = hasAnswered && membersCanAnswer(purchase) && isCoordinator(visit);
+  return mayEnterNewAnswer ? ['answers'] : undefined;
 }
 
 export function CorrectQuantity({ purchase, member }: OfPurchase & { readonly member: Participant }) {
@@ -56,7 +60,8 @@ export function CorrectQuantity({ purchase, member }: OfPurchase & { readonly me
 
 /** Chooses the note on what the correction changes, which depends on how far the purchase has come. */
 function chooseEffect({ confirmation, deliveries }: StaffPurchase) {
-  if (!confirmation) return 'closed';
+  const areGoodsOrdered = Boolean(confirmation);
+  if (!areGoodsOrdered) return 'closed';
   return deliveries?.length ? 'delivered' : 'ordered';
 }
 
@@ -65,11 +70,12 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
   const purchase = (await loadStaffData(visit, id))?.purchase;
   const member = purchase?.participants.find(({ enterprise }) => enterprise?.id === enterpriseId);
   const orderedQuantity = member?.commitment?.quantity;
-  if (!purchase || !member || !orderedQuantity || !mayCorrectOrder(visit, purchase, member)) return undefined;
-  const stage = chooseEffect(purchase);
+  if (!purchase || !member || !orderedQuantity) return undefined;
+  if (!mayCorrectOrder(visit, purchase, member)) return undefined;
+  const effect = chooseEffect(purchase);
   const texts = {
     title: t('purchase.correct.orderTitle', { name: format.name(member.enterprise) }),
-    note: t(`purchase.correct.order.${stage}`),
+    note: t(`purchase.correct.order.${effect}`),
   };
   const { unit } = orderedQuantity;
   const currentQuantity = member.isTakenOut ? { value: '0', unit } : orderedQuantity;

@@ -17,6 +17,7 @@ export function MoveDates({ purchase }: OfPurchase) {
   const { t } = useVisit();
   const { id, confirmation, deliveryAt } = purchase;
   if (!maySend(purchase, 'movePurchaseDates')) return null;
+  const areGoodsOrdered = Boolean(confirmation);
   return (
     <FoldedForm
       title={t('mend.moveDate')}
@@ -25,8 +26,8 @@ export function MoveDates({ purchase }: OfPurchase) {
       mutation="movePurchaseDates"
       values={{ purchaseId: id }}
     >
-      <small>{t(confirmation ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}</small>
-      {confirmation ? (
+      <small>{t(areGoodsOrdered ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}</small>
+      {areGoodsOrdered ? (
         <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt} required />
       ) : (
         <Deadlines purchase={purchase} />

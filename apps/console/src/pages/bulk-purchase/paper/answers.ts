@@ -63,7 +63,8 @@ export function keepRefusedRows(
   const refusedNames = new Set(reasons.map((reason) => reason.about));
   const names = new Map(members.map(({ enterprise }) => [enterprise?.id, enterprise?.name]));
   // A refusal that names no member is about the whole form, so all rows stay.
-  if (refusedNames.has(undefined)) return new Map(rows);
+  const isWholeFormRefused = reasons.some(({ about }) => about === undefined);
+  if (isWholeFormRefused) return new Map(rows);
   return new Map([...rows].filter(([id]) => refusedNames.has(names.get(id) ?? undefined)));
 }
 
@@ -94,10 +95,13 @@ function readAnswer(
 ): PaperAnswer | Unclear | undefined {
   const requestedValue = isAsAsked ? member.demand?.quantity.value : undefined;
   const value = quantity ? format.read(quantity, { unit: item.unit }) : requestedValue;
-  if (value === undefined || typeof value === 'object') return value;
+  if (value === undefined) return undefined;
+  const isQuantityUnclear = typeof value === 'object';
+  if (isQuantityUnclear) return value;
   if (Number(value) === 0) return { member, mutation: mutationForNo(member, phase) };
   const amount = price ? format.read(price, { currency, isPrice: true }) : undefined;
-  if (typeof amount === 'object') return amount;
+  const isPriceUnclear = typeof amount === 'object';
+  if (isPriceUnclear) return amount;
   return {
     member,
     mutation: mutationForYes(phase),

@@ -37,9 +37,13 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
     : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);
   // A form with the field `asked` was not saved because the officer has to confirm something first.
-  const hasFailed = refusedSubmission && !refusedSubmission.form.has('asked');
-  const isPreview = !hasFailed && answers.length > 0 && unclear.size === 0;
-  const isEmptyForm = form && !refusedSubmission && answers.length === 0 && unclear.size === 0;
+  const awaitsConfirmation = refusedSubmission?.form.has('asked');
+  const hasFailed = refusedSubmission && !awaitsConfirmation;
+  const hasAnswers = answers.length > 0;
+  const areAllRowsClear = unclear.size === 0;
+  const isPreview = !hasFailed && hasAnswers && areAllRowsClear;
+  const asksForPreview = form && !refusedSubmission;
+  const isEmptyForm = asksForPreview && !hasAnswers && areAllRowsClear;
   const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
   const nextPage = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
   return withHeader(
@@ -78,7 +82,8 @@ const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurc
   head: listHeadings(t, 'onPaper', { unit: item.unit }),
   rows: participants.map(({ enterprise, commitment, demand }) => {
     const quantity = (commitment ?? demand)?.quantity;
-    return [enterprise?.name, quantity && Number(quantity.value), null];
+    const emptySignature = null;
+    return [enterprise?.name, quantity && Number(quantity.value), emptySignature];
   }),
 });
 
@@ -193,10 +198,8 @@ function describeSavedAnswer(
     return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmedAnswer.terms) });
   // An order `holdsBack` the purchase if its maximum price is too low for the purchase to go ahead.
   const hasCountingOrder = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
-  if (purchase.phase === 'OPEN') {
-    if (demand) return format.quantity(demand.quantity);
-  } else if (hasCountingOrder) {
-    return format.quantity(commitment.quantity);
-  }
+  const collectsRequests = purchase.phase === 'OPEN';
+  if (collectsRequests && demand) return format.quantity(demand.quantity);
+  if (!collectsRequests && hasCountingOrder) return format.quantity(commitment.quantity);
   return response === 'DECLINED' ? t('purchase.onPaper.declined') : undefined;
 }
