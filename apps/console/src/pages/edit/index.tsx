@@ -41,8 +41,10 @@ const folders = new Map([
  * such as an asset's maintenance, is shown on the entry's page. The association's name is shown in the settings.
  */
 function linkToEditedPage({ linkTo }: MemberVisit, { entry, part }: Texts): string {
-  for (const id of [part ?? entry, entry]) {
-    const folder = folders.get(id.slice(0, id.indexOf('_')));
+  const candidateIds = typeof part === 'string' ? [part, entry] : [entry];
+  for (const id of candidateIds) {
+    const prefix = id.slice(0, id.indexOf('_'));
+    const folder = folders.get(prefix);
     if (folder) return linkTo(folder, id);
   }
   return linkTo('people', 'settings');

@@ -65,6 +65,8 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
   const hasMembers = Boolean(setup.enterprises?.totalCount);
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
   const hasJointAction = Boolean(setup.jointActions?.nodes.length);
+  const hasSupplier = setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
+  const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
   const steps = [
     { isDone: hasMembers, title: t('firstSteps.members'), href: linkTo('members', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
@@ -74,17 +76,9 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
       title: t('firstSteps.ownFirms'),
       href: linkTo('members'),
     },
-    {
-      isDone: setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
-      title: t('common.addSupplier'),
-      href: linkTo('members', 'suppliers'),
-    },
+    { isDone: hasSupplier, title: t('common.addSupplier'), href: linkTo('members', 'suppliers') },
     { isDone: hasJointAction, title: t('firstSteps.round'), href: linkTo('rounds') },
-    {
-      isDone: who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount,
-      title: t('firstSteps.account'),
-      href: linkTo('money', 'details'),
-    },
+    { isDone: hasPaymentAccount, title: t('firstSteps.account'), href: linkTo('money', 'details') },
   ];
   return [...steps.filter(({ isDone }) => !isDone), ...listMissingContacts(visit, setup)];
 }
@@ -100,7 +94,8 @@ function listMissingContacts(
   // `offered` has the channels by which the server can send messages: PHONE, EMAIL or both.
   const channels = myMessages?.offered ?? [];
   if (channels.length === 0) return [];
-  const channelsTextKey = channels.length > 1 ? 'BOTH' : channels.join();
+  // The step's text names the only channel, or both.
+  const channelsTextKey = channels.length > 1 ? 'BOTH' : String(channels[0]);
   const roles = (association?.roles ?? []).filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER');
   const officers = roles.flatMap(({ person }) => person ?? []);
   const steps: Step[] = [];

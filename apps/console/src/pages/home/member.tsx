@@ -59,6 +59,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     loadEnteredUses(visit, firm),
   ]);
   const props = { firm, data };
+  const hasHistory = record && (record.entries.length > 0 || record.actions > 0);
   return withHeader(
     { title: firm.name, note: format.weekday(format.now), isNarrow: true },
     <>
@@ -73,7 +74,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
           href={visit.linkAs(firm.id, 'benefits', firm.id)}
         />
       )}
-      {record && (record.entries.length > 0 || record.actions > 0) && (
+      {hasHistory && (
         <RecordCard of={record}>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
@@ -87,7 +88,10 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   );
 }
 
-/** Lists a task for each purchase whose goods the member has to collect. `collection` says where and when. */
+/**
+ * Lists a task for each purchase whose goods the member has to collect. `collection` says where and when.
+ * `part` is the member's own part in the purchase, and a binding `commitment` is its order.
+ */
 const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
     .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
@@ -107,7 +111,9 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
   const { t, linkAs } = useMemberVisit();
   const bills = waiting.flatMap(({ command, subject, enterprise }) => {
     if (command || subject?.__typename !== 'AccountItem') return [];
-    return !subject.book && enterprise?.id === firm.id ? [subject] : [];
+    const isOwedToAssociation = !subject.book;
+    const isOwedByFirm = enterprise?.id === firm.id;
+    return isOwedToAssociation && isOwedByFirm ? [subject] : [];
   });
   const [firstBill] = bills;
   if (!firstBill) return null;

@@ -49,13 +49,15 @@ type Item = ResultRow<typeof document, 'accountItems'>;
  * because of the account, the id is in the refused form. Later it is in the address, as the parameter `stays`.
  */
 function readOriginalId({ refused, address }: MemberVisit) {
-  if (refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS')) return readText(refused.form, 'originalId');
+  const isRefusedForItems = refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS');
+  if (refused && isRefusedForItems) return readText(refused.form, 'originalId');
   return address.searchParams.get('stays');
 }
 
 /**
  * Lists the items that still have to be moved or withdrawn. An item has `isChanging` if its correction or withdrawal
- * already awaits approval. The status ENTERED means that an item awaits approval.
+ * already awaits approval. The status ENTERED means that an item awaits approval. An item with `undoes` is the
+ * reversal of another item.
  */
 function listRemainingItems(items: readonly Item[]) {
   const waitingItems = items.filter(({ status }) => status === 'ENTERED');

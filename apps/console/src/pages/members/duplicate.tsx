@@ -79,17 +79,20 @@ interface FormProps {
 export async function duplicate(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   const memberId = address.searchParams.get('member') ?? '';
-  if (!/^enterprise_[\w-]{1,64}$/.test(memberId)) return undefined;
+  const isEnterpriseId = /^enterprise_[\w-]{1,64}$/.test(memberId);
+  if (!isEnterpriseId) return undefined;
   const { enterprise } = await visit.query(memberDocument, { id: memberId });
   if (!enterprise) return undefined;
   const { id, name, duplicates, delegates } = enterprise;
-  // At first, the page searches for the first word of the member's name.
-  const search = address.searchParams.get('q')?.trim() ?? name?.split(' ')[0] ?? '';
+  const typedSearch = address.searchParams.get('q')?.trim();
+  const firstWordOfName = name?.split(' ')[0];
+  const search = typedSearch ?? firstWordOfName ?? '';
   const matches = (await visit.query(originalsDocument, { search })).enterprises?.nodes ?? [];
   const otherMembers = matches.filter((match) => match.id !== id);
   const ownPeople = listPeople(visit, enterprise);
   const possibleOriginalPeople = [enterprise, ...otherMembers].flatMap((entry) => listPeople(visit, entry));
-  const joinedDuplicates = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
+  const duplicatesOfDelegates = delegates.flatMap(({ person }) => person?.duplicates ?? []);
+  const joinedDuplicates = [...duplicates, ...duplicatesOfDelegates];
   const account = await loadDuplicateAccount(visit, id);
   const title = t('people.join.title');
   const then = linkTo('members', id);

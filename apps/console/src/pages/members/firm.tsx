@@ -30,7 +30,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const memberNumberText = memberNumber && t('people.members.memberNumber', { number: memberNumber });
   // Reading a field that the viewer may not see throws, and `unlessWithheld` then returns undefined. A viewer who may
   // see the member's savings (`results`) may also see its account.
-  const seesAccount = unlessWithheld(() => enterprise.results);
+  const seesAccount = Boolean(unlessWithheld(() => enterprise.results));
   const record = seesAccount ? await loadRecord(visit, id) : undefined;
   // An entry with an `original` is a duplicate that was joined to another member. It can't be edited.
   const mayEdit = isCoordinator(visit) && !enterprise.original;

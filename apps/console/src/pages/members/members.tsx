@@ -11,7 +11,10 @@ import { Phone } from '../../parts/members/phone';
 import { membersPage } from './header';
 import { isAboveZero } from '../../parts/money/amounts';
 
-/** The size of a page is fixed, since 100 members with all their figures would cost more than a request may. */
+/**
+ * The size of a page is fixed, since 100 members with all their figures would cost more than a request may. A member's
+ * `record` says that it kept `k` of its `n` commitments. Its `mandates` name the people who act for it.
+ */
 const document = graphql(`
   query Members(
     $after: String
@@ -106,7 +109,8 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const offeredSelections = seesFigures ? selections : [];
   const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
     // `sort` and `show` come from the address. `sort` names a column, with a leading "-" for descending order.
-    const sortColumn = sortableColumns.find((column) => column === sort?.replace(/^-/, ''));
+    const requestedColumn = sort?.replace(/^-/, '');
+    const sortColumn = sortableColumns.find((column) => column === requestedColumn);
     const selection = offeredSelections.find((name) => name === show);
     const { enterprises } = await visit.query(document, {
       after,
@@ -120,8 +124,9 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
   const filters = t.labels('people.members.filters', ['ALL', ...offeredSelections, 'FORMER']);
-  const hasNoMembersYet = rows.nodes.length === 0 && address.search === '';
-  const isWholeList = address.search === '' && rows.nodes.length === rows.totalCount;
+  const isUnfiltered = address.search === '';
+  const hasNoMembersYet = isUnfiltered && rows.nodes.length === 0;
+  const isWholeList = isUnfiltered && rows.nodes.length === rows.totalCount;
   // Before the first joint action, the only meaningful figure is what members owe.
   const isBeforeFirstAction = isWholeList && !rows.nodes.some(hasHistory);
   const figures = figureColumns(visit);

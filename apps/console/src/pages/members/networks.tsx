@@ -37,6 +37,7 @@ export const loadNetworks = ({ query }: MemberVisit) =>
 
 export type Network = Awaited<ReturnType<typeof loadNetworks>>[number];
 
+/** Whether the network has elected a leader whose term has not ended. ISO times can be compared as texts. */
 export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network): boolean =>
   (leadershipEndsAt ?? '') > format.now;
 

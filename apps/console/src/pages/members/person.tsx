@@ -49,6 +49,7 @@ export async function person(visit: MemberVisit, id: string): Promise<PageConten
 export function PersonForms({ of: details }: PersonProps) {
   const { t } = useVisit();
   const { id, name, phone, email } = details;
+  const removableContacts = { PHONE: phone, EMAIL: email };
   const fields = {
     name: <Input name="name" value={name ?? ''} size={32} required />,
     phone: <Input name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
@@ -71,12 +72,12 @@ export function PersonForms({ of: details }: PersonProps) {
         </Form>
       ))}
       <Row>
-        {Object.entries({ PHONE: phone, EMAIL: email }).map(
-          ([removes, contact]) =>
+        {Object.entries(removableContacts).map(
+          ([contactKind, contact]) =>
             contact && (
               <Form
                 mutation="correctEntry"
-                values={{ id, removes }}
+                values={{ id, removes: contactKind }}
                 submit={t('people.members.removeContact', { contact })}
                 look="plain"
               />

@@ -48,6 +48,9 @@ type Matched = Pick<Compared, 'input' | 'like' | 'answer'>;
 
 const maxRowTextLength = 1_000;
 
+/** Cuts the text of a row to its maximum length. An empty row is shown as a dash. */
+const shortenRowText = (text: string): string => text.slice(0, maxRowTextLength) || '–';
+
 /** The API returns one change for each row, in the order of the rows. */
 const getChange = (changes: readonly Change[], index: number): Change => orThrow(changes[index], 'the change of a row');
 
@@ -65,17 +68,19 @@ export async function compareMembers(
   let changes = await loadChanges(rows.map(({ value }) => value));
 
   // Apply the answers to the first question: which existing member is this row?
-  const matchedRows = rows.map((row, index) => ({
-    row,
-    ...applyMemberAnswer(row, getChange(changes, index), list.said[`match.${row.place}`]),
-  }));
-  if (matchedRows.some(({ answer }) => answer)) changes = await loadChanges(matchedRows.map(({ input }) => input));
+  const matchedRows = rows.map((row, index) => {
+    const sentAnswer = list.said[`match.${row.place}`];
+    return { row, ...applyMemberAnswer(row, getChange(changes, index), sentAnswer) };
+  });
+  const hasAnswer = matchedRows.some(({ answer }) => answer);
+  if (hasAnswer) changes = await loadChanges(matchedRows.map(({ input }) => input));
 
   // Apply the answers to the second question: is the row's person the officer with the same name or contact?
   const decidedRows = matchedRows.map((matched, index) => {
     const likeOfficer = getChange(changes, index).officer;
     const isNewPerson = likeOfficer !== null && list.said[`person.${matched.row.place}`] === 'new';
-    return { ...matched, likeOfficer, input: { ...matched.input, ...(isNewPerson && { isNewPerson }) } };
+    const input = { ...matched.input, ...(isNewPerson && { isNewPerson }) };
+    return { ...matched, likeOfficer, input };
   });
   const hasNewPerson = decidedRows.some(({ input }) => input.isNewPerson);
   if (hasNewPerson) changes = await loadChanges(decidedRows.map(({ input }) => input));
@@ -94,11 +99,12 @@ function applyMemberAnswer(row: TakenRow<ListedMember>, change: Change, sentAnsw
   const answer = possibleAnswers.find((possibleAnswer) => possibleAnswer === sentAnswer);
   const identity = answer === 'new' ? { isNew: true } : { id: answer };
   // If a cell was corrected in the preview, `listedAs` has the row as it is in the file, for the approver to see.
-  const originalText = row.original && { listedAs: rowText(row.original).slice(0, maxRowTextLength) || '–' };
+  const originalText = row.original && { listedAs: shortenRowText(rowText(row.original)) };
   const input = { ...row.value, ...(answer && identity), ...originalText };
   return { like, answer, input };
 }
 
+/** Lists the remarks that the preview shows beside a row. */
 function listRemarks({ like, officer, keptEmail }: Compared): Remark[] {
   const remarks: Remark[] = [];
   if (like) remarks.push({ code: 'LIKE_ANOTHER', values: {} });

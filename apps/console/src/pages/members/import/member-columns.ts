@@ -1,7 +1,11 @@
-// Finds out what each column of an imported list of members contains, which is called its meaning. Columns are given by
-// their indexes. A heading that is known as a whole settles the meaning. A heading that only contains a known word
-// merely proposes it (`table.proposed`), and the column's cells have to confirm it. The person who imports the list can
-// also choose a meaning (`table.chosen`), and is asked if several columns remain for one meaning.
+// Finds out what each column of an imported list of members contains, so that any association's spreadsheet can be
+// read. What a column contains, such as `phone`, is called its meaning. A column is given by its index.
+//
+// `table.columns` has the columns of each meaning so far. A column gets its meaning in one of three ways:
+// - Its whole heading is known. The meaning is then certain.
+// - The person who imports the list chose it (`table.chosen`). The meaning is then certain too.
+// - Its heading only contains a known word (`table.proposed`). The column's cells then have to confirm the meaning.
+// The person is asked to choose if several columns remain for one meaning.
 import { difference, omit, range, uniq } from 'es-toolkit';
 import { emailPattern } from '@jointly/kernel';
 import { writtenDay, type Columns, type ListTable } from '@jointly/tables';
@@ -32,52 +36,83 @@ type ColumnsByMeaning = Partial<Record<Meaning, number[]>>;
 export const emailRegex = new RegExp(emailPattern);
 
 const isEmail = (text: string): boolean => emailRegex.test(text);
-/** A phone number has at least six digits with at most one character between them. It has no "@", and is no date. */
-const isPhone = (text: string): boolean => /^[^@]*\p{Nd}(?:.?\p{Nd}){5}[^@]*$/u.test(text) && !writtenDay(text);
-/** A name has two letters in a row, and is no e-mail address, web address or phone number. */
-const isName = (text: string): boolean => /\p{L}{2}/u.test(text) && !/@|^www\.|:\/\//.test(text) && !isPhone(text);
-const isNumber = (text: string): boolean => /\p{Nd}/u.test(text) && !writtenDay(text);
+const isDate = (text: string): boolean => Boolean(writtenDay(text));
+const isNumber = (text: string): boolean => /\p{Nd}/u.test(text) && !isDate(text);
+const containsYear = (text: string): boolean => /(19|20)\d\d/.test(text);
+
+/** Matches a text without "@" that has six digits with at most one character between each two of them. */
+const phoneRegex = /^[^@]*\p{Nd}(?:.?\p{Nd}){5}[^@]*$/u;
+const isPhone = (text: string): boolean => phoneRegex.test(text) && !isDate(text);
+
+function isName(text: string): boolean {
+  const hasTwoLettersInARow = /\p{L}{2}/u.test(text);
+  const isEmailOrWebAddress = /@|^www\.|:\/\//.test(text);
+  return hasTwoLettersInARow && !isEmailOrWebAddress && !isPhone(text);
+}
 
 /** Whether the column has more distinct texts than half its cells. Names of members vary, and regions repeat. */
 function isVaried(table: Table, column: number): boolean {
   const cells = table.cells(column);
-  return new Set(cells).size * 2 > cells.length;
+  const distinctTexts = new Set(cells);
+  return distinctTexts.size > cells.length / 2;
 }
 
 /**
  * Whether a column's cells confirm the meaning that its heading proposes. For example, "Registration date" proposes
  * `registrationNumber`, but its cells are dates.
  */
-function fits(table: Table, meaning: Meaning, column: number): boolean {
+function cellsConfirm(table: Table, meaning: Meaning, column: number): boolean {
   const hasMostly = (test: (text: string) => boolean) => table.hasMostly(column, test);
-  if (meaning === 'phone' || meaning === 'email') return hasMostly(meaning === 'phone' ? isPhone : isEmail);
-  if (meaning === 'yearOfBirth') return hasMostly((text) => /(19|20)\d\d/.test(text));
-  if (meaning === 'sex' || meaning === 'village') return hasMostly(isName);
-  if (meaning === 'registrationNumber' || meaning === 'memberNumber')
-    return hasMostly(isNumber) && isVaried(table, column);
-  const isContact = (meaning === 'person' || meaning === 'contact') && (hasMostly(isPhone) || hasMostly(isEmail));
-  return isContact || (hasMostly(isName) && isVaried(table, column));
+  const hasVariedNames = () => hasMostly(isName) && isVaried(table, column);
+  switch (meaning) {
+    case 'phone':
+      return hasMostly(isPhone);
+    case 'email':
+      return hasMostly(isEmail);
+    case 'yearOfBirth':
+      return hasMostly(containsYear);
+    case 'sex':
+    case 'village':
+      return hasMostly(isName);
+    case 'registrationNumber':
+    case 'memberNumber':
+      return hasMostly(isNumber) && isVaried(table, column);
+    case 'person':
+    case 'contact':
+      return hasMostly(isPhone) || hasMostly(isEmail) || hasVariedNames();
+    default:
+      return hasVariedNames();
+  }
 }
 
 /** Whether the column's meaning needs no check, because the person chose it or the whole heading is known. */
-const isCertain = ({ proposed, chosen }: Table, column: number): boolean =>
-  chosen.has(column) || !Object.values(proposed).some((columns) => columns?.includes(column));
+function isCertain({ proposed, chosen }: Table, column: number): boolean {
+  if (chosen.has(column)) return true;
+  const isOnlyProposed = Object.values(proposed).some((columns) => columns?.includes(column));
+  return !isOnlyProposed;
+}
 
-/** Returns the columns of each meaning. It first drops the proposed columns whose cells don't fit. */
+/** Returns the columns from which each meaning is read. */
 export function decide(table: Table): Columns<Meaning> {
+  const confirmedColumns = listConfirmedColumns(table);
+  const withResolvedContacts = resolveContactColumns(table, confirmedColumns);
+  const withResolvedNames = resolveNameColumns(table, withResolvedContacts);
+  return dropUnusedColumns(table, withResolvedNames);
+}
+
+/** Keeps the columns whose meaning is certain, and the proposed columns whose cells confirm their meaning. */
+function listConfirmedColumns(table: Table): ColumnsByMeaning {
   const columnsByMeaning: ColumnsByMeaning = {};
   for (const meaning of [...meanings, 'contact'] as const) {
-    const fittingColumns =
-      table.columns[meaning]?.filter((column) => isCertain(table, column) || fits(table, meaning, column)) ?? [];
-    if (fittingColumns.length > 0) columnsByMeaning[meaning] = fittingColumns;
+    const candidates = table.columns[meaning] ?? [];
+    const confirmed = candidates.filter((column) => isCertain(table, column) || cellsConfirm(table, meaning, column));
+    if (confirmed.length > 0) columnsByMeaning[meaning] = confirmed;
   }
-  const withSortedContacts = withContacts(table, columnsByMeaning);
-  const withSortedNames = withNames(table, withSortedContacts);
-  return withoutUnread(table, withSortedNames);
+  return columnsByMeaning;
 }
 
 /** Sorts the columns headed "person" or "contact" by their cells into people, phone numbers and e-mail addresses. */
-function withContacts(
+function resolveContactColumns(
   table: Table,
   { contact = [], person = [], phone = [], email = [], ...others }: ColumnsByMeaning,
 ): ColumnsByMeaning {
@@ -86,9 +121,10 @@ function withContacts(
   const phones = candidates.filter((column) => table.hasMostly(column, isPhone));
   const people = difference(candidates, [...phones, ...emails]);
   const certainPeople = people.filter((column) => isCertain(table, column));
+  const preferredPeople = certainPeople.length > 0 ? certainPeople : people;
   return {
     ...others,
-    ...(people.length > 0 && { person: certainPeople.length > 0 ? certainPeople : people }),
+    ...(preferredPeople.length > 0 && { person: preferredPeople }),
     phone: [...phone, ...phones],
     email: [...email, ...emails],
   };
@@ -99,45 +135,51 @@ function withContacts(
  * not certain which column names the enterprises, all columns with names are returned under `enterprise`, so that the
  * person is asked to choose.
  */
-function withNames(table: Table, { name, ...others }: ColumnsByMeaning): ColumnsByMeaning {
+function resolveNameColumns(table: Table, { name, ...others }: ColumnsByMeaning): ColumnsByMeaning {
   const { enterprise, givenName, surname, person } = others;
   const headedNameColumns = [...(enterprise ?? []), ...(name ?? [])];
-  const isEnterpriseColumnCertain = (enterprise ?? name ?? []).every((column) => isCertain(table, column));
+  const likelyEnterpriseColumns = enterprise ?? name ?? [];
+  const isEnterpriseColumnCertain = likelyEnterpriseColumns.every((column) => isCertain(table, column));
   const candidates = uniq([...headedNameColumns, ...findUnassignedNameColumns(table)]);
-  if (!isEnterpriseColumnCertain && candidates.length > 1)
-    return { ...omit(others, ['enterprise']), enterprise: candidates };
+  const needsChoice = !isEnterpriseColumnCertain && candidates.length > 1;
+  if (needsChoice) return { ...omit(others, ['enterprise']), enterprise: candidates };
   if (!name) return others;
+
   // Beside given names, a column "Name" has the family names. Beside family names, it has the given names.
   if (givenName && !surname && !enterprise) return { ...others, surname: name };
   if (surname && !givenName) return { ...others, givenName: name };
   if (!enterprise) return { ...others, name };
   // Beside a column for the enterprise, a column "Name" has the person's name. A column that is only proposed, such as
   // "Zone name", is left out.
-  const people = name.filter((column) => isCertain(table, column));
-  const hasPersonByHeading = person && !table.chosen.has(person[0] ?? -1);
-  if (hasPersonByHeading) return { ...others, person: [...person, ...people] };
-  return { ...others, name: people };
+  const certainNameColumns = name.filter((column) => isCertain(table, column));
+  const firstPersonColumn = person?.[0];
+  const isPersonColumnChosen = firstPersonColumn !== undefined && table.chosen.has(firstPersonColumn);
+  // If headings point to several columns for the person, all of them are returned, so that one is chosen.
+  if (person && !isPersonColumnChosen) return { ...others, person: [...person, ...certainNameColumns] };
+  return { ...others, name: certainNameColumns };
 }
 
 const maxSearchedColumns = 60;
 
 /** Finds the columns that have no meaning yet and whose cells look like names. */
 function findUnassignedNameColumns(table: Table): number[] {
-  const assignedColumns = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
+  const columnsWithMeaning = Object.values(table.columns).flatMap((columns) => columns ?? []);
+  const assignedColumns = [...columnsWithMeaning, ...table.chosen.keys()];
   const searchedColumns = range(Math.min(maxSearchedColumns, table.heading.cells.length));
-  return difference(searchedColumns, assignedColumns).filter((column) => fits(table, 'name', column));
+  return difference(searchedColumns, assignedColumns).filter((column) => cellsConfirm(table, 'name', column));
 }
 
 /**
  * Leaves out the columns from which nothing is stored, so that the preview lists them as unread. Member numbers are not
  * needed beside registration numbers. If every row has a `person`, other columns with people's names are not needed.
  */
-function withoutUnread(table: Table, columnsByMeaning: ColumnsByMeaning): ColumnsByMeaning {
+function dropUnusedColumns(table: Table, columnsByMeaning: ColumnsByMeaning): ColumnsByMeaning {
   const { enterprise, name, person, registrationNumber } = columnsByMeaning;
   const hasPersonInEveryRow = person && table.lines.every((line) => line.isTotal || line.text(person[0]) !== '');
+  const hasEnterpriseNames = Boolean(enterprise ?? name);
   const unreadMeanings: Meaning[] = [];
   if (registrationNumber) unreadMeanings.push('memberNumber');
-  if (hasPersonInEveryRow && (enterprise ?? name)) unreadMeanings.push('givenName', 'surname');
+  if (hasPersonInEveryRow && hasEnterpriseNames) unreadMeanings.push('givenName', 'surname');
   if (hasPersonInEveryRow && enterprise) unreadMeanings.push('name');
   return omit(columnsByMeaning, unreadMeanings);
 }

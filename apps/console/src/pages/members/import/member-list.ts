@@ -55,13 +55,13 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
     for (const line of lines) {
       const { name, registrationNumber, village, phones, yearOfBirth, sex } = line.value;
       // Two members can have the same name. Without numbers, their details have to tell them apart.
-      const detailsKey = [name, village, phones[0], yearOfBirth, sex].map(normalize).join();
+      const details = [name, village, phones[0], yearOfBirth, sex];
+      const detailsKey = details.map(normalize).join();
       const key = normalize(registrationNumber) || detailsKey;
       const earlierPlace = placesByKey.get(key);
       if (earlierPlace) {
-        line.skip(registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER', chooseNumberColumn(line), {
-          other: earlierPlace,
-        });
+        const reason = registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER';
+        line.skip(reason, chooseNumberColumn(line), { other: earlierPlace });
         continue;
       }
       placesByKey.set(key, line.place);
@@ -82,15 +82,17 @@ function readMember(line: Line, country: Country, readSex: (text: string) => Sex
     village: readShortText(line, 'village') || undefined,
   };
   const member = { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
-  const hasPerson = member.person ?? member.email ?? phones[0];
-  if (!hasPerson && (member.sex ?? member.yearOfBirth)) line.doubt('NO_PERSON');
+  // Sex and year of birth belong to a person, and a person is entered only with a name or a contact.
+  const hasPerson = Boolean(member.person ?? member.email ?? phones[0]);
+  const hasPersonalDetails = Boolean(member.sex ?? member.yearOfBirth);
+  if (hasPersonalDetails && !hasPerson) line.doubt('NO_PERSON');
   return member;
 }
 
 /** Reads an optional cell, and adds a remark if it has a text that `read` does not understand. */
 function readOrDoubt<Value>(line: Line, meaning: Meaning, read: (text: string) => Value | undefined) {
   const value = read(line.text(meaning));
-  if (!value && normalize(line.text(meaning))) line.doubt('NOT_UNDERSTOOD', meaning);
+  if (!value && hasLettersOrDigits(line.text(meaning))) line.doubt('NOT_UNDERSTOOD', meaning);
   return value;
 }
 
@@ -107,6 +109,8 @@ const normalize = (text = ''): string =>
     .toUpperCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
+const hasLettersOrDigits = (text: string): boolean => normalize(text) !== '';
+
 /** Reads a cell, and refuses the row if the text is longer than the register allows. */
 function readShortText(line: Line, meaning: Meaning, most = 200): string {
   if (line.text(meaning).length > most) throw line.refuse('TEXT_TOO_LONG', meaning, { most });
@@ -119,27 +123,38 @@ function readShortText(line: Line, meaning: Meaning, most = 200): string {
  */
 function readNames(line: Line) {
   const { columns } = line.table;
-  const nameColumn = orThrow(
-    nameMeanings.find((nameMeaning) => columns[nameMeaning]),
-    'the column of names',
-  );
+  const firstNameMeaning = nameMeanings.find((meaning) => columns[meaning]);
+  const nameColumn = orThrow(firstNameMeaning, 'the column of names');
   const wholeName = `${readShortText(line, 'givenName')} ${readShortText(line, 'surname')}`.trim();
-  // Beside a column `enterprise`, the column `name` has the person's name.
-  const person = readShortText(line, 'person') || wholeName || (columns.enterprise ? readShortText(line, 'name') : '');
+  const person = readPersonName(line, wholeName);
   const hasEnterpriseColumn = Boolean(columns.enterprise ?? columns.name);
   const name = hasEnterpriseColumn ? readShortText(line, nameColumn) : wholeName || person;
-  if (!normalize(name)) throw line.skip('NO_NAME', nameColumn);
-  return { name, ...(/\p{L}/u.test(person) && { person }) };
+  if (!hasLettersOrDigits(name)) throw line.skip('NO_NAME', nameColumn);
+  const personHasLetters = /\p{L}/u.test(person);
+  return { name, ...(personHasLetters && { person }) };
+}
+
+/** Returns the contact person's name, or an empty text. `wholeName` is the row's given name with its surname. */
+function readPersonName(line: Line, wholeName: string): string {
+  const person = readShortText(line, 'person');
+  if (person) return person;
+  if (wholeName) return wholeName;
+  // Beside a column `enterprise`, the column `name` has the person's name.
+  return line.table.columns.enterprise ? readShortText(line, 'name') : '';
 }
 
 /** Chooses the column whose numbers tell firms apart: the registration numbers, or else the member numbers. */
 const chooseNumberColumn = ({ table }: Line): Meaning =>
   table.columns.registrationNumber ? 'registrationNumber' : 'memberNumber';
 
+const maxNumberLength = 100;
+
+/** Reads the number that identifies the firm. A member number is stored as `registrationNumber` too. */
 function readNumber(line: Line) {
-  const registrationNumber = readShortText(line, chooseNumberColumn(line), 100);
-  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', chooseNumberColumn(line));
-  if (normalize(registrationNumber)) return { registrationNumber };
+  const numberColumn = chooseNumberColumn(line);
+  const registrationNumber = readShortText(line, numberColumn, maxNumberLength);
+  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', numberColumn);
+  if (hasLettersOrDigits(registrationNumber)) return { registrationNumber };
   if (line.table.columns.registrationNumber) line.doubt('NO_NUMBER', 'registrationNumber');
   return {};
 }

@@ -37,17 +37,17 @@ export const importMembers: Page = async (visit, step) => {
   const latestImport = visit.form ? null : await loadLatestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
   if (step === 'progress' || latestImport?.status === 'RUNNING') return importProgress(visit, latestImport);
-  // `content` is the preview if a list was sent and could be read, and the code of a fault if it could not be read.
-  const content = visit.form && (await loadPreview(visit));
-  const isPreview = typeof content === 'object';
+  // The result is undefined until a list is sent. It is the code of a fault if the list could not be read.
+  const previewOrFault = visit.form && (await loadPreview(visit));
+  const isPreview = typeof previewOrFault === 'object';
   return withHeader(
     { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: !isPreview },
     <>
       {latestImport?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
       {isPreview ? (
-        content
+        previewOrFault
       ) : (
-        <ListForm label={t('people.import.file')} hint={t('people.import.help')} fault={content} />
+        <ListForm label={t('people.import.file')} hint={t('people.import.help')} fault={previewOrFault} />
       )}
     </>,
   );
@@ -63,7 +63,8 @@ async function loadPreview(visit: MemberVisit) {
   const country = countryOf(orThrow(association, 'the association'));
   // The API takes 2,000 members at once.
   const list = await loadList(visit, members, country, { mostRows: 2_000 });
-  if (typeof list !== 'object') return list;
+  const isFault = typeof list !== 'object';
+  if (isFault) return list;
   const comparedRows = await compareMembers(visit, list);
   const unreadRows = list.rows.filter(({ value }) => !value).map((row) => ({ ...row, value: undefined }));
   const rowsWithOutcome = (...wanted: Compared['outcome'][]) =>
