@@ -37,7 +37,8 @@ export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }
   // `standing` has the attendance and the quorum while voting is open, and is null at other times. `reportId` is set
   // while a count by tellers, who count the votes in the room, waits for a second person's confirmation.
   const { standing, result, ballots, reportId } = item;
-  const isUpcoming = !result && !standing && ballots.length === 0 && !meeting.isCancelled;
+  const hasVotingBegun = Boolean(result ?? standing) || ballots.length > 0;
+  const isUpcoming = !hasVotingBegun && !meeting.isCancelled;
   return (
     <Card
       title={<span id={item.id}>{describeMotion(visit, item)}</span>}

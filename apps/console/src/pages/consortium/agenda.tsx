@@ -42,7 +42,9 @@ export function Agenda({ of: data, isCalled }: AgendaProps) {
   const delegates = consortium.delegates.toSorted((left, right) => format.compare(left.name ?? '', right.name ?? ''));
   // Spending above the officers' limit is put on the agenda of a new meeting automatically.
   const excessSpending = !isCalled && consortium.spending?.waitingExcess;
+  // A link on the consortium's page can name an enterprise whose admission is then ticked.
   const idToAdmit = visit.address.searchParams.get('admit');
+  const firstRowOfOffice = (officeIndex: number): number => motions.length + officeIndex * delegates.length;
   const firstFreeItemRow = motions.length + offices.length * delegates.length;
   return (
     <>
@@ -67,7 +69,7 @@ export function Agenda({ of: data, isCalled }: AgendaProps) {
       <Card title={t('meeting.call.elections')} note={t('meeting.call.electionsHelp')}>
         <Stack isTight>
           {offices.map((office, index) => (
-            <Candidates office={office} people={delegates} firstRow={motions.length + index * delegates.length} />
+            <Candidates office={office} people={delegates} firstRow={firstRowOfOffice(index)} />
           ))}
         </Stack>
       </Card>
@@ -96,8 +98,9 @@ interface CandidatesProps {
 /** Each candidate is an item of the agenda. */
 function Candidates({ office, people, firstRow }: CandidatesProps) {
   const { t, format, refused } = useVisit();
+  const hasTickInRefusedForm = people.some((_, index) => refused?.form.has(rowPrefix(firstRow + index)));
   return (
-    <details open={people.some((_, index) => refused?.form.has(rowPrefix(firstRow + index)))}>
+    <details open={hasTickInRefusedForm}>
       <summary>{t('meeting.call.candidates', { office: t(`consortium.offices.${office}`) })}</summary>
       {people.map(({ id, name }, index) => (
         <Checkbox

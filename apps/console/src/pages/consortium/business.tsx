@@ -27,20 +27,23 @@ const document = graphql(`
   }
 `);
 
+/** Renders this section of a consortium's page. Returns null if there is nothing to list and nothing to start. */
 export async function loadBusinessSection(visit: MemberVisit, consortiumId: string) {
   const { t, linkTo, linkAs } = visit;
   const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
   const actions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
-  const links = consortium && mayStartIn(consortium) && (
+  // The first argument of `linkAs` is the enterprise to act for. Officers start a joint action for none.
+  const noFirm = undefined;
+  const startButtons = consortium && mayStartIn(consortium) && (
     <Row>
       {Object.entries(starts).map(([kind, { page, text }]) => (
-        <LinkButton href={linkAs(undefined, kind, consortiumId, page)} icon="add">
+        <LinkButton href={linkAs(noFirm, kind, consortiumId, page)} icon="add">
           {t(text)}
         </LinkButton>
       ))}
     </Row>
   );
-  if (!links && actions.length === 0) return null;
+  if (!startButtons && actions.length === 0) return null;
   return (
     <>
       <TaskCard
@@ -54,7 +57,7 @@ export async function loadBusinessSection(visit: MemberVisit, consortiumId: stri
           </Task>
         ))}
       </TaskCard>
-      {links}
+      {startButtons}
     </>
   );
 }

@@ -45,10 +45,15 @@ type Rules = readonly { readonly rule: string; readonly value: string }[];
 type Statutes = { readonly title: string; readonly rules: Rules; readonly law: Rules };
 
 /** How many days in advance a meeting has to be called. The law applies where the statutes have no rule. */
-export const findNoticeDays = ({ rules, law }: Omit<Statutes, 'title'>): number =>
-  Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
+export function findNoticeDays({ rules, law }: Omit<Statutes, 'title'>): number {
+  const noticeRule = [...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS');
+  return Number(noticeRule?.value) || 0;
+}
 
-/** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
+/**
+ * The fields of a meeting without its agenda. They propose the first day that the notice period allows. `byTellers`
+ * preselects that tellers count the votes in the room.
+ */
 export function MeetingTimes({ of: consortium, byTellers }: { readonly of: Statutes; readonly byTellers?: boolean }) {
   const { t, format } = useVisit();
   const days = findNoticeDays(consortium);
@@ -83,7 +88,8 @@ const delegableSubjects = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST
 export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, who } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
-  if (!data.consortium?.officers.some(({ person }) => isViewer(who, person))) return undefined;
+  const isOfficer = data.consortium?.officers.some(({ person }) => isViewer(who, person));
+  if (!data.consortium || !isOfficer) return undefined;
   // The rule `OFFICERS_UP_TO` names the amount up to which officers decide on a subject without a meeting.
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   // A limit without a subject applies to every subject that has no limit of its own.

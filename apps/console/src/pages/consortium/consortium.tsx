@@ -45,16 +45,18 @@ import { Excesses, Spending } from './spending';
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium = route({ '': consortiumList, new: proposeConsortium }, consortiumPage);
 
-async function consortiumPage(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
+async function consortiumPage(visit: MemberVisit, id: string, subpage?: string): Promise<PageContent | undefined> {
   const { t, firm } = visit;
-  if (part === 'decide') return decideAsOfficer(visit, id);
-  if (part === 'call') return callMeeting(visit, id);
-  if (part !== undefined) return undefined;
+  if (subpage === 'decide') return decideAsOfficer(visit, id);
+  if (subpage === 'call') return callMeeting(visit, id);
+  if (subpage !== undefined) return undefined;
   const { consortium: shownConsortium, proposals } = await visit.query(consortiumDocument, {
     id,
     firm: firm?.id ?? null,
   });
   if (!shownConsortium) return undefined;
+  const isRaisingMoney = isOpen(shownConsortium);
+  const hasGrants = shownConsortium.fundings.some(({ grants }) => grants.length > 0);
   const body = (
     <>
       <Header of={shownConsortium} />
@@ -70,11 +72,9 @@ async function consortiumPage(visit: MemberVisit, id: string, part?: string): Pr
             members={await loadPaperSigners(visit, shownConsortium)}
             holdsShares={findOwnShares(visit, shownConsortium) !== undefined}
           />
-          {firm && isOpen(shownConsortium) && <Contribution firm={firm} action={shownConsortium} />}
-          {isOpen(shownConsortium) && <Raised action={shownConsortium} />}
-          {shownConsortium.fundings.some(({ grants }) => grants.length > 0) && (
-            <Contributors action={shownConsortium} options={await loadAdvancers(visit)} />
-          )}
+          {firm && isRaisingMoney && <Contribution firm={firm} action={shownConsortium} />}
+          {isRaisingMoney && <Raised action={shownConsortium} />}
+          {hasGrants && <Contributors action={shownConsortium} options={await loadAdvancers(visit)} />}
           {firm && (await ownCapital(visit, firm, shownConsortium))}
           <ChangedBills of={await loadBillChanges(visit, shownConsortium.id, firm?.id)} />
           <ShareTransfers of={shownConsortium} />
@@ -122,13 +122,14 @@ function Header({ of }: SectionProps) {
   const visit = useMemberVisit();
   const { t, linkTo, who } = visit;
   const { id, title, phase, officers, rules } = of;
-  const office = officers.find(({ person }) => isViewer(who, person))?.office;
+  const viewersOffice = officers.find(({ person }) => isViewer(who, person))?.office;
   // The link to the books is for officers, except ordinary members of the board. A viewer without an office gets it if
   // they keep the association's books.
-  const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
+  const mayReadBooks = viewersOffice ? viewersOffice !== 'BOARD' : keepsBooks(visit);
+  const seesBooks = of.shares > 0 && mayReadBooks;
   // Officers can decide without a meeting if the statutes give them a spending limit, or if there is a budget.
   const hasLimit = rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
-  const mayDecide = office && (hasLimit || Boolean(of.spending?.budget));
+  const mayDecide = viewersOffice && (hasLimit || Boolean(of.spending?.budget));
   return (
     <PageHeader
       back={[linkTo('consortia'), t('navigation.to.consortia')]}

@@ -26,8 +26,11 @@ export const spendingSubjects = ['SPEND', 'AWARD', 'INVEST', 'APPROVE_COSTS'] as
 
 type NamedRule = Pick<RuleFieldProps['rule'], 'rule' | 'subject'>;
 
-const findSpendingSubject = ({ rule, subject }: NamedRule) =>
-  spendingSubjects.find((spendingSubject) => rule === 'OFFICERS_UP_TO' && spendingSubject === subject);
+/** Returns the kind of spending that a rule limits. Returns undefined for all other rules. */
+function findSpendingSubject({ rule, subject }: NamedRule) {
+  if (rule !== 'OFFICERS_UP_TO') return undefined;
+  return spendingSubjects.find((spendingSubject) => spendingSubject === subject);
+}
 
 export function nameOfRule({ t }: Visit, namedRule: NamedRule): string {
   const subject = findSpendingSubject(namedRule);

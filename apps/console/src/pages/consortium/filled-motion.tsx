@@ -37,6 +37,7 @@ function collectReferences({
   return { enterpriseId: enterprise, supplierId: supplier, ...jointActionsByField };
 }
 
+/** Returns the motion's values by the names of their form fields. `part` is the guaranteed fraction of a debt. */
 function collectFieldValues(motion: Motion, row: string): Map<string, GivenFigure> {
   const { amount, part, purpose, payee, dueAt, closesAt, endsAt } = motion;
   const ids = Object.entries(collectReferences(motion)).map(([field, named]) => [field, named?.id] as const);
@@ -51,8 +52,9 @@ function collectFieldValues(motion: Motion, row: string): Map<string, GivenFigur
 export function FilledMotion(props: FilledProps) {
   const visit = useVisit();
   const { motion, row } = props;
+  const draft = { mutation: '', values: collectFieldValues(motion, row) };
   return (
-    <VisitContext.Provider value={{ ...visit, draft: { mutation: '', values: collectFieldValues(motion, row) } }}>
+    <VisitContext.Provider value={{ ...visit, draft }}>
       <Hidden values={{ [`${row}subject`]: motion.subject }} />
       <FieldsOfSubject {...props} />
     </VisitContext.Provider>
@@ -95,8 +97,9 @@ function UsualFields({ motion, row, of: data, fields }: FilledProps & { readonly
 function Signer({ motion, row, of: data }: FilledProps) {
   const { t } = useVisit();
   // A signer with a `seller` takes over that member's shares. The others ask to be admitted with new shares.
+  const isTransfer = motion.subject === 'TRANSFER';
   const signers = (data.consortium?.signatures ?? [])
-    .filter(({ seller }) => Boolean(seller) === (motion.subject === 'TRANSFER'))
+    .filter(({ seller }) => (isTransfer ? seller : !seller))
     .map(({ enterprise }) => enterprise);
   const options = withCurrentChoice(motion.enterprise, signers);
   return <Input name={`${row}enterpriseId`} label={t('meeting.call.about.enterpriseId')} options={options} />;
@@ -105,7 +108,8 @@ function Signer({ motion, row, of: data }: FilledProps) {
 function Person({ motion: { person, office }, row, of: { consortium } }: FilledProps) {
   const { t } = useVisit();
   // An election names an office, and chooses among the delegates. A dismissal chooses among the officers.
-  const people = office ? consortium?.delegates : consortium?.officers.map((officer) => officer.person);
+  const isElection = Boolean(office);
+  const people = isElection ? consortium?.delegates : consortium?.officers.map((officer) => officer.person);
   return (
     <>
       <Input name={`${row}personId`} options={withCurrentChoice(person, people)} value={person?.id} />

@@ -93,14 +93,17 @@ export function FoundingSteps({
     ),
   };
   const isFounded = consortium.phase === 'FOUNDED';
+  // `ownSteps` takes an object whose keys are steps, and returns those that are due for the viewer.
+  const dueFoundingSteps = ownSteps(visit, consortium, fields);
   const mustCallMeeting = ownSteps(visit, consortium, { callMeeting: true }).length > 0;
+  const mustRegister = isFounded && isCoordinator(visit);
   const showsSignatures = isSigning(consortium.phase) || mayJoin || hasJoiners || members.length > 0;
   return (
     <>
       <Waiting of={consortium} />
       {isFounded && !isCoordinator(visit) && <Notice tone="wait">{t('step.registerConsortium.waits')}</Notice>}
       <NextSteps
-        steps={isFounded && isCoordinator(visit) ? ['registerConsortium'] : ownSteps(visit, consortium, fields)}
+        steps={mustRegister ? ['registerConsortium'] : dueFoundingSteps}
         values={{ consortiumId: consortium.id }}
         fieldsOf={(step) => fields[step]}
       />

@@ -23,11 +23,11 @@ export const meeting: Page = async (visit, id, subpage, action) => {
   if (subpage !== undefined) return showSubpage(visit, shownMeeting, subpage, action);
 
   const { items, isSecondCall, isCancelled } = shownMeeting;
-  // `choices` has the members, suppliers and joint actions that a motion can name. It is loaded only if the viewer can
-  // change the agenda, so below it also stands for that right.
-  const choices = mayChangeAgenda(shownMeeting) ? await loadChoices(visit, shownMeeting) : undefined;
+  const canChangeAgenda = mayChangeAgenda(shownMeeting);
+  // `choices` has the members, suppliers and joint actions that a motion can name.
+  const choices = canChangeAgenda ? await loadChoices(visit, shownMeeting) : undefined;
   const mayEdit = items.some((item) => hasOpenQuestion(shownMeeting, item)) && (await mayEditTexts(visit, id));
-  const isAgendaFinal = !choices && mayCallMeetings(shownMeeting) && !isCancelled;
+  const isAgendaFinal = !canChangeAgenda && mayCallMeetings(shownMeeting) && !isCancelled;
   return withHeader(
     buildHeader(visit, id, shownMeeting),
     <>
@@ -43,12 +43,12 @@ export const meeting: Page = async (visit, id, subpage, action) => {
           choices={choices}
         />
       ))}
-      {choices && !isSecondCall && (
+      {canChangeAgenda && !isSecondCall && (
         <Row>
           <LinkButton href={linkTo('meetings', id, 'add')}>{t('meeting.change.add')}</LinkButton>
         </Row>
       )}
-      {choices && <AgendaRules meeting={shownMeeting} />}
+      {canChangeAgenda && <AgendaRules meeting={shownMeeting} />}
       {isAgendaFinal && <small>{t('meeting.final')}</small>}
       {firm && <Proxies meeting={shownMeeting} firm={firm} />}
     </>,

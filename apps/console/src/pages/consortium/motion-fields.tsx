@@ -157,10 +157,11 @@ type Rules = NonNullable<MeetingCallData['consortium']>['rules'];
  * Adds a general spending limit of 0 for officers as the last clause, if the statutes have no such limit. A motion can
  * then introduce a limit by changing that clause.
  */
-const withOfficersLimit = (rules: Rules): Rules =>
-  rules.some(({ rule, subject }) => rule === 'OFFICERS_UP_TO' && !subject)
-    ? rules
-    : [...rules, { rule: 'OFFICERS_UP_TO', subject: null, value: '0', clause: `art. ${rules.length + 1}` }];
+function withOfficersLimit(rules: Rules): Rules {
+  const hasGeneralLimit = rules.some(({ rule, subject }) => rule === 'OFFICERS_UP_TO' && !subject);
+  if (hasGeneralLimit) return rules;
+  return [...rules, { rule: 'OFFICERS_UP_TO', subject: null, value: '0', clause: `art. ${rules.length + 1}` }];
+}
 
 /**
  * Asks for a clause of the statutes and for its new value. The value of each option is a query string with the other

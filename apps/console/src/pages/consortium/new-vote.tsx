@@ -36,7 +36,9 @@ export function AfterCount({ meeting, item, place }: AfterCountProps) {
         <LinkButton href={linkTo('meetings', meeting.id, `${place}`, 'again')}>{t('meeting.newVote.title')}</LinkButton>
       </Row>
     );
-  if (item.result?.outcome !== 'PASSED' || !meeting.byTellers) return null;
+  // Only a count by tellers in the room can be wrong. If it let the motion pass, another motion has to undo that.
+  const hasPassedByTellersCount = item.result?.outcome === 'PASSED' && meeting.byTellers;
+  if (!hasPassedByTellersCount) return null;
   return (
     <small>
       {t('meeting.newVote.carriedOut')}{' '}
@@ -52,7 +54,8 @@ export async function newVote(visit: MemberVisit, meeting: Meeting, item: Item):
   if (!consortium || !mayCallMeetings(meeting) || !canBeVotedAgain(item)) return undefined;
   const choices = await loadChoices(visit, meeting);
   const { office } = item.motion;
-  const items = office ? meeting.items.filter(({ motion }) => motion.office === office) : [item];
+  const isElection = Boolean(office);
+  const items = isElection ? meeting.items.filter(({ motion }) => motion.office === office) : [item];
   const back = linkTo('meetings', meeting.id);
   return withHeader(
     { back: [back, meeting.title], title: t('meeting.newVote.title'), note: t('meeting.newVote.help'), isNarrow: true },

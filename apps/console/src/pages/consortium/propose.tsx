@@ -126,7 +126,8 @@ interface StatutesProps {
  */
 function StatutesFields({ law, currency, officersLimit }: StatutesProps) {
   const { t, refused } = useVisit();
-  const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
+  const ruleNames = Object.keys(usualRules) as (keyof typeof usualRules)[];
+  const fields = ruleNames.map((rule, index) => {
     const value = law?.rules.find((lawRule) => lawRule.rule === rule)?.value ?? usualRules[rule];
     return <RuleField rule={{ rule, value, clause: `art. ${index + 1}` }} place={index} currency={currency} />;
   });
@@ -161,10 +162,14 @@ function SpendingLimit({ firstPlace, currency, value }: SpendingLimitProps) {
       <Input name={name} label={label} hint={t('consortium.statutes.officersHelp')} value={value} required />
       {spendingSubjects.map((subject, index) => {
         const row = `rules.${firstPlace + index}`;
-        const rule = { [`${row}.rule`]: 'OFFICERS_UP_TO', [`${row}.subject`]: subject };
+        const ruleFields = {
+          [`${row}.rule`]: 'OFFICERS_UP_TO',
+          [`${row}.subject`]: subject,
+          [`${row}.clause`]: `art. ${firstPlace + 1}`,
+        };
         // Only the first rule has an input. A field `same.…` copies its amount into each of the others.
-        const amount = index > 0 && { [`same.${row}.value`]: name };
-        return <Hidden values={{ ...rule, [`${row}.clause`]: `art. ${firstPlace + 1}`, ...amount }} />;
+        const copiedAmountField = index > 0 && { [`same.${row}.value`]: name };
+        return <Hidden values={{ ...ruleFields, ...copiedAmountField }} />;
       })}
     </>
   );

@@ -24,11 +24,12 @@ const findRelation = ({ relations }: Consortium, id: string | undefined) =>
 export function Shares({ of: consortium }: SharesProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
-  // Nobody corrects the shares of their own enterprise.
-  const mayCorrect = (id: string) =>
-    keepsBooks(visit) &&
-    !who.me?.enterprises.some((ownEnterprise) => ownEnterprise.id === id) &&
-    consortium.correctableShares.some(({ enterprise }) => enterprise?.id === id);
+  const mayCorrect = (id: string): boolean => {
+    if (!keepsBooks(visit)) return false;
+    const isOwnEnterprise = who.me?.enterprises.some((ownEnterprise) => ownEnterprise.id === id);
+    if (isOwnEnterprise) return false;
+    return consortium.correctableShares.some(({ enterprise }) => enterprise?.id === id);
+  };
   // A viewer who may call meetings may also record relations.
   const mayRecordRelations = maySend(consortium, 'callMeeting');
   const hasForms = mayRecordRelations || (keepsBooks(visit) && consortium.correctableShares.length > 0);

@@ -1,4 +1,6 @@
-// The signatures under the statutes, with the forms that give, correct and withdraw one.
+// The signatures under a consortium's statutes, with the forms that give, correct and withdraw one. An enterprise signs
+// for a number of shares, as a founder or in order to join later. `firm` is the enterprise that the viewer acts for.
+// A coordinator can also record another member's signature from a signed paper.
 import { Decimal } from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
@@ -24,7 +26,9 @@ function calculatePriceOfShares(founding: Founding, shares: number) {
   // The value of a rule is a number such as `100`, or a fraction such as `100/3`.
   const [numerator = '0', denominator = '1'] = price.split('/');
   const amount = new Decimal(numerator).times(shares).div(denominator).toDecimalPlaces(4).toFixed();
-  return { amount, currency: (founding.exchange ?? founding).currency };
+  // `exchange` is set if the statutes name their amounts in a foreign currency.
+  const currency = founding.exchange ? founding.exchange.currency : founding.currency;
+  return { amount, currency };
 }
 
 export function Sign({ of: consortium, members, isSigning, holdsShares }: SignProps) {
@@ -35,7 +39,7 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
   const validSignatures = signatures.filter(({ isOutdated }) => !isOutdated);
   const signerIds = new Set(validSignatures.map(({ enterprise }) => enterprise?.id));
   const unsignedMembers = members.filter(({ id }) => !signerIds.has(id));
-  const price = format.money(calculatePriceOfShares(consortium, 1));
+  const pricePerShare = format.money(calculatePriceOfShares(consortium, 1));
   // Members see only their own signature, so a count of signatures would be wrong for them.
   const foundersTitle = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: validSignatures.length })
@@ -50,7 +54,7 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
   const sharesField = (shares = 1) => (
     <Input
       name="shares"
-      hint={isSigning && t('consortium.sign.help', { price })}
+      hint={isSigning && t('consortium.sign.help', { price: pricePerShare })}
       inputMode="numeric"
       value={`${shares}`}
       expected={null}
@@ -62,14 +66,15 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
     submit: t('consortium.sign.record'),
     children: [<Input name="enterpriseId" options={unsignedMembers} />, sharesField(), <SignedPaperInput />],
   };
-  // The form for a paper is shown unfolded only during the founding, to a viewer who has no firm to sign for.
-  const paperForm =
-    firm || !isSigning ? (
-      <FoldedForm {...paperFormProps} title={t('consortium.sign.onPaper')} look="plain" />
-    ) : (
-      <Form {...paperFormProps} />
-    );
+  const isPaperMainForm = isSigning && !firm;
+  const paperForm = isPaperMainForm ? (
+    <Form {...paperFormProps} />
+  ) : (
+    <FoldedForm {...paperFormProps} title={t('consortium.sign.onPaper')} look="plain" />
+  );
   const mayFirmSign = firm && !holdsShares && !signerIds.has(firm.id) && maySend(consortium, 'signStatutes');
+  // A firm whose signature is outdated signs again, and the form begins with its earlier number of shares.
+  const earlierSignature = firm && signatures.find(({ enterprise }) => enterprise?.id === firm.id);
   return (
     <Card
       title={isSigning ? foundersTitle : t('consortium.join.title')}
@@ -82,7 +87,7 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
           values={{ ...values, enterpriseId: firm.id }}
           submit={t('consortium.sign.submit', { firm: firm.name })}
         >
-          {sharesField(signatures.find(({ enterprise }) => enterprise?.id === firm.id)?.shares)}
+          {sharesField(earlierSignature?.shares)}
         </Form>
       )}
       {unsignedMembers.length > 0 && paperForm}
@@ -93,10 +98,12 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
 function Signatures({ of: consortium, members, isSigning }: Omit<SignProps, 'holdsShares'>) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
-  // A firm corrects or withdraws its own signature. It withdraws with `leaveConsortium`, so that right is checked.
-  // Another member's signature is changed from a signed paper.
-  const mayMend = (id: string | undefined) =>
-    firm && id === firm.id ? maySend(consortium, 'leaveConsortium') : members.some((member) => member.id === id);
+  const mayCorrectOrWithdraw = (signerId: string | undefined): boolean => {
+    // A firm withdraws its own signature with `leaveConsortium`, so that right is checked.
+    if (firm && signerId === firm.id) return maySend(consortium, 'leaveConsortium');
+    // Another member's signature is changed from a signed paper.
+    return members.some((member) => member.id === signerId);
+  };
   return (
     <Table
       id="signatures"
@@ -118,7 +125,7 @@ function Signatures({ of: consortium, members, isSigning }: Omit<SignProps, 'hol
         mend: {
           label: t('mend.correct'),
           cell: (signature) =>
-            mayMend(signature.enterprise?.id) && (
+            mayCorrectOrWithdraw(signature.enterprise?.id) && (
               <FormsInCell>
                 <MendSignature of={consortium} signature={signature} />
               </FormsInCell>
@@ -138,7 +145,8 @@ function MendSignature({
   readonly signature: Founding['signatures'][number];
 }) {
   const { t, firm } = useMemberVisit();
-  const paperInput = signature.enterprise?.id !== firm?.id && <SignedPaperInput />;
+  const isOwnSignature = signature.enterprise?.id === firm?.id;
+  const paperInput = !isOwnSignature && <SignedPaperInput />;
   const values = { consortiumId: consortium.id, enterpriseId: signature.enterprise?.id };
   const correction = {
     ...values,

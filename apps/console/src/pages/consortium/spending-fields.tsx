@@ -12,18 +12,21 @@ import type { MeetingCallData } from './call.query';
 export const daysToPay = 30;
 
 /** In the last 90 days of a year, a new budget is usually meant for the next year. The value is in milliseconds. */
-const lastQuarter = days(90);
+const lastQuarterMs = days(90);
 
 /** Asks for the last day of a budget, and proposes the end of the consortium's year. */
 export function BudgetEnd({ name, of: data }: { readonly name: string; readonly of: MeetingCallData }) {
   const { t, format } = useVisit();
-  const end = new Date(data.consortium?.years?.[0]?.endsAt ?? format.now);
-  if (end.getTime() - Date.parse(format.now) < lastQuarter) end.setUTCFullYear(end.getUTCFullYear() + 1);
+  const endOfYear = data.consortium?.years?.[0]?.endsAt ?? format.now;
+  const end = new Date(endOfYear);
+  const isYearAlmostOver = end.getTime() - Date.parse(format.now) < lastQuarterMs;
+  if (isYearAlmostOver) end.setUTCFullYear(end.getUTCFullYear() + 1);
   const label = t('meeting.call.budgetUntil');
   const hint = t('meeting.call.budgetHelp');
   return <Input name={name} day="end" label={label} hint={hint} value={end.toISOString()} />;
 }
 
+/** Asks who gets the money: a listed supplier, or somebody whose name is typed. `row` is the prefix of the names. */
 export function PayeeFields({ row, suppliers }: { readonly row: string; readonly suppliers: readonly Named[] }) {
   const { t } = useVisit();
   const hasSuppliers = suppliers.length > 0;
@@ -40,8 +43,16 @@ export const requirePurposes: Check = (form) => {
   // A row is the prefix of one motion's fields. A form for a single motion has the row `motion.`, which is always sent.
   // On an agenda, the form has a field with the row's own name only if the row's checkbox is ticked.
   const isChosen = (row: string): boolean => row === 'motion.' || form.has(row);
-  const emptyPurposeField = [...form.keys()].find(
-    (name) => name.endsWith('.purpose') && isChosen(name.replace(/purpose$/, '')) && !readText(form, name).trim(),
-  );
-  return emptyPurposeField ? question('PURPOSE_NEEDED', '', {}, emptyPurposeField) : form;
+  const purposeFields = [...form.keys()].filter((name) => name.endsWith('.purpose'));
+  for (const field of purposeFields) {
+    const row = field.replace(/purpose$/, '');
+    const isEmpty = readText(form, field).trim() === '';
+    if (isChosen(row) && isEmpty) {
+      // A refusal is built like a question that has no answer. It is shown beside the field.
+      const noAnswer = '';
+      const noTextValues = {};
+      return question('PURPOSE_NEEDED', noAnswer, noTextValues, field);
+    }
+  }
+  return form;
 };

@@ -22,15 +22,22 @@ export function Steps({ meeting }: StepsProps) {
   const uncountedItem = byTellers ? items.find(({ standing, reportId }) => standing && !reportId) : undefined;
   const hasBegun = items.some(({ standing, result }) => standing ?? result);
   const isDecided = items.every(({ result }) => result);
-  const conditions = {
+  const hasItemWithoutQuorum = items.some(({ result }) => result?.outcome === 'NO_QUORUM');
+  const isTimeFor = {
     reportVotes: uncountedItem !== undefined,
     recordMinutes: isDecided,
-    callMeeting: isDecided && !isCalledAgain && items.some(({ result }) => result?.outcome === 'NO_QUORUM'),
+    callMeeting: isDecided && !isCalledAgain && hasItemWithoutQuorum,
     moveMeeting: !hasBegun && !isCancelled,
     cancelMeeting: !hasBegun && !isCancelled,
   };
-  const offeredSteps = (...steps: (keyof typeof conditions)[]) =>
-    steps.filter((step) => conditions[step] && maySend(consortium, step));
+  const keepPossible = (...steps: (keyof typeof isTimeFor)[]) =>
+    steps.filter((step) => isTimeFor[step] && maySend(consortium, step));
+  // Once the signed minutes are attached, no step is due. They can be replaced, and a second call remains possible.
+  const hasMinutes = Boolean(minutes);
+  const dueSteps = hasMinutes ? [] : keepPossible('reportVotes', 'recordMinutes', 'callMeeting');
+  const otherSteps = hasMinutes
+    ? keepPossible('callMeeting', 'recordMinutes')
+    : keepPossible('moveMeeting', 'cancelMeeting');
   const fields = {
     reportVotes: uncountedItem && (
       <>
@@ -63,8 +70,8 @@ export function Steps({ meeting }: StepsProps) {
   };
   return (
     <NextSteps
-      steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
-      also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('moveMeeting', 'cancelMeeting')}
+      steps={dueSteps}
+      also={otherSteps}
       textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
       // Every form sends all of these values. Each mutation uses only those that its input has.
       values={{ consortiumId: consortium.id, meetingId: id, secondCallOf: id, itemId: uncountedItem?.id ?? '' }}
@@ -81,8 +88,10 @@ export function FreeSeats({ meeting: { items, consortium } }: StepsProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, rules, law, officers } = consortium;
   const hasElectedBoard = items.some(({ motion }) => motion.office === 'BOARD') && items.every(({ result }) => result);
-  const seats = [...rules, ...law].find(({ rule }) => rule === 'BOARD_SEATS');
-  const freeSeats = Number(seats?.value ?? 0) - officers.filter(({ office }) => office === 'BOARD').length;
+  // `rules` are the statutes. The law applies where they have no rule.
+  const seatsRule = [...rules, ...law].find(({ rule }) => rule === 'BOARD_SEATS');
+  const boardMembers = officers.filter(({ office }) => office === 'BOARD');
+  const freeSeats = Number(seatsRule?.value ?? 0) - boardMembers.length;
   if (!hasElectedBoard || freeSeats <= 0) return null;
   return (
     <Notice>

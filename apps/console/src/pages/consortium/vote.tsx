@@ -15,8 +15,9 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
   const { t, format } = useVisit();
   const { consortium, endsAt, byTellers } = meeting;
   const ballot = item.ballots.find(({ enterprise }) => enterprise?.id === firm.id);
-  // Tellers count votes in the room. An item has a `standing` only while its vote is open.
-  if (!ballot || byTellers || !item.standing || !maySend(consortium, 'castBallot')) return null;
+  const isVoteOpen = Boolean(item.standing);
+  // If tellers count the votes in the room, nobody votes here.
+  if (!ballot || byTellers || !isVoteOpen || !maySend(consortium, 'castBallot')) return null;
   const representedNames = item.ballots
     .filter(({ proxy, choice }) => proxy?.id === firm.id && !choice)
     .map(({ enterprise }) => format.name(enterprise));
