@@ -53,10 +53,11 @@ export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [
   const plannedAmount = sumAmounts(campaign, campaign.budget.lines);
   const spent = calculateSpent(campaign);
   const remainingAmount = subtract(plannedAmount, spent);
+  const isOverBudget = Number(remainingAmount.amount) < 0;
   return present([
     [t('campaign.budget'), plannedAmount],
     [t('campaign.spent'), spent],
-    [t(Number(remainingAmount.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent'), withoutSign(remainingAmount)],
+    [t(isOverBudget ? 'campaign.overBudget' : 'campaign.unspent'), withoutSign(remainingAmount)],
     campaign.sales.length > 0 && [t('campaign.sales'), sumAmounts(campaign, campaign.sales)],
   ]);
 }
@@ -185,10 +186,14 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { currency, budget, proposedBudget, costs } = data.campaign;
   const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
   const bookableAssets = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
-  const rows = Array.from({ length: Math.min(maxLines, lines.length + emptyRows) }, (_, index) => lines[index]);
+  const rowCount = Math.min(maxLines, lines.length + emptyRows);
+  const rows = Array.from({ length: rowCount }, (_, index) => lines[index]);
   // Finds the name under which costs were recorded for this row. A proposed budget may have renamed the line already.
-  const findFormerName = (index: number) =>
-    [lines[index]?.name, budget?.lines[index]?.name].find((name) => costs.some(({ line }) => line === name));
+  const findFormerName = (index: number) => {
+    const shownName = lines[index]?.name;
+    const approvedName = budget?.lines[index]?.name;
+    return [shownName, approvedName].find((name) => costs.some(({ line }) => line === name));
+  };
   return (
     <>
       {rows.map((line, index) => (

@@ -63,9 +63,8 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
   const { t } = useVisit();
   const { currency, budget, costs } = campaign;
   const lines = budget?.lines ?? [];
-  const firstUnspentLine = lines.find(
-    ({ name }) => !costs.some(({ line, status }) => line === name && status !== 'VOIDED'),
-  );
+  const hasCosts = (lineName: string) => costs.some(({ line, status }) => line === lineName && status !== 'VOIDED');
+  const firstUnspentLine = lines.find(({ name }) => !hasCosts(name));
   // A typed amount is compared with the budget of the line that is chosen in the field `line`.
   const plannedAmounts = { by: 'line', of: Object.fromEntries(lines.map(({ name, amount }) => [name, amount])) };
   const consequence = t(isOver(campaign) ? 'funding.follows.costAfterEnd' : 'funding.follows.cost');

@@ -31,10 +31,11 @@ export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCa
 async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   // `firm` is the member whose contribution the page shows. It is undefined for officers, who see the whole campaign.
   const firm = isStaff(visit) ? undefined : visit.firm;
+  const isOfficersView = firm === undefined;
   const data = await visit.query(campaignDocument, {
     id,
     firm: firm?.id ?? null,
-    runs: firm === undefined,
+    runs: isOfficersView,
     supplier: searchedSupplier(visit),
   });
   if (!hasCampaign(data)) return undefined;
@@ -42,7 +43,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const { t, linkTo } = visit;
   const phase = needsMoney(campaign) ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
-  const headerForms = [!firm && buildCallOffForm(visit, campaign)];
+  const headerForms = [isOfficersView && buildCallOffForm(visit, campaign)];
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -52,14 +53,14 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
       badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
         <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
       ),
-      isNarrow: firm !== undefined,
+      isNarrow: !isOfficersView,
     },
     <>
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
       <OpenedForm rows={[campaign]} formsOf={() => headerForms} />
       <Saved campaign={campaign} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
-      {!firm && <Figures campaign={campaign} />}
+      {isOfficersView && <Figures campaign={campaign} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={campaign} />
       <Waiting of={campaign} />
@@ -70,6 +71,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
 
 function buildCallOffForm(visit: MemberVisit, campaign: CampaignProps['campaign']): RowForm | undefined {
   if (isOver(campaign) || !maySend(campaign, 'endCampaign')) return undefined;
+  // `isOpen` says whether money is still being raised.
   const hasRaisedMoney = isFunded(campaign) && !isOpen(campaign);
   return {
     ...mendingWords(visit, 'callOff', campaign.title),

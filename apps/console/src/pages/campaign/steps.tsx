@@ -31,13 +31,16 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
   // A step is hidden while the address opens a correction with the same mutation (`isOpened`). Otherwise a refusal
   // would show in both forms.
   const dueSteps = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
-  const otherSteps = offered({
+  const fittingSteps = offered({
     recordCampaignCost: campaign.budget !== null,
     // A budget that exists is corrected from its table.
     proposeCampaignBudget: !isOver(campaign) && !campaign.budget && !campaign.proposedBudget,
     // A campaign can be ended again, to name other members or to include what the accounts have lost.
     endCampaign: campaign.budget !== null,
-  }).filter((step) => maySend(campaign, step) && !dueSteps.includes(step) && !isOpened(visit, step));
+  });
+  const otherSteps = fittingSteps.filter(
+    (step) => maySend(campaign, step) && !dueSteps.includes(step) && !isOpened(visit, step),
+  );
   return (
     <NextSteps
       {...(show === 'next' ? { steps: dueSteps } : { also: otherSteps })}
@@ -63,9 +66,10 @@ function EndFields({ campaign }: CampaignProps) {
   );
   const contributors = calledPledges.flatMap(({ enterprise }) => enterprise ?? []);
   const members = uniqBy([...contributors, ...earlierParticipants], ({ id }) => id);
+  const hasPricesAlone = budget?.lines.some(({ alone }) => alone);
   return (
     <>
-      {members.length > 0 && budget?.lines.some(({ alone }) => alone) && (
+      {members.length > 0 && hasPricesAlone && (
         <CheckboxList
           name="enterpriseIds"
           label={t('campaign.membersWithOwnStand')}

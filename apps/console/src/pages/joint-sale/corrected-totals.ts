@@ -63,7 +63,9 @@ const emptyOrNumber = /^(\d{1,9}(\.\d{1,6})?)?$/;
 function readPrices(form: FormData, { format }: MemberVisit, currency: string) {
   const readFigure = (path: string, measure: Parameters<typeof format.read>[1]): string => {
     const typed = readText(form, path).trim();
-    const figure = typed && format.read(typed, measure);
+    if (typed === '') return '';
+    // `format.read` returns a text in plain digits, or something else if the typed figure is unclear.
+    const figure = format.read(typed, measure);
     return typeof figure === 'string' ? figure : typed;
   };
   const paths = [...form.keys()].filter((name) => priceField.test(name)).slice(0, maxPrices);

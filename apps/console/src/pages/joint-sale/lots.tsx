@@ -57,24 +57,26 @@ function LotContents({ sale, lot }: OfLot) {
   const visit = useVisit();
   const deliveries = new Map(listDeliveries(sale).map((delivery) => [delivery.id, delivery]));
   const unsentDeliveries = [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
-  const choices = lot.result ? lot.deliveries : [...lot.deliveries, ...unsentDeliveries];
+  const areContentsFixed = Boolean(lot.result);
+  const choices = areContentsFixed ? lot.deliveries : [...lot.deliveries, ...unsentDeliveries];
   return choices.map(({ id, quantity }, index) => {
     const delivery = deliveries.get(id);
     // A delivery may have been weighed a second time when the lot was shipped. If the two weights differ, the form has
     // to include the second weight, so that the correction keeps it.
-    const secondWeight = quantity.value !== delivery?.quantity.value && {
+    const hasSecondWeight = quantity.value !== delivery?.quantity.value;
+    const secondWeight = hasSecondWeight && {
       'quantity.value': visit.format.typed(quantity.value),
       'quantity.unit': quantity.unit,
     };
     // One field holds all values of a delivery, written like a query string. `splitIntoRequests` unpacks it.
     const name = `each.deliveries.${index}.`;
     const value = new URLSearchParams({ deliveryId: id, ...secondWeight }).toString();
-    return delivery && !lot.result ? (
-      <Checkbox name={name} value={value} checked={delivery.lot !== undefined}>
+    if (!delivery || areContentsFixed) return <Hidden values={{ [name]: value }} />;
+    const isInLot = delivery.lot !== undefined;
+    return (
+      <Checkbox name={name} value={value} checked={isInLot}>
         {describeDelivery(visit, delivery)}
       </Checkbox>
-    ) : (
-      <Hidden values={{ [name]: value }} />
     );
   });
 }

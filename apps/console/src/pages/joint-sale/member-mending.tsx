@@ -1,4 +1,5 @@
-// The forms by which an officer records or corrects a member's promise, or excuses a shortfall.
+// The forms by which an officer records or corrects a member's promise, or excuses a shortfall. A promise says how much
+// the member will deliver to a joint sale. A `part` has one member's promises and deliveries.
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, SignedPaperInput } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
@@ -12,11 +13,13 @@ type PartProps = OfSale & { readonly part: StaffSale['parts'][number] };
 
 /** The forms on one member's row. `isShort` says that the member has delivered less than it promised. */
 export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort: boolean }) {
-  if (actsFor(useMemberVisit(), part.enterprise?.id)) return null;
+  const isViewersOwnEnterprise = actsFor(useMemberVisit(), part.enterprise?.id);
+  if (isViewersOwnEnterprise) return null;
+  const isShortOrExcused = isShort || part.isExcused;
   return (
     <>
       {part.promised.length > 0 && <CorrectPromise sale={sale} part={part} />}
-      {(isShort || part.isExcused) && maySend(sale, 'excuseSalePromise') && <Excuse sale={sale} part={part} />}
+      {isShortOrExcused && maySend(sale, 'excuseSalePromise') && <Excuse sale={sale} part={part} />}
     </>
   );
 }

@@ -28,6 +28,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   // contract. After that, the page shows the realised gain, which is known once the proceeds are shared in full.
   const actualGain = realisedGain(sale.results);
   const expectedGain = savings?.find((saving) => saving.class === 'HARD')?.contracted;
+  const hasShare = Boolean(sale.part?.share);
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -43,7 +44,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       <Credited sale={sale} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       <Gain
-        of={sale.part?.share ? actualGain : expectedGain}
+        of={hasShare ? actualGain : expectedGain}
         title={t(actualGain ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />
@@ -136,7 +137,8 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
   // Gate prices are those that traders pay a member that sells alone.
   const latestGatePrices = gatePrices.at(-1);
   if (!latestGatePrices?.prices) return null;
-  const hasUnsettledPromise = contract && part && part.promised.length > 0 && !part.share;
+  const hasPromise = part !== null && part.promised.length > 0;
+  const hasUnsettledPromise = contract !== null && hasPromise && !part.share;
   const notes = [
     latestGatePrices.isCorrectedAfterOffer && t('sale.gateCorrected'),
     hasUnsettledPromise && t('sale.wrongPromise'),

@@ -150,13 +150,14 @@ export function shareColumns(visit: Visit, shares: readonly Share[]): TableColum
     value: name,
     total: true as const,
   });
+  const hasAmountsToCredit = shares.some(({ amount }) => Number(amount.amount) !== 0);
   return {
     name: nameColumn(visit),
     quantity: buildTotalColumn('quantity'),
     proceeds: buildTotalColumn('proceeds'),
     costs: buildTotalColumn('costs'),
     due: { ...buildTotalColumn('due'), place: 'key' },
-    amount: shares.some(({ amount }) => Number(amount.amount)) && buildTotalColumn('amount'),
+    amount: hasAmountsToCredit && buildTotalColumn('amount'),
   };
 }
 

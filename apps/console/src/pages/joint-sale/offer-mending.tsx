@@ -29,6 +29,9 @@ export function MoveDate({ sale }: OfSale) {
   );
 }
 
+const isProposedContract = ({ kind }: StaffData['sale']['proposals'][number]): boolean => kind === 'AWARD';
+
+/** The forms that correct and withdraw a buyer's offer. An offer that is under contract can't be withdrawn. */
 export function MendOffer({
   sale,
   suppliers,
@@ -38,9 +41,12 @@ export function MendOffer({
   const { t } = visit;
   const { buyer, deliveryDueAt, expiresAt, evidence } = offer;
   const isContracted = sale.contract?.buyer?.id === buyer?.id;
+  const affectsContract = isContracted || sale.proposals.some(isProposedContract);
+  if (!buyer || !maySend(sale, 'recordSaleOffer')) return null;
   // Only a coordinator may change an offer that is under contract, or any offer while a contract awaits approval.
-  const affectsContract = isContracted || sale.proposals.some(({ kind }) => kind === 'AWARD');
-  if (!buyer || !maySend(sale, 'recordSaleOffer') || (affectsContract && !isCoordinator(visit))) return null;
+  if (affectsContract && !isCoordinator(visit)) return null;
+  // A lot is a shipment to the buyer. It has a `result` once the buyer was billed for it.
+  const hasBilledLots = isContracted && sale.lots.some(({ result }) => result);
   const commonFormProps = { mutation: 'recordSaleOffer', look: 'plain' } as const;
   // Offers have no ids, so `corrects` names an offer by its buyer.
   const values = { saleId: sale.id, corrects: buyer.id };
@@ -54,7 +60,7 @@ export function MendOffer({
         done={t('sale.correct.offerDone')}
       >
         {affectsContract && <small>{t('sale.correct.offerHelp')}</small>}
-        {isContracted && sale.lots.some(({ result }) => result) && <small>{t('sale.correct.billedLots')}</small>}
+        {hasBilledLots && <small>{t('sale.correct.billedLots')}</small>}
         <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
       </FoldedForm>
       {/* Without prices, the mutation withdraws the offer. */}

@@ -40,10 +40,10 @@ function DeliveryFields(data: StaffData) {
   const rows = listMembers(sale, format.now);
   // A delivery that waits for approval is not asked for again.
   const awaitsApproval = (memberId?: string) => sale.proposals.some(({ enterprise }) => enterprise?.id === memberId);
-  const nextMember = rows.find(
-    ({ enterprise, status }) =>
-      status === 'missing' && !actsFor(visit, enterprise?.id) && !awaitsApproval(enterprise?.id),
-  )?.enterprise;
+  const rowsStillToDeliver = rows.filter(({ status }) => status === 'missing');
+  // Nobody records the deliveries of an enterprise that they act for.
+  const mayRecordFor = (memberId?: string) => !actsFor(visit, memberId) && !awaitsApproval(memberId);
+  const nextMember = rowsStillToDeliver.find(({ enterprise }) => mayRecordFor(enterprise?.id))?.enterprise;
   // The form asks for confirmation if the typed quantity is far from the one expected of the chosen member.
   const expectedByMember = Object.fromEntries(
     rows.map(({ enterprise, owed, delivered, status }) => {
@@ -91,8 +91,9 @@ function LotFields({ sale }: StaffData) {
 function LotResultFields({ sale }: StaffData) {
   const { t, who } = useMemberVisit();
   const { lots, item } = sale;
-  const lotsWithoutResult = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
-  const lotToBillAgain = lots.find(({ awaitsNewBill, sentBy }) => awaitsNewBill && !isViewer(who, sentBy));
+  const lotsSentByOthers = lots.filter(({ sentBy }) => !isViewer(who, sentBy));
+  const lotsWithoutResult = lotsSentByOthers.filter(({ result }) => !result);
+  const lotToBillAgain = lotsSentByOthers.find(({ awaitsNewBill }) => awaitsNewBill);
   if (lotToBillAgain && lotsWithoutResult.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
   const sentQuantityByLot = Object.fromEntries(
     lotsWithoutResult.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
@@ -166,9 +167,10 @@ export function Steps(data: StaffData) {
   const mayTake = (step: Step) => mayTakeStep(visit, sale, step);
   // An offer needs a buyer. If an offer is due but can't be recorded yet, the step that adds a buyer takes its place.
   // Buyers are registered as suppliers with `isBuyer`.
-  const dueSteps = ownSteps(visit, sale, fields)
-    .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))
-    .filter(mayTake);
+  const replaceImpossibleOffer = (step: Step): Step =>
+    step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step;
+  const stepsDueForViewer = ownSteps(visit, sale, fields);
+  const dueSteps = stepsDueForViewer.map(replaceImpossibleOffer).filter(mayTake);
   const stepsOfPhase = isSelling ? stepsWhileSelling : stepsAfterDelivery;
   return (
     <NextSteps

@@ -48,7 +48,10 @@ export const saleSummary: LoadSummary = async (visit, id) => {
   const sale = await loadPage(null);
   if (!sale) return undefined;
   // The sale came with the first page of members' parts, so only the later pages are loaded here.
-  const parts = await loadAll(async (after) => (after ? await loadPage(after) : sale)?.parts);
+  const parts = await loadAll(async (after) => {
+    const page = after ? await loadPage(after) : sale;
+    return page?.parts;
+  });
   return {
     stage: stageName(visit, saleProgress(sale, visit)),
     saving: { label: t('results.sale.saved'), of: sale.results },

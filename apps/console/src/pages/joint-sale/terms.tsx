@@ -1,4 +1,5 @@
-// The terms of a sale, with the form that corrects them.
+// The terms of a joint sale, with the form that corrects them. The `target` is the quantity that members want to sell
+// together. A grade is a class of quality. The `advance` is the fraction of the price that a member gets on delivery.
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, Checkbox, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
@@ -81,14 +82,18 @@ export function SaleTerms({ sale }: OfSale) {
 function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfSale) {
   const { t, format } = useVisit();
   const { unit, unitDecimals } = item;
-  const hasFigures = parts.some(({ promised }) => promised.length > 0) || offers.length + gatePrices.length > 0;
-  // The smallest step of a quantity, by its number of decimals: 2 stands for 0.01. The present step is always offered.
-  const steps: Record<string, string> = {
+  const hasPromises = parts.some(({ promised }) => promised.length > 0);
+  const hasPrices = offers.length > 0 || gatePrices.length > 0;
+  const hasFigures = hasPromises || hasPrices;
+  // A step is given by its number of decimals: 2 stands for 0.01. The present step is always offered.
+  const presentStep = new Decimal(10).pow(-unitDecimals).toFixed();
+  const stepsByDecimals: Record<string, string> = {
     ...quantitySteps(format),
-    [unitDecimals]: format.number(new Decimal(10).pow(-unitDecimals).toFixed(), { maximumFractionDigits: 6 }),
+    [unitDecimals]: format.number(presentStep, { maximumFractionDigits: 6 }),
   };
   // Once figures exist, the step can only become finer.
-  const possibleSteps = Object.entries(steps).filter(([decimals]) => !hasFigures || Number(decimals) >= unitDecimals);
+  const isPossible = (decimals: string): boolean => !hasFigures || Number(decimals) >= unitDecimals;
+  const possibleSteps = Object.entries(stepsByDecimals).filter(([decimals]) => isPossible(decimals));
   const target = { name: 'target', label: t('sale.open.target'), value: terms.target.value, expected: null };
   return (
     <>
@@ -117,8 +122,11 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
  * empty and is not sent.
  */
 export const dropEmptiedGrades: Check = (form) => {
-  const isEmptied = (field: string) =>
-    field.endsWith('.formerName') && !readText(form, field.replace(/formerName$/, 'name')).trim();
+  const isEmptied = (field: string): boolean => {
+    if (!field.endsWith('.formerName')) return false;
+    const nameField = field.replace(/formerName$/, 'name');
+    return readText(form, nameField).trim() === '';
+  };
   const result = new FormData();
   for (const [field, value] of form) if (!isEmptied(field)) result.append(field, value);
   return result;

@@ -56,7 +56,8 @@ type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
 function getStatus(member: Participant, { phase, answersCountFrom }: StaffPurchase): Status {
-  if (calculateAmountDue(member)) return 'unpaid';
+  const owesMoney = Boolean(calculateAmountDue(member));
+  if (owesMoney) return 'unpaid';
   if (member.isTakenOut) return 'takenOut';
   if (hasBill(member.allocations)) return 'paid';
   if (isBound(member)) return 'ordered';
@@ -134,6 +135,10 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   const statusCounts = Object.values(filters)
     .map(({ label }) => label)
     .join(' · ');
+  const hasCorrectableRows = rows.some((row) => {
+    const mayCorrectQuantity = Boolean(findQuantityForm(visit, purchase, row));
+    return mayCorrectQuantity || mayMoveOrder(purchase, row);
+  });
   const areRequestsFixed = comparesOffers(purchase.phase) && isDemandFixed(purchase);
   return (
     <Table
@@ -179,7 +184,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-        correct: rows.some((row) => findQuantityForm(visit, purchase, row) ?? mayMoveOrder(purchase, row)) && {
+        correct: hasCorrectableRows && {
           label: t('mend.correct'),
           cell: (row) => <CorrectionLinks purchase={purchase} member={row} />,
           place: 'end',

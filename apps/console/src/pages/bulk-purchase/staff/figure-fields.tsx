@@ -45,7 +45,9 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
   const currency = chosenCurrency ?? offerCurrency ?? ownCurrency;
   const supplier = offer?.supplier;
   // `suppliers` has only the first suppliers, or the results of a search. So the offer's own supplier may be missing.
-  const options = supplier && !suppliers.some(({ id }) => id === supplier.id) ? [supplier, ...suppliers] : suppliers;
+  const isSupplierMissing = supplier && !suppliers.some(({ id }) => id === supplier.id);
+  const options = isSupplierMissing ? [supplier, ...suppliers] : suppliers;
+  const latestBaselinePrice = baselines.at(-1)?.schedule?.[0]?.unitPrice;
   return (
     <>
       <Input name="supplierId" options={options} value={(supplier ?? previous?.supplier)?.id} blank="" required />
@@ -53,7 +55,7 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
       <OfferFields
         currency={currency}
         unit={item.unit}
-        expectedPrice={currency === ownCurrency ? baselines.at(-1)?.schedule?.[0]?.unitPrice : null}
+        expectedPrice={currency === ownCurrency ? latestBaselinePrice : null}
         offer={offer}
       />
       <EarlierPaper of={offer?.evidence} />

@@ -16,7 +16,9 @@ import { chunk } from 'es-toolkit';
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
-  if (!purchase || !(maySend(purchase, 'recordHandOut') || visit.refused)) return undefined;
+  if (!purchase) return undefined;
+  // A refused form is shown again with the reason, even if a hand-out is not possible any more.
+  if (!maySend(purchase, 'recordHandOut') && !visit.refused) return undefined;
   const back = linkTo('purchases', id);
   return withHeader(
     {
@@ -86,7 +88,8 @@ function Taken({ purchase }: OfPurchase) {
   const { unit } = purchase.item;
   const rows = buildRows(visit, purchase);
   const pages = chunk(rows, rowsPerForm);
-  const shownRows = pages[Number(form?.get('page'))] ?? pages[0] ?? [];
+  const chosenPageIndex = Number(form?.get('page'));
+  const shownRows = pages[chosenPageIndex] ?? pages[0] ?? [];
   return (
     <>
       {pages.length > 1 && <TurnPage pages={pages} pageIndex={pages.indexOf(shownRows)} />}

@@ -34,7 +34,9 @@ export function HeldBack({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;
   const members = findHoldingBack(purchase);
-  if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
+  const isOrderingOrFailed = phase === 'COMMITTING' || phase === 'FAILED';
+  // `committed` has the totals of the members' binding orders.
+  if (!committed || members.length === 0 || !isOrderingOrFailed) return null;
   const formatPrice = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
   const maximums = members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount);
   const neededPrices = members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount);

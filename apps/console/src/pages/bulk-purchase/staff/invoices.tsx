@@ -18,7 +18,8 @@ export function NewInvoice({ purchase }: OfPurchase) {
   // An invoice is usually in the currency of the offer.
   const winningOffer = offers?.find(({ id }) => id === award?.offerId);
   const offerCurrency = winningOffer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
-  const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : offerCurrency;
+  const hasChosenOwnCurrency = address.searchParams.get('currency') === ownCurrency;
+  const currency = hasChosenOwnCurrency ? ownCurrency : offerCurrency;
   // `uninvoiced` has the agreed costs that the supplier has not invoiced yet. The form begins with these amounts,
   // unless the invoice is in a foreign currency.
   const agreed = currency === ownCurrency ? uninvoiced : [];
@@ -79,5 +80,7 @@ export const askAboutTotal: Ask = (form, visit) => {
   if (!typedTotal || isZero(subtract(typedTotal, agreed))) return [];
   const amounts = { typed: typedTotal, agreed, difference: withoutSign(subtract(typedTotal, agreed)) };
   const values = mapValues(amounts, (amount) => visit.format.money(amount));
-  return [question('INVOICE_DIFFERS', `total=${typedTotal.amount}`, values, 'lines.0.amount.amount')];
+  const confirmationKey = `total=${typedTotal.amount}`;
+  const firstAmountField = 'lines.0.amount.amount';
+  return [question('INVOICE_DIFFERS', confirmationKey, values, firstAmountField)];
 };

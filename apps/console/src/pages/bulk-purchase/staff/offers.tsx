@@ -37,8 +37,9 @@ export function Offers({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { currency, item, phase } = purchase;
+  const hasOffersToCompare = comparesOffers(phase) && purchase.offers.length > 0;
   // `offerComparison` is null for viewers who may not see the total that members have requested.
-  const comparison = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
+  const comparison = hasOffersToCompare ? purchase.offerComparison : null;
   const offerRows = buildOfferRows(visit, purchase, comparison);
   const baselineRows = buildBaselineRows(visit, purchase, comparison);
   const rows = [...offerRows, ...baselineRows].sort(byCost);
@@ -92,7 +93,8 @@ function describeOffers(
   purchase: StaffPurchase,
   comparison: StaffPurchase['offerComparison'],
 ) {
-  if (purchase.confirmation) return t('purchase.offers.finalAfterOrder');
+  const isOrdered = Boolean(purchase.confirmation);
+  if (isOrdered) return t('purchase.offers.finalAfterOrder');
   const hasBids = purchase.offers.some(({ receivedAt, isOnPaper, expired }) => receivedAt && !isOnPaper && !expired);
   return present([
     comparison && t('purchase.offers.compared', { quantity: format.quantity(comparison.quantity) }),

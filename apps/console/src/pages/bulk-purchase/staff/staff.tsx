@@ -33,11 +33,13 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { title, item, phase } = purchase;
   const { saving, invoices } = await loadOutcome(visit, purchase);
   const waitingAnswerCount = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
+  const specialTerms = isOver(phase) ? [] : listSpecialTerms(visit, purchase);
+  const isCollectingOffers = phase === 'POOLED' || phase === 'TENDERING';
   return withHeader(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
       title,
-      note: [item.name, ...(isOver(phase) ? [] : listSpecialTerms(visit, purchase))].join(' · '),
+      note: [item.name, ...specialTerms].join(' · '),
       actions: <Actions purchase={purchase} />,
     },
     <>
@@ -57,7 +59,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={purchase} />
       <Invited purchase={purchase} />
-      {(phase === 'POOLED' || phase === 'TENDERING') && <FindSupplier of={data.foundSuppliers} />}
+      {isCollectingOffers && <FindSupplier of={data.foundSuppliers} />}
       <Order purchase={purchase} />
       <Steps data={data} />
       <GroupMessage purchase={purchase} />
@@ -73,7 +75,8 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
 function Actions({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const linkToSubpage = (part: string): string => linkTo('purchases', purchase.id, part);
+  const linkToSubpage = (subpage: string): string => linkTo('purchases', purchase.id, subpage);
+  const canBeRepeated = isOver(purchase.phase) || purchase.phase === 'SETTLING';
   return (
     <>
       {membersCanAnswer(purchase) && isCoordinator(visit) && (
@@ -84,7 +87,7 @@ function Actions({ purchase }: OfPurchase) {
       {maySend(purchase, 'recordHandOut') && (
         <LinkButton href={linkToSubpage('hand-out')}>{t('purchase.handOut.title')}</LinkButton>
       )}
-      {(isOver(purchase.phase) || purchase.phase === 'SETTLING') && isCoordinator(visit) && (
+      {canBeRepeated && isCoordinator(visit) && (
         <LinkButton href={linkToSubpage('again')} icon="add">
           {t('purchase.again.title')}
         </LinkButton>

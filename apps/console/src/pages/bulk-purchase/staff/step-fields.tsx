@@ -24,9 +24,12 @@ export const listUninvitedMembers = ({ purchase, members }: StaffData) => {
  * otherwise undefined. The excess is the cost above the members' maximum prices. The API reports both amounts in its
  * refusal of `absorbExcessCost`. The association can then still book the excess as its loss.
  */
-export const findAmountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
-  viewerActions.find(({ command, refusal }) => command === 'absorbExcessCost' && refusal?.code === 'RESERVE_SHORT')
-    ?.refusal?.values;
+export function findAmountsAboveReserve({ viewerActions }: StaffPurchase) {
+  const refusedAction = viewerActions.find(
+    ({ command, refusal }) => command === 'absorbExcessCost' && refusal?.code === 'RESERVE_SHORT',
+  );
+  return refusedAction?.refusal?.values;
+}
 
 /** A list with more names than this is folded. */
 const maxUnfoldedNames = 12;

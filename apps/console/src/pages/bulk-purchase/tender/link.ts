@@ -17,7 +17,8 @@ function readSupplierTag({ searchParams }: URL): string {
 
 /** The halves that earlier links left in the cookie, whose value is `<half>` or `<half>.<half>`. */
 function readStoredHalves(cookies: string | null, cookieName: string): string[] {
-  const value = new RegExp(`(?:^|; )${cookieName}=([\\w.-]+)`).exec(cookies ?? '')?.[1] ?? '';
+  const cookiePattern = new RegExp(`(?:^|; )${cookieName}=([\\w.-]+)`);
+  const value = cookiePattern.exec(cookies ?? '')?.[1] ?? '';
   return value.split('.').filter(Boolean);
 }
 
