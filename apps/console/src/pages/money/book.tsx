@@ -62,6 +62,8 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
   // The association's own book has no `owner`, and so none of these fields.
   const { title = '', phase, enterprise, spending, officers = [] } = owner && 'title' in owner ? owner : {};
   const bookkeeperIds = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
+  const isElectedBookkeeper = bookkeeperIds.includes(visit.who.me?.person?.id);
+  const isOpenToAssociationsOfficers = bookkeeperIds.length < 2 || phase === 'DISSOLVED';
   const back = [linkTo(), t('money.title')] as const;
   return {
     id,
@@ -80,9 +82,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
      * Whether the viewer may record entries. A consortium's book is kept by its elected officers. The association's
      * officers may record too while the consortium has fewer than two bookkeepers, and after it is dissolved.
      */
-    mayRecord:
-      bookkeeperIds.includes(visit.who.me?.person?.id) ||
-      (keepsBooks(visit) && (bookkeeperIds.length < 2 || phase === 'DISSOLVED')),
+    mayRecord: isElectedBookkeeper || (keepsBooks(visit) && isOpenToAssociationsOfficers),
     /** Until a consortium has an officer, only the payments of its founders are recorded. */
     isFounding: Boolean(consortium) && bookkeeperIds.length === 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
@@ -148,8 +148,9 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const { t, linkTo } = visit;
   const { consortium, name, currency, toApproveCount } = book;
   // Few consortia charge dues. So a consortium has a link to its dues under "More", and the tab only while it is open.
+  const showsDuesTab = !consortium || tab === 'dues';
   const tabs = listTabs(visit)
-    .filter((listedTab) => !consortium || listedTab !== 'dues' || listedTab === tab)
+    .filter((listedTab) => listedTab !== 'dues' || showsDuesTab)
     .map((listedTab) => ({
       href: book.linkTo(...tabPaths[listedTab]),
       label: t(`money.tabs.${listedTab}`),

@@ -19,6 +19,8 @@ export const money = route(
   (visit, part?: string, rest?: string) => {
     if (part?.startsWith('consortium_')) return books(visit, part, rest);
     const firm = firmShown(visit);
-    return firm && !part ? account(visit, firm) : books(visit, undefined, part);
+    if (firm && !part) return account(visit, firm);
+    const noConsortium = undefined;
+    return books(visit, noConsortium, part);
   },
 );

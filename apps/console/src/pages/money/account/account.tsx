@@ -28,7 +28,8 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
   // A correction can be booked in several steps, which `withJoinedSteps` joins into one entry. That function needs the
   // earliest entry first, but the API and the table have the latest entry first.
-  const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
+  const earliestFirst = (memberStatement?.nodes ?? []).toReversed();
+  const nodes = withJoinedSteps(earliestFirst).toReversed();
   const consortiumList = consortia?.nodes ?? [];
   const headerButtons = (
     <>
@@ -83,8 +84,9 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   const { t, linkAs } = visit;
   const [firstBill] = bills;
   if (!firstBill) return null;
-  const { book } = firstBill;
-  const title = t(book ? 'money.youOweConsortium' : 'money.youOwe');
+  const isOwedToConsortia = Boolean(firstBill.book);
+  const note = isOwedToConsortia ? t('money.payConsortium') : undefined;
+  const title = t(isOwedToConsortia ? 'money.youOweConsortium' : 'money.youOwe');
   const total = sumValues(bills.map(({ open }) => open)) as Money;
   const linkToDispute = ({ id, dispute }: Bill) => (
     <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
@@ -92,9 +94,9 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
     </LinkButton>
   );
   return (
-    <Card title={title} note={book ? t('money.payConsortium') : undefined} action={<Figure value={total} />} isFlush>
+    <Card title={title} note={note} action={<Figure value={total} />} isFlush>
       <Table
-        id={book ? 'consortium-bills' : 'bills'}
+        id={isOwedToConsortia ? 'consortium-bills' : 'bills'}
         name={title}
         rows={bills}
         isBare
@@ -127,10 +129,12 @@ function NothingToPay({ balance }: { balance: Money | undefined }) {
 
 function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
   const { t, linkAs } = visit;
-  // A payment has a receipt unless it was reversed. A bill leads to its invoice, if it has one.
-  const linkToPaper = ({ item }: Entry) => {
-    if (!item?.paidAt) return item?.memberInvoice ? linkAs(firm.id, 'invoices', item.memberInvoice.id) : undefined;
-    return isZero(item.amount) ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
+  const linkToReceiptOrInvoice = ({ item }: Entry) => {
+    if (item?.paidAt) {
+      const wasReversed = isZero(item.amount);
+      return wasReversed ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
+    }
+    return item?.memberInvoice ? linkAs(firm.id, 'invoices', item.memberInvoice.id) : undefined;
   };
   return {
     what: {
@@ -142,7 +146,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
           countedFrom(visit, entry.item),
           billFor(visit, { ...entry.item, action: entry.action }),
         ),
-      href: linkToPaper,
+      href: linkToReceiptOrInvoice,
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },
     balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },

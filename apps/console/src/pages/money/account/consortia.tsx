@@ -51,10 +51,13 @@ export async function loadConsortiumAccountCard(
   );
 }
 
+/** A book is opened as an officer, so its link names no firm to act for. */
+const noFirm = undefined;
+
 /** A button for each consortium whose books the viewer keeps. */
 export const linksToBooks = ({ t, linkAs }: MemberVisit, consortia: readonly Consortium[]) =>
   consortia
     .filter(({ viewerRoles }) => viewerRoles.some((role) => role === 'COORDINATOR' || role === 'TREASURER'))
     .map(({ id, title }) => (
-      <LinkButton href={linkAs(undefined, 'money', id)}>{t('money.booksOf', { title })}</LinkButton>
+      <LinkButton href={linkAs(noFirm, 'money', id)}>{t('money.booksOf', { title })}</LinkButton>
     ));

@@ -191,17 +191,16 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   }
   const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
   const [firstLine] = lines;
-  // The balance brought forward is the balance before the first line. If the period has no lines, it is the last
-  // balance before the period.
-  const balance = firstLine
-    ? subtract(firstLine.balance, firstLine.amount)
-    : (linesBeforePeriod?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
+  const zero = { amount: '0', currency: who.association?.currency ?? '' };
+  const balanceBeforePeriod = linesBeforePeriod?.nodes[0]?.balance ?? zero;
+  const balanceBroughtForward = firstLine ? subtract(firstLine.balance, firstLine.amount) : balanceBeforePeriod;
   const isFirstPage = !page?.after;
-  const datedAt = isFirstPage && start ? start : (firstLine?.datedAt ?? format.now);
+  const dateOfFirstLine = firstLine?.datedAt ?? format.now;
+  const broughtForwardAt = isFirstPage && start ? start : dateOfFirstLine;
   const nodes: [Row, ...Row[]] = [
-    { what: t('print.broughtForward'), balance, datedAt },
+    { what: t('print.broughtForward'), balance: balanceBroughtForward, datedAt: broughtForwardAt },
     ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
   ];
-  const name = (node && 'name' in node && node.name) || t('common.erasedName');
-  return { name, nodes, pageInfo };
+  const partyName = node && 'name' in node ? node.name : undefined;
+  return { name: partyName || t('common.erasedName'), nodes, pageInfo };
 }

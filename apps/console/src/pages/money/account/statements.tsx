@@ -28,7 +28,10 @@ const mostLines = 1_200;
 const linesForHeadAndFoot = 5;
 
 /** A member without a line in the period and without a balance gets no sheet. */
-const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0].balance);
+function needsSheet({ nodes }: Statement): boolean {
+  const [broughtForward, ...linesOfPeriod] = nodes;
+  return linesOfPeriod.length > 0 || !isZero(broughtForward.balance);
+}
 
 /**
  * Loads the ids of the members that have an account in the book, including former members, in the order of their names.

@@ -29,7 +29,8 @@ import { isReady, paymentColumns } from './row';
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
 function classifyMatch({ certainty, direction, isFee }: Match): (typeof groups)[number] {
-  if (certainty !== 'UNKNOWN' || direction === 'IN') return certainty;
+  const isUnmatchedPayout = certainty === 'UNKNOWN' && direction !== 'IN';
+  if (!isUnmatchedPayout) return certainty;
   return isFee ? 'FEE' : 'OUT';
 }
 
@@ -87,7 +88,8 @@ function calculateNetTotal(rows: readonly Row[]): string {
 function describeLeftOutRows({ rows }: Props['list']): string {
   const leftOutRows = editedRows(rows.filter(({ value }) => !value));
   const rowNumbers = uniq(leftOutRows.map(({ row }) => row));
-  return rowNumbers.join(', ').replace(/(?<=^.{990}).+/, '…');
+  const text = rowNumbers.join(', ');
+  return text.length > 990 ? `${text.slice(0, 990)}…` : text;
 }
 
 /** Returns the end of the key of the button's text. */
@@ -108,7 +110,9 @@ export function Payments({ book, balance, list, parties }: Props) {
   const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
   const total = calculateNetTotal(readyRows);
   const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
-  const rowsByGroup = sortBy(list.rows, [({ value }) => (value ? groups.indexOf(classifyMatch(value)) : 0)]);
+  // A row without a payment is sorted into the first group.
+  const getGroupPosition = (match: Match | undefined) => (match ? groups.indexOf(classifyMatch(match)) : 0);
+  const rowsByGroup = sortBy(list.rows, [({ value }) => getGroupPosition(value)]);
   return (
     <ListPreview
       of={{ ...list, rows: rowsByGroup }}

@@ -5,6 +5,8 @@
 // - `each.payments.3.who` has the name of another party, if somebody typed one.
 // - `same.each.payments.3.through` makes the server copy the form's field `through` into the row.
 // A row without a party is not entered.
+// A "match" is a payment with the party and the open bills ("items") that the API found for it. Its `certainty` is
+// SURE, CHOOSE if the person has to choose, UNKNOWN if nothing fits, or ENTERED if the payment is recorded already.
 import { ifSet, orThrow } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
@@ -26,11 +28,15 @@ const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match)
   [amount, ...items.map(({ open }) => open)].every(({ currency }) => currency === who.association?.currency);
 
 /** Whether the row is entered without a choice: a sure match or a fee, if nothing about it is in doubt. */
-export const isReady = (visit: MemberVisit, { value, remarks }: Row): boolean =>
-  canBeEntered(visit, value) &&
-  remarks.length === 0 &&
-  !value.repeats &&
-  (value.certainty === 'SURE' || (value.isFee && value.direction === 'OUT'));
+export function isReady(visit: MemberVisit, row: Row): boolean {
+  const { value: match } = row;
+  const isBankFee = match.isFee && match.direction === 'OUT';
+  const needsNoChoice = match.certainty === 'SURE' || isBankFee;
+  return canBeEntered(visit, match) && !isInDoubt(row) && needsNoChoice;
+}
+
+/** Whether reading the list gave a remark about the row, or the payment looks like a recorded one. */
+const isInDoubt = ({ value: match, remarks }: Row): boolean => remarks.length > 0 || Boolean(match.repeats);
 
 export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
   const { t, format, who } = visit;
@@ -72,7 +78,8 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const readEarlierValues = (field: string) => (isUnchanged ? (form.getAll(field) as string[]) : undefined);
   const chosenValues = readEarlierValues(name) ?? [proposeChoice(visit, book, row)];
   const options = listPartyOptions(visit, book, match);
-  const isYesOrNo = match.certainty === 'SURE' || (match.categoryAccount && options.length === 1);
+  const offersOnlyLastCategory = Boolean(match.categoryAccount) && options.length === 1;
+  const isYesOrNo = match.certainty === 'SURE' || offersOnlyLastCategory;
   // A category that is also among the options is ticked there, and not selected again in the list of categories.
   const chosenCategories = chosenValues.filter((value) => !options.some((option) => option.value === value));
   return (
@@ -157,15 +164,15 @@ const findLastCategory = (book: Book, { categoryAccount }: Match) =>
  * last used for a similar row, unless the row is in doubt or has the same amount as an open item.
  */
 function proposeChoice(visit: MemberVisit, book: Book, row: Row): string | undefined {
-  const { isFee, items, amount, repeats } = row.value;
-  const categoryAccount = findLastCategory(book, row.value);
-  if (isReady(visit, row))
-    return isFee
-      ? encodeOwnEntry(book, categoryAccount ?? 'expense:bank_fees')
-      : encodePartyAndItems(book, row.value, items);
-  const isInDoubt =
-    Boolean(repeats) || row.remarks.length > 0 || items.some(({ open }) => open.amount === amount.amount);
-  return categoryAccount && !isInDoubt ? encodeOwnEntry(book, categoryAccount) : undefined;
+  const { value: match } = row;
+  const lastCategory = findLastCategory(book, match);
+  if (isReady(visit, row)) {
+    if (match.isFee) return encodeOwnEntry(book, lastCategory ?? 'expense:bank_fees');
+    return encodePartyAndItems(book, match, match.items);
+  }
+  const hasAmountOfOpenItem = match.items.some(({ open }) => open.amount === match.amount.amount);
+  if (!lastCategory || isInDoubt(row) || hasAmountOfOpenItem) return undefined;
+  return encodeOwnEntry(book, lastCategory);
 }
 
 /** The fields of the payment, without its party. */
@@ -198,7 +205,10 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
         ? t('money.bank.paysBills', { count: items.length })
         : joinWithCommas(format.exact(item.open), billFor({ t, format }, item)),
   });
-  if (certainty === 'SURE') return [toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1))];
+  if (certainty === 'SURE') {
+    const optionForAllItems = toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1));
+    return [optionForAllItems];
+  }
   const advanceOptions = party
     ? [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.advancePayment') }]
     : [];

@@ -100,11 +100,9 @@ const getLoadedLines = (lines: CashBook['lines']) => ('nodes' in lines ? lines.n
 /** Lists the accounts that get a column: those with a balance or a movement. If there are none, it lists all. */
 function accountsInUse({ accounts, lines, opening, closing }: CashBook) {
   const movements = getLoadedLines(lines).flatMap((line) => line.movements);
-  const usedAccounts = accounts.filter(
-    (till) =>
-      [opening, closing].some((balances) => !isZero(balances[till])) ||
-      movements.some(({ account }) => account === till),
-  );
+  const hasBalance = (till: keyof Balances) => !isZero(opening[till]) || !isZero(closing[till]);
+  const hasMovement = (till: keyof Balances) => movements.some(({ account }) => account === till);
+  const usedAccounts = accounts.filter((till) => hasBalance(till) || hasMovement(till));
   return usedAccounts.length > 0 ? usedAccounts : accounts;
 }
 
@@ -144,7 +142,8 @@ function buildRows({ t, format, address }: MemberVisit, data: CashBook): Row[] |
   const openingRow: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
-  if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
+  const isSearchResult = !('nodes' in lines);
+  if (isSearchResult) return [openingRow, ...nodes, closingRow];
   // Only a download has `later` batches.
   if (lines.later) return { ...lines, ...carryBalances(withoutRepeats(lines, idOfLine), openingRow, closingRow) };
   const isFirstPage = !address.searchParams.get('after');

@@ -13,10 +13,13 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
   const { id: replaces, categoryAccount, party, dueAt, through } = item;
   const account = categoryAccount ?? '';
   // `through` is the till that the money went through: bank, cash or mobile money. An unpaid bill has no till.
+  const isPaid = Boolean(through);
+  const isInPartysFavour = item.inFavourOf === 'PARTY';
   // Money comes in with a payment in the party's favour, and with an unpaid bill in the book's favour.
-  const isMoneyIn = (item.inFavourOf === 'PARTY') === Boolean(through);
-  const isRefund = account.startsWith('expense') === isMoneyIn;
-  const unpaidValues = !through && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
+  const isMoneyIn = isPaid ? isInPartysFavour : !isInPartysFavour;
+  const isExpense = account.startsWith('expense');
+  const isRefund = isExpense ? isMoneyIn : !isMoneyIn;
+  const unpaidValues = !isPaid && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
   // An expense stays an expense, and income stays income. So only accounts with the same beginning are offered. The two
   // beginnings, "expense" and "revenue", have the same length.
   const side = account.slice(0, 'expense'.length);
@@ -24,7 +27,10 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
   // Lists the figures that the amount raises (1) or lowers (-1), for the preview of what the correction changes.
   const listAffected = (readField: (name: string) => string) => {
     const category = [categories[readField('account')] ?? '', isRefund ? -1 : 1] as const;
-    if (!through) return [category, [t(isMoneyIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1]] as const;
+    if (!isPaid) {
+      const openItemsLabel = t(isMoneyIn ? 'money.tabs.receivables' : 'money.tabs.payables');
+      return [category, [openItemsLabel, 1]] as const;
+    }
     const till = t.optional(`money.till.${readField('through')}`) ?? '';
     return [category, [till, isMoneyIn ? 1 : -1]] as const;
   };

@@ -31,11 +31,11 @@ export function Statements({ dispute }: StatementsProps) {
       </>
     ),
   }));
-  // An outcome that its own proposer turned down is described as withdrawn.
-  const describeStatus = ({ status, proposedBy, decidedBy }: Dispute['outcomes'][number]): string =>
-    status === 'TURNED_DOWN' && decidedBy && decidedBy.id === proposedBy?.id
-      ? t('dispute.outcomeWithdrawn')
-      : t(`dispute.outcomes.${status}`);
+  const describeStatus = ({ status, proposedBy, decidedBy }: Dispute['outcomes'][number]): string => {
+    const isDecidedByProposer = decidedBy && decidedBy.id === proposedBy?.id;
+    const isWithdrawn = status === 'TURNED_DOWN' && isDecidedByProposer;
+    return isWithdrawn ? t('dispute.outcomeWithdrawn') : t(`dispute.outcomes.${status}`);
+  };
   const outcomeEntries = outcomes.map((outcome) => ({
     text: (
       <>

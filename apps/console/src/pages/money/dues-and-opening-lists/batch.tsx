@@ -142,10 +142,10 @@ function describeDecisions({ t, format }: MemberVisit, { batch }: Props): string
 function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {
   const { t } = useVisit();
   if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('common.viewPaper')}</LinkButton> : null;
+  const mayRepeatRun = book.mayRecord && kind === 'DUES' && status !== 'PROPOSED';
+  if (!mayRepeatRun) return null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
-  return book.mayRecord && kind === 'DUES' && status !== 'PROPOSED' ? (
-    <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>
-  ) : null;
+  return <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>;
 }
 
 function Totals({ batch: { dues, total, open } }: Props) {
@@ -171,6 +171,11 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
     if (line.item && isOpen(line)) return <DueBadge of={line.item} />;
     return line.item?.dueAt && <Badge tone="good">{t('batch.settled')}</Badge>;
   };
+  // A phone has no column for the type, so the note names it. In a run, only a joining fee needs that.
+  const describeLine = ({ party, kind, document }: Line) => {
+    const needsType = !dues || kind === 'JOINING_FEE';
+    return joinWithCommas(party && needsType && t(`code.kind.${kind}`), document);
+  };
   const isApproved = status === 'APPROVED';
   const mayCorrectLines = isApproved && book.mayRecord && !proposal;
   return (
@@ -186,9 +191,7 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
         name: {
           label: t('common.details'),
           value: ({ party, kind }) => (party ? format.name(party) : t(`code.kind.${kind}`)),
-          // A phone has no column for the type, so the note names it. In a run, only a joining fee needs that.
-          note: ({ party, kind, document }) =>
-            joinWithCommas(party && (!dues || kind === 'JOINING_FEE') && t(`code.kind.${kind}`), document),
+          note: describeLine,
           href: ({ item }) => item && linkTo('money', 'items', item.id),
         },
         kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },

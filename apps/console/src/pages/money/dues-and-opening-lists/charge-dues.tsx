@@ -54,9 +54,11 @@ async function loadInitialTexts(visit: MemberVisit, book: Book) {
   const runs = await loadDuesRuns(visit, book);
   const termsToRepeat = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
   const approvedRuns = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
-  const latestRun = sortBy(approvedRuns, [(run) => getTerms(run).periodEndsAt, ({ total }) => Number(total.amount)]).at(
-    -1,
-  );
+  const runsByEndAndSize = sortBy(approvedRuns, [
+    (run) => getTerms(run).periodEndsAt,
+    ({ total }) => Number(total.amount),
+  ]);
+  const latestRun = runsByEndAndSize.at(-1);
   return termsToRepeat
     ? buildTextsRepeatingRun(visit, termsToRepeat)
     : buildTextsForNextPeriod(visit, latestRun?.dues ?? undefined);

@@ -16,7 +16,12 @@ type Table = ListTable<Meaning>;
 const isFigure = (text: string): boolean => writtenFigure(text) !== undefined && !writtenDay(text);
 
 /** Matches an amount with two decimals, such as "ETB 1,200.50", but no date such as "1.12.26". */
-const hasDecimals = (text: string): boolean => /^\D*[\d ',.]+[.,]\d\d\D*$/.test(text) && !/\d\.\d\d?\.\d/.test(text);
+function hasDecimals(text: string): boolean {
+  const endsInTwoDecimals = /^\D*[\d ',.]+[.,]\d\d\D*$/.test(text);
+  return endsInTwoDecimals && !dottedDatePattern.test(text);
+}
+
+const dottedDatePattern = /\d\.\d\d?\.\d/;
 
 /** Whether the column's meaning is certain: either the person chose it, or it does not rest on a mere hint. */
 const isSure = ({ proposed, chosen }: Table, column: number): boolean =>
@@ -47,10 +52,12 @@ function findOpenAmounts(table: Table, dueAmountColumns: readonly number[]): num
     (column) => !chosen.has(column) && table.hasMostly(column, isFigure),
   );
   const candidates = uniq([...balance, ...hintedColumns, ...dueAmountColumns]);
-  if (candidates.length === 0 && paid) return [];
+  const isCalculatedFromPaid = candidates.length === 0 && Boolean(paid);
+  if (isCalculatedFromPaid) return [];
   const columnsToUse = candidates.length > 0 ? candidates : amount;
   if (columnsToUse.every((column) => isSure(table, column))) return candidates;
   // The meaning is only a guess, so every other column of amounts is offered too.
+  // Without a column of paid amounts, the column that seems to have the billed amounts may have the unpaid ones.
   const billedColumns = paid ? [] : amount;
   return uniq([...candidates, ...billedColumns, ...findUnexplainedAmounts(table)]);
 }

@@ -46,6 +46,10 @@ export interface Known {
 
 const longestDocumentNumber = 40;
 
+// These are the two signs of a debit.
+const owedByParty = 1;
+const owedToParty = -1;
+
 /** Whether a cell is empty or has only dashes. */
 const isBlank = (text: string): boolean => /^[-–—]*$/.test(text);
 
@@ -105,8 +109,8 @@ function readSide(text: string): 1 | -1 | undefined {
 }
 
 /**
- * Returns a function that reads one cell of a row as a debit. Its argument `sign` is 1 if a positive figure in that
- * column is owed by the party, and -1 if it is owed to the party.
+ * Returns a function that reads one cell of a row as a debit. Its argument `sign` says what a positive figure in that
+ * column means: `owedByParty` or `owedToParty`.
  */
 function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
@@ -121,12 +125,15 @@ function createAmountReader(table: ListTable<Meaning>, { currency, language }: K
     // A currency can be named beside the figure, in the heading, or in a column of its own.
     const heading = table.headingOf(orThrow(table.columns[meaning]?.[0], 'the column of an amount'));
     const surroundingWords = `${figure?.words} ${heading} ${line.text('currency').toUpperCase()}`;
-    if (!figure || unsignedAmount.decimalPlaces() > decimals || namesOtherCurrency(surroundingWords, currency))
+    const hasTooManyDecimals = unsignedAmount.decimalPlaces() > decimals;
+    if (!figure || hasTooManyDecimals || namesOtherCurrency(surroundingWords, currency))
       throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
-    if (!isBlank(line.text('side')) && !readSide(line.text('side'))) throw line.refuse('NO_SIDE', 'side');
+    const sideText = line.text('side');
+    const isSideUnreadable = !isBlank(sideText) && readSide(sideText) === undefined;
+    if (isSideUnreadable) throw line.refuse('NO_SIDE', 'side');
     // "DR" or "CR" decides whether an amount is a debit or a credit, whatever its sign. A paid amount lowers that debit
     // or credit, so it gets the opposite sign.
-    const side = readSide(figure.words) ?? readSide(line.text('side'));
+    const side = readSide(figure.words) ?? readSide(sideText);
     if (side) return unsignedAmount.times(meaning === 'paid' ? -side : side);
     return unsignedAmount.times(figure.isNegative ? -sign : sign);
   };
@@ -141,15 +148,16 @@ function createDebitReader(table: ListTable<Meaning>, known: Known) {
   return (line: Line, isSupplier: boolean): Decimal => {
     const has = (meaning: Meaning) => !isBlank(line.text(meaning));
     const hasDebitOrCredit = has('receivable') || has('payable');
-    const sign = isSupplier && !hasDebitOrCredit ? -1 : 1;
+    const hasBalanceColumn = Boolean(table.columns.balance);
+    const sign = isSupplier && !hasDebitOrCredit ? owedToParty : owedByParty;
     const billedLessPaid = readAmount(line, 'amount', sign).plus(readAmount(line, 'paid', -sign));
-    const debitLessCredit = readAmount(line, 'receivable', 1).plus(readAmount(line, 'payable', -1));
-    const debitOfOtherColumns = table.columns.balance ? readAmount(line, 'balance', sign) : billedLessPaid;
+    const debitLessCredit = readAmount(line, 'receivable', owedByParty).plus(readAmount(line, 'payable', owedToParty));
+    const debitOfOtherColumns = hasBalanceColumn ? readAmount(line, 'balance', sign) : billedLessPaid;
     if (hasDebitOrCredit) {
-      // The debit and credit columns decide if the other columns give the same amount, or no amount at all.
-      if (debitOfOtherColumns.abs().eq(debitLessCredit.abs())) return debitLessCredit;
-      if (!table.columns.balance && debitOfOtherColumns.isZero()) return debitLessCredit;
-      if (!table.columns.balance) throw line.refuse('TWO_AMOUNTS', 'amount');
+      const otherColumnsAgree = debitOfOtherColumns.abs().eq(debitLessCredit.abs());
+      const otherColumnsHaveNoAmount = !hasBalanceColumn && debitOfOtherColumns.isZero();
+      if (otherColumnsAgree || otherColumnsHaveNoAmount) return debitLessCredit;
+      if (!hasBalanceColumn) throw line.refuse('TWO_AMOUNTS', 'amount');
     }
     // A balance that does not follow from its row may be a running total, which would count the earlier rows again.
     // `line.doubt` warns the person about the row.

@@ -51,6 +51,9 @@ const document = graphql(
   [invoiceFields],
 );
 
+/** A link that is built with `linkAs(noFirm, …)` names no firm for the viewer to act for. */
+const noFirm = undefined;
+
 /** The form that issues an invoice again, after the details of its seller or buyer were corrected. */
 function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invoice }) {
   const { t, linkAs } = useMemberVisit();
@@ -62,10 +65,10 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
         mutation="replaceMemberInvoice"
         values={{ invoiceId: id }}
         submit={t('invoices.replace.submit')}
-        then={withQuery(linkAs(undefined, 'invoices'), { member: enterprise?.id, book: book?.id })}
+        then={withQuery(linkAs(noFirm, 'invoices'), { member: enterprise?.id, book: book?.id })}
       >
         <p>{t('invoices.replace.about')}</p>
-        <a href={withQuery(linkAs(undefined, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
+        <a href={withQuery(linkAs(noFirm, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
       </FoldedForm>
     </div>
   );
@@ -99,8 +102,11 @@ function sheetsPage(
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
 async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
   const { t, linkTo, linkAs, address, query } = visit;
-  const firm = address.searchParams.get('book') ? undefined : firmShown(visit);
-  const book = address.searchParams.get('book') ?? (firm ? null : (visit.book?.id ?? null));
+  // A book is named by the id of its consortium. Null means that no consortium's book is asked for.
+  const bookInAddress = address.searchParams.get('book');
+  const firm = bookInAddress ? undefined : firmShown(visit);
+  const defaultBook = firm ? undefined : visit.book?.id;
+  const book = bookInAddress ?? defaultBook ?? null;
   const filter = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
   const rows = await loadLongList(
     visit,
@@ -113,7 +119,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   if (address.searchParams.has('print') || skipsList)
     return sheetsPage(visit, title, nodes, linkToNextPage(visit, rows));
   const detailsLink = book
-    ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
+    ? `${linkAs(noFirm, 'invoices', 'details')}?${new URLSearchParams({ book })}`
     : linkTo('invoices', 'details');
   const actions = (
     <>

@@ -41,11 +41,12 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const kind = entryName(visit.t, { kind: item.kind, item });
   const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
   // Only an unpaid income or expense has its reason here. Lists of payments add the reason of other items themselves.
-  const note = category && item.dueAt ? item.reason : item.note;
+  const isUnpaidIncomeOrExpense = category && item.dueAt;
+  const note = isUnpaidIncomeOrExpense ? item.reason : item.note;
   const purpose = joinWithCommas(nameOfCapitalItem(visit, item), billFor(visit, item), item.dueAt && category, note);
   if (party) return { name: party, details: purpose, purpose, kind };
-  if (item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED')
-    return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
+  const isDecidedSpending = item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED';
+  if (isDecidedSpending) return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
   const details = joinWithCommas(billFor(visit, { ...item, action: null }), note);
   return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
 }

@@ -85,7 +85,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const book = await loadBook(visit, node.book?.id);
   // In the association's book, a cost or a grant without a party gets a note that says what it is. `item` is the node
   // with that note.
-  const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
+  const itemsWithNotes = book.consortium ? [] : await withCostNotes(visit, [node]);
+  const item = itemsWithNotes[0] ?? node;
   const waitingEntries = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = getItemWords(visit, book, item);
   // A flaw is the reason why the item does not count, for example because it was rejected or reversed.
@@ -94,14 +95,15 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
   const hasWaitingCorrection = item.correction?.status === 'ENTERED';
   const isChangeable = book.mayRecord && !flaw;
-  const props = { book, item, then: back[0] };
+  const [addressOfList] = back;
+  const props = { book, item, then: addressOfList };
   const page = withHeader(
     {
       back,
       title: name,
       note: joinWithCommas(name !== kind && kind, details),
       badge: flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />,
-      actions: <Papers {...props} />,
+      actions: <RelatedLinks {...props} />,
       isNarrow: true,
     },
     <>
@@ -167,7 +169,7 @@ function showFacts(visit: MemberVisit, item: ItemDetails) {
 const actionsWithInvoices: readonly string[] = ['BulkPurchase', 'OrderRound'];
 
 /** Links to the papers and pages that belong to the item. */
-function Papers({ book, item }: ItemProps) {
+function RelatedLinks({ book, item }: ItemProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, party, action, kind, dispute } = item;
   const hasInvoice =

@@ -71,13 +71,15 @@ function PaymentForms({ uncoveredAmount, foreignOpen, ...props }: PaymentFormsPr
 
 /** Whether the item can be reversed on its own page. */
 function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action }: Item): boolean {
-  if (paidAt) return true;
+  const isPayment = Boolean(paidAt);
+  if (isPayment) return true;
   // A payment's difference is reversed with the payment.
   const isDifference = id.endsWith('_diff');
   const isOwnIncomeOrExpense = categoryAccount && !batch && !isDifference;
   if (isOwnIncomeOrExpense) return true;
   // A batch's entry without a party is changed only with its batch.
-  if (kind === 'WRITE_OFF' || kind === 'REVERSAL') return !isDifference && !(batch && !party);
+  const isBoundToBatch = batch && !party;
+  if (kind === 'WRITE_OFF' || kind === 'REVERSAL') return !isDifference && !isBoundToBatch;
   // A joint action's transfer is corrected in that action.
   return kind === 'TRANSFER' && !action;
 }
@@ -89,9 +91,11 @@ function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: Correct
   const { book, item } = props;
   const canBeReversed = isReversible(item);
   if (!canBeWrittenOff && !canBeReversed && !batchLine) return null;
+  const canBeTakenBack = canBeReversed || batchLine;
+  const offersCorrection = canBeTakenBack && mayCorrect(visit, book, item);
   return (
     <Card>
-      {(canBeReversed || batchLine) && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />}
+      {offersCorrection && <CorrectButton itemId={item.id} />}
       {canBeWrittenOff && <WriteOffForm {...props} />}
       {batchLine && <WithdrawLineForm {...props} partyId={batchLine.party?.id} />}
       {canBeReversed && <ReverseForm {...props} />}

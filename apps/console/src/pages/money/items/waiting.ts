@@ -62,6 +62,8 @@ export const waitingFor = (item: Item, waitingEntries: readonly Waiting[]): Wait
   waitingEntries.filter(({ undoes, settles, furtherBills, kind, party, amount, inFavourOf }) => {
     const namedItem = undoes ?? settles;
     if (namedItem) return namedItem.id === item.id || furtherBills.some(({ id }) => id === item.id);
-    if (!kind.startsWith('PAYMENT') || party?.id !== item.party?.id || inFavourOf === item.inFavourOf) return false;
-    return amount.amount === item.open.amount;
+    const isPayment = kind.startsWith('PAYMENT');
+    const hasSameParty = party?.id === item.party?.id;
+    const hasOppositeDirection = inFavourOf !== item.inFavourOf;
+    return isPayment && hasSameParty && hasOppositeDirection && amount.amount === item.open.amount;
   });

@@ -44,23 +44,25 @@ const orderByColumn: Readonly<Record<string, Selection['orderBy']>> = { name: 'P
  * Why an item is listed apart, and is not in the total. An `advance` is kept for a member's next bill, `reserved` money
  * is for a joint action that is underway, and a `later` item counts in the next year.
  */
-type Apart = 'reserved' | 'advance' | 'later' | undefined;
+type ReasonApart = 'reserved' | 'advance' | 'later' | undefined;
 
 type Row = Item & {
-  readonly apart: Apart;
+  readonly apart: ReasonApart;
   /** Shown in place of the due date. A payment is `waiting` for approval, or was only `reported` by the member. */
-  readonly state: Apart | 'waiting' | 'reported' | 'refund';
+  readonly state: ReasonApart | 'waiting' | 'reported' | 'refund';
 };
 
 export async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
   const { rows, limit, hasAllRows, summary } = await loadRows(visit, book, side);
   const rowsApart = hasAllRows && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
-  const nodes = rows.nodes.filter((row) => !rowsApart.includes(row));
+  const mainRows = rows.nodes.filter((row) => !rowsApart.includes(row));
   const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
-  const overdueTotal = hasAllRows && addUpOpen(nodes.filter(({ standing }) => standing === 'OVERDUE'));
-  const count = hasAllRows ? nodes.length : rows.totalCount;
+  const openTotal = hasAllRows ? addUpOpen(mainRows) : undefined;
+  const overdueTotal = hasAllRows && addUpOpen(mainRows.filter(({ standing }) => standing === 'OVERDUE'));
+  const count = hasAllRows ? mainRows.length : rows.totalCount;
   const isFilteredOrPaged = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
+  const isListEmpty = mainRows.length === 0 && !isFilteredOrPaged;
   const name = t(`money.tabs.${side}`);
   const body = (
     <>
@@ -76,9 +78,9 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         title={count ? t(hasAllRows ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
         action={<LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>}
         note={overdueTotal && t('money.overdueTotal', { amount: format.money(overdueTotal) })}
-        rows={nodes.length > 0 || isFilteredOrPaged ? { ...rows, nodes } : []}
+        rows={isListEmpty ? [] : { ...rows, nodes: mainRows }}
         fileCells={fileCells(visit, book)}
-        columns={buildColumns(visit, book, hasAllRows ? addUpOpen(nodes) : undefined)}
+        columns={buildColumns(visit, book, openTotal)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orderByColumn)}
         hasSearch
@@ -95,18 +97,22 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
   return { title: name, body };
 }
 
+/**
+ * Loads the rows that the address asks for. If the list could not be sorted or a search found too many parties, `limit`
+ * is the key of a text that says so.
+ */
 async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   const { searchParams } = visit.address;
   const sort = searchParams.get('sort') ?? '';
   const column = sort.replace(/^-/, '');
-  const orderBy = Object.hasOwn(orderByColumn, column) ? orderByColumn[column] : undefined;
+  const chosenOrder = Object.hasOwn(orderByColumn, column) ? orderByColumn[column] : undefined;
   const [{ rows, limit }, waitingEntries, { bookSummary: summary }] = await Promise.all([
     loadItems(visit, book, {
       open: true,
       inFavourOf: sides[side],
       overdue: searchParams.get('show') === 'overdue',
-      orderBy: orderBy ?? 'DUE',
-      descending: Boolean(orderBy) && sort !== column,
+      orderBy: chosenOrder ?? 'DUE',
+      descending: Boolean(chosenOrder) && sort.startsWith('-'),
     }),
     loadWaiting(visit, book.id),
     visit.query(summaryDocument, { book: book.id }),
@@ -125,7 +131,9 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   // Totals can be shown only if this page has all rows.
   const hasAllRows = !rows.pageInfo.hasNextPage && !searchParams.has('after');
   // A page that is one of several keeps the API's order, so that the order is the same across the pages.
-  const nodes = isDownload(visit) || (hasAllRows && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
+  const isWholeListInDefaultOrder = hasAllRows && !chosenOrder;
+  const sortsByUrgency = isDownload(visit) || isWholeListInDefaultOrder;
+  const nodes = sortsByUrgency ? byUrgency(visit, rows.nodes) : rows.nodes;
   return { rows: { ...rows, nodes: nodes.map(toRow) }, limit, hasAllRows, summary };
 }
 
@@ -216,7 +224,8 @@ function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
 function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readonly Row[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { name, status, open, action } = buildColumns(visit, book, true);
+  const totalAddedUpByTable = true;
+  const { name, status, open, action } = buildColumns(visit, book, totalAddedUpByTable);
   return (
     <Table
       id="advances"

@@ -7,8 +7,11 @@ import { beginItems, loadItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
 /** Whether the item is a cash payment. Release f4bd5063 marked such payments only by the reference "Cash". */
-const isCash = ({ paidAt, reference, kind, through }: Item) =>
-  paidAt && (reference === 'Cash' || (kind === 'PAYMENT_IN' && through === 'CASH'));
+function isCash({ paidAt, reference, kind, through }: Item): boolean {
+  if (!paidAt) return false;
+  const wasReceivedInCash = kind === 'PAYMENT_IN' && through === 'CASH';
+  return wasReceivedInCash || reference === 'Cash';
+}
 
 const mostPayments = 100;
 

@@ -59,42 +59,43 @@ const document = graphql(
   [changeFields, doubtFields, recordFields],
 );
 
-type Payment = ResultRow<typeof document, 'proposals'>;
+type Entry = ResultRow<typeof document, 'proposals'>;
 
 /** Returns the value that was entered in a field, untranslated, such as "OUT". Undefined if there is no such field. */
-const getCode = ({ changes }: Payment, field: string) => getNewValue(changes ?? [], field)[0]?.text;
+const getEnteredValue = ({ changes }: Entry, field: string) => getNewValue(changes ?? [], field)[0]?.text;
 
-const hasField = ({ changes }: Payment, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
+const hasField = ({ changes }: Entry, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
 
 /** Returns the real kind of an entry. The kind of its proposal is always `PAYMENT`, even for a write-off. */
-const getKind = (payment: Payment) =>
-  getCode(payment, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
+const getKind = (entry: Entry) =>
+  getEnteredValue(entry, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
 
 /** Whether the entry is a payment, an income or an expense, which show on the bank statement or in the cash box. */
-const movesMoney = (payment: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(payment));
+const movesMoney = (entry: Entry): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(entry));
 
-const isPaidOut = (payment: Payment): boolean => movesMoney(payment) && getCode(payment, 'direction') === 'OUT';
+const isPaidOut = (entry: Entry): boolean => movesMoney(entry) && getEnteredValue(entry, 'direction') === 'OUT';
 
-const isPaidIn = (payment: Payment): boolean => getKind(payment) === 'PAYMENT' && !isPaidOut(payment);
+const isPaidIn = (entry: Entry): boolean => getKind(entry) === 'PAYMENT' && !isPaidOut(entry);
 
 /** Whether the entry is a write-off, a loan or an advance. Loans and advances are payouts that name a joint action. */
-const givesCredit = (payment: Payment): boolean =>
-  getKind(payment) === 'WRITE_OFF' || (isPaidOut(payment) && hasField(payment, 'action'));
+const givesCredit = (entry: Entry): boolean =>
+  getKind(entry) === 'WRITE_OFF' || (isPaidOut(entry) && hasField(entry, 'action'));
 
 /** The amount, below zero if it is paid out. */
-const signedAmount = (payment: Payment): Money | null =>
-  payment.amount && isPaidOut(payment) ? { ...payment.amount, amount: `-${payment.amount.amount}` } : payment.amount;
+const signedAmount = (entry: Entry): Money | null =>
+  entry.amount && isPaidOut(entry) ? { ...entry.amount, amount: `-${entry.amount.amount}` } : entry.amount;
 
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
-function describeTransfer({ t, format }: MemberVisit, payment: Payment): string {
+function describeTransfer({ t, format }: MemberVisit, entry: Entry): string {
   const changes = (['from', 'to'] as const).map((side) => {
-    const account = getCode(payment, side);
-    if (!account || !payment.amount) return undefined;
+    const account = getEnteredValue(entry, side);
+    if (!account || !entry.amount) return undefined;
     // A transfer normally lowers `from` and raises `to`. The reserve, loans and equity are sources of money, and change
     // the other way: a transfer from a loan to the bank raises both the loan and the bank.
-    const increases = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
+    const isSourceOfMoney = ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
+    const increases = isSourceOfMoney ? side === 'from' : side === 'to';
     const name = t.optional(`code.${account}`);
-    return `${increases ? '+' : '−'}${format.exact(payment.amount)} ${name}`;
+    return `${increases ? '+' : '−'}${format.exact(entry.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
 }
@@ -108,12 +109,12 @@ const mostListed = 200;
 export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo } = visit;
   const proposals = (await visit.query(document)).proposals ?? [];
-  const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
+  const entries = proposals.filter(({ kind }) => kind === 'PAYMENT');
   // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
-  const newPayments = payments.filter((payment) => movesMoney(payment) && !payment.doubts?.replaces);
+  const newPayments = entries.filter((entry) => movesMoney(entry) && !entry.doubts?.replaces);
   const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
-  const standsInForOfficer = !keepsBooks(visit) && !payments.some((payment) => hasField(payment, 'book'));
+  const standsInForOfficer = !keepsBooks(visit) && !entries.some((entry) => hasField(entry, 'book'));
   const title = t('money.confirm.title');
   return withHeader(
     {
@@ -125,15 +126,15 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
       {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
       <Table
         name={title}
-        title={payments.length > 0 && t('money.toApprove', { count: payments.length })}
+        title={entries.length > 0 && t('money.toApprove', { count: entries.length })}
         note={total && t('money.confirm.total', { amount: format.money(total) })}
-        rows={payments}
+        rows={entries}
         pageSize={Infinity}
         download="confirm"
         fileCells={{
-          kind: (payment) => describeKind(visit, payment),
-          date: (payment) => ({ at: payment.paidAt ?? payment.proposedAt }),
-          reference: (payment) => payment.reference,
+          kind: (entry) => describeKind(visit, entry),
+          date: (entry) => ({ at: entry.paidAt ?? entry.proposedAt }),
+          reference: (entry) => entry.reference,
         }}
         columns={buildColumns(visit)}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
@@ -141,7 +142,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />
-      {payments.length > 0 && <Reject payments={payments} />}
+      {entries.length > 0 && <Reject entries={entries} />}
     </>,
   );
 }
@@ -150,45 +151,47 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
  * Returns the name of the entry's member or supplier. An entry without one is named after the owner of its book. The
  * exception is a payment into a consortium's book, which comes from the association.
  */
-function getPartyName({ format, who }: MemberVisit, payment: Payment): string {
-  const party = payment.enterprise ?? payment.supplier;
-  const bookName = !party && !isPaidIn(payment) && getCode(payment, 'book');
-  return bookName || format.name(party ?? who.association);
+function getPartyName({ format, who }: MemberVisit, entry: Entry): string {
+  const party = entry.enterprise ?? entry.supplier;
+  if (party) return format.name(party);
+  const consortiumName = getEnteredValue(entry, 'book');
+  if (consortiumName && !isPaidIn(entry)) return consortiumName;
+  return format.name(who.association);
 }
 
-function describeKind({ t }: MemberVisit, payment: Payment): string {
-  const kind = getKind(payment);
+function describeKind({ t }: MemberVisit, entry: Entry): string {
+  const kind = getKind(entry);
   if (kind !== 'PAYMENT') return t(`money.entryKinds.${kind}`);
-  return t(isPaidOut(payment) ? 'money.entryKinds.PAYMENT_OUT' : 'money.entryKinds.PAYMENT_IN');
+  return t(isPaidOut(entry) ? 'money.entryKinds.PAYMENT_OUT' : 'money.entryKinds.PAYMENT_IN');
 }
 
-function buildColumns(visit: MemberVisit): TableColumns<Payment> {
+function buildColumns(visit: MemberVisit): TableColumns<Entry> {
   const { t, format } = visit;
-  const note = (payment: Payment) => (
+  const note = (entry: Entry) => (
     <>
-      <div>{joinWithCommas(describeKind(visit, payment), describeTransfer(visit, payment))}</div>
+      <div>{joinWithCommas(describeKind(visit, entry), describeTransfer(visit, entry))}</div>
       <div>
-        {payment.proposedBy
-          ? t('money.confirm.enteredBy', { name: format.name(payment.proposedBy) })
+        {entry.proposedBy
+          ? t('money.confirm.enteredBy', { name: format.name(entry.proposedBy) })
           : t('money.confirm.fromOtherBook')}
       </div>
-      {payment.evidence?.path && <a href={payment.evidence.path}>{t('common.viewPaper')}</a>}
-      <Owed payment={payment} />
-      {givesCredit(payment) && <RecordInBrief of={payment.enterprise} />}
+      {entry.evidence?.path && <a href={entry.evidence.path}>{t('common.viewPaper')}</a>}
+      <Owed entry={entry} />
+      {givesCredit(entry) && <RecordInBrief of={entry.enterprise} />}
     </>
   );
   return {
-    name: { label: t('money.columns.party'), value: (payment) => getPartyName(visit, payment), note },
+    name: { label: t('money.columns.party'), value: (entry) => getPartyName(visit, entry), note },
     changes: {
       label: t('common.details'),
-      cell: (payment) => <Details payment={payment} />,
+      cell: (entry) => <Details entry={entry} />,
       place: 'full',
     },
     amount: {
       label: t('common.amount'),
       value: signedAmount,
-      cell: (payment) => {
-        const amount = signedAmount(payment);
+      cell: (entry) => {
+        const amount = signedAmount(entry);
         return amount && <bdi>{format.exact(amount).replace('-', '−')}</bdi>;
       },
       place: 'key',
@@ -197,14 +200,14 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
 }
 
 /** Shows the warnings and the entered fields. Warnings are in this column because it has the whole width on a phone. */
-function Details({ payment }: { readonly payment: Payment }) {
+function Details({ entry }: { readonly entry: Entry }) {
   const { t, format } = useVisit();
-  const { reference, doubts } = payment;
+  const { reference, doubts } = entry;
   // These fields are left out here, since the row shows them elsewhere or they say nothing.
   const shownElsewhere = ['party', 'amount', 'kind'];
-  if (getKind(payment) === 'TRANSFER') shownElsewhere.push('from', 'to');
+  if (getKind(entry) === 'TRANSFER') shownElsewhere.push('from', 'to');
   if (reference === noReference) shownElsewhere.push('reference');
-  if (reference === getCode(payment, 'reason')) shownElsewhere.push('reason');
+  if (reference === getEnteredValue(entry, 'reason')) shownElsewhere.push('reason');
   return (
     <>
       <Related as="replaces" to={doubts?.replaces} />
@@ -212,7 +215,7 @@ function Details({ payment }: { readonly payment: Payment }) {
       {doubts?.missing && (
         <Notice tone="bad">{t('money.confirm.belowZero', { amount: format.money(doubts.missing) })}</Notice>
       )}
-      <ChangesInBrief of={payment} stated={shownElsewhere} />
+      <ChangesInBrief of={entry} stated={shownElsewhere} />
     </>
   );
 }
@@ -221,25 +224,28 @@ function Details({ payment }: { readonly payment: Payment }) {
  * Compares a member's payment with what the member owes the association, so that a mistyped amount is noticed.
  * `overpaid` is the payment less the debt. Returns undefined if the entry can't be compared.
  */
-function compareWithOwed(payment: Payment) {
-  const open = unlessWithheld(() => payment.enterprise?.owed?.open);
-  const isToAssociation = isPaidIn(payment) && !hasField(payment, 'book');
-  if (!open || !payment.amount || !isToAssociation) return undefined;
+function compareWithOwed(entry: Entry) {
+  const open = unlessWithheld(() => entry.enterprise?.owed?.open);
+  const isToAssociation = isPaidIn(entry) && !hasField(entry, 'book');
+  if (!open || !entry.amount || !isToAssociation) return undefined;
   // A correction opens again what the wrong entry had paid, so it can't be compared with what is open.
-  if (payment.doubts?.replaces) return undefined;
-  return { open, overpaid: subtract(payment.amount, open) };
+  if (entry.doubts?.replaces) return undefined;
+  return { open, overpaid: subtract(entry.amount, open) };
 }
 
 /** Whether the entry is ticked for approval at first. An entry with a warning, a write-off and a reversal are not. */
-const isRoutine = (payment: Payment): boolean =>
-  !['WRITE_OFF', 'REVERSAL'].includes(getKind(payment)) &&
-  !hasField(payment, 'aboveLimit') &&
-  !Object.values(payment.doubts ?? {}).some(Boolean) &&
-  !isAboveZero(compareWithOwed(payment)?.overpaid);
+function isRoutine(entry: Entry): boolean {
+  const isWriteOffOrReversal = ['WRITE_OFF', 'REVERSAL'].includes(getKind(entry));
+  if (isWriteOffOrReversal || hasField(entry, 'aboveLimit')) return false;
+  const hasDoubts = Object.values(entry.doubts ?? {}).some(Boolean);
+  if (hasDoubts) return false;
+  const isOverpaid = isAboveZero(compareWithOwed(entry)?.overpaid);
+  return !isOverpaid;
+}
 
-function Owed({ payment }: { readonly payment: Payment }) {
+function Owed({ entry }: { readonly entry: Entry }) {
   const { t, format } = useVisit();
-  const owed = compareWithOwed(payment);
+  const owed = compareWithOwed(entry);
   if (!owed) return null;
   const { open, overpaid } = owed;
   return (
@@ -252,15 +258,15 @@ function Owed({ payment }: { readonly payment: Payment }) {
   );
 }
 
-function Reject({ payments }: { readonly payments: readonly Payment[] }) {
+function Reject({ entries }: { readonly entries: readonly Entry[] }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const options = payments.map((payment) => {
-    const amount = payment.amount && format.exact(payment.amount);
-    const day = format.shortDay(payment.paidAt ?? payment.proposedAt);
+  const options = entries.map((entry) => {
+    const amount = entry.amount && format.exact(entry.amount);
+    const day = format.shortDay(entry.paidAt ?? entry.proposedAt);
     return {
-      id: payment.id,
-      name: joinWithCommas(getPartyName(visit, payment), describeKind(visit, payment), amount, day, payment.reference),
+      id: entry.id,
+      name: joinWithCommas(getPartyName(visit, entry), describeKind(visit, entry), amount, day, entry.reference),
     };
   });
   return (
@@ -270,7 +276,7 @@ function Reject({ payments }: { readonly payments: readonly Payment[] }) {
           name="decisions.0.proposalId"
           label={t('money.confirm.entry')}
           options={options}
-          blank={payments.length === 1 ? undefined : ''}
+          blank={entries.length === 1 ? undefined : ''}
           required
         />
       </RejectForm>

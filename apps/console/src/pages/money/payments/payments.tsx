@@ -64,7 +64,8 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
 
 async function loadPayments(visit: MemberVisit, book: Book, filter: Selection) {
   const isSearch = Boolean(visit.address.searchParams.get('q')?.trim());
-  if (findFormat(visit.address) && !isSearch) return { rows: await beginLatestFirst(visit, book, filter) };
+  const asksForFile = Boolean(findFormat(visit.address));
+  if (asksForFile && !isSearch) return { rows: await beginLatestFirst(visit, book, filter) };
   const { rows, limit } = await loadItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
   // `limit` is set if the list was too long to sort or the search found too many names. It is then not sorted here.
   const items = await withWhoApproves(visit, book.id, rows.nodes);
@@ -176,8 +177,12 @@ function findDirection(item: Item): 'in' | 'out' | undefined {
   const { kind, through, fromAccount, toAccount } = item;
   if (!through) return undefined;
   if (kind !== 'TRANSFER') return findDirectionByKind(item);
-  if (isMoneyAccount(fromAccount)) return isMoneyAccount(toAccount) ? undefined : 'out';
-  return isMoneyAccount(toAccount) && fromAccount !== 'reserve' && fromAccount !== 'loss' ? 'in' : undefined;
+  const leavesMoneyAccount = isMoneyAccount(fromAccount);
+  const entersMoneyAccount = isMoneyAccount(toAccount);
+  if (leavesMoneyAccount && entersMoneyAccount) return undefined;
+  if (leavesMoneyAccount) return 'out';
+  const isOpeningBalance = fromAccount === 'reserve' || fromAccount === 'loss';
+  return entersMoneyAccount && !isOpeningBalance ? 'in' : undefined;
 }
 
 /**

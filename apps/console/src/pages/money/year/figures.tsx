@@ -78,12 +78,10 @@ export function PartTables({
   readonly parts: readonly (keyof Parts)[];
 }) {
   const allParts = buildParts(useVisit(), statement);
-  return parts.map(
-    (name) =>
-      (name !== 'saved' || allParts.saved.lines.length > 0) && (
-        <PartTable part={allParts[name]} statement={statement} />
-      ),
-  );
+  const hasSavings = allParts.saved.lines.length > 0;
+  return parts
+    .filter((name) => name !== 'saved' || hasSavings)
+    .map((name) => <PartTable part={allParts[name]} statement={statement} />);
 }
 
 /** The cash that was counted when the year was closed, beside the cash in the books. */

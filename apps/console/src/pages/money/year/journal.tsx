@@ -32,11 +32,14 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const typedUntil = address.searchParams.get('until');
   const name = [title, book.name, typedFrom, typedUntil].filter(Boolean).join(' ');
   // A day that can't be read must not give a file of another period. The page then says what is wrong.
-  const isPeriodValid = (!typedFrom || period.start !== null) && (!typedUntil || period.end !== null);
+  const isStartUnreadable = Boolean(typedFrom) && period.start === null;
+  const isEndUnreadable = Boolean(typedUntil) && period.end === null;
+  const isPeriodValid = !isStartUnreadable && !isEndUnreadable;
   const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
   const canDownload = isPeriodValid && !isTooLong;
-  const downloadFormat = canDownload && address.searchParams.get('download');
-  const needsEntries = downloadFormat || (isPeriodValid && !isDownload(visit));
+  const downloadFormat = canDownload ? address.searchParams.get('download') : null;
+  const showsEntriesOnPage = isPeriodValid && !isDownload(visit);
+  const needsEntries = Boolean(downloadFormat) || showsEntriesOnPage;
   const entries = needsEntries ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
   if (downloadFormat === 'hledger') {
     const content = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries));
