@@ -114,17 +114,18 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const title = t('navigation.to.rounds');
+  const isInAssociationsBook = !visit.book;
+  const linksToInvoices = isInAssociationsBook && (keepsBooks(visit) || Boolean(visit.firm));
+  const mayStartInAssociation = false;
   const actions = (
     <>
-      {!visit.book && (keepsBooks(visit) || visit.firm) && (
-        <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>
-      )}
+      {linksToInvoices && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
       {actsAsCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined} icon="add">
           {t('round.import.title')}
         </LinkButton>
       )}
-      {startButtons(visit, 'rounds', books, false)}
+      {startButtons(visit, 'rounds', books, mayStartInAssociation)}
     </>
   );
   const tabs = [
@@ -142,11 +143,12 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const { next: nextRounds = [], hasAgreements } = actsAsCoordinator(visit) ? await loadNextRounds(visit) : {};
   const books = await loadBooks(visit);
+  const anyAgreement = undefined;
   const body = (
     <>
       <RoundsHeader stressesImport={!hasAgreements} books={books} />
       <NextRounds all={nextRounds} />
-      {await roundsTable(visit, undefined, books)}
+      {await roundsTable(visit, anyAgreement, books)}
     </>
   );
   return { title: visit.t('navigation.to.rounds'), body };

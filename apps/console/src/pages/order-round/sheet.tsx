@@ -187,6 +187,8 @@ function HandOutForm({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const shareCount = articles.flat().length;
+  const articlesPerPage = Math.ceil((articles.length * mostFields) / shareCount);
+  const hasSeveralPages = shareCount > mostFields;
   const renderInputs = (shares: Shares) => (
     <div class="weights">
       {shares.map(({ article, linePath, name, quantity, expected }) => (
@@ -214,8 +216,8 @@ function HandOutForm({ round, articles }: SheetProps) {
     <Table
       name={t('round.sheet.title')}
       rows={articles}
-      pageSize={Math.ceil((articles.length * mostFields) / shareCount)}
-      {...(shareCount > mostFields && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
+      pageSize={articlesPerPage}
+      {...(hasSeveralPages && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
       form={{ mutation: 'recordRoundHandOut', values: { roundId: round.id }, then: linkToSamePlace(visit, round) }}
       columns={{
         article: articleColumn(visit),

@@ -69,7 +69,8 @@ export function applyStep(
   const [, direction, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
   const step = direction && findStep(code);
   const line = readLine(draft.get(code) ?? { quantity: '', most: '' }, format);
-  if (!step || 'code' in line) return draft;
+  const isLineUnreadable = 'code' in line;
+  if (!step || isLineUnreadable) return draft;
 
   const stepsBefore = new Decimal(line.quantity).div(step);
   const stepsAfter = direction === 'more' ? stepsBefore.floor().plus(1) : stepsBefore.ceil().minus(1);

@@ -86,6 +86,7 @@ function Line({ editing, article, row }: LineProps) {
   const { code, name, step, unit } = article;
   const line = draft.get(code);
   const path = `lines.${row}`;
+  const asksForMost = line && (comesInCases(article) || line.most !== '');
   const priceOfLine = quote?.lines.find((quotedLine) => quotedLine.article.code === code);
   return (
     <Product
@@ -115,7 +116,7 @@ function Line({ editing, article, row }: LineProps) {
       </small>
       <Prices editing={editing} article={article} />
       <ToFill article={article} />
-      {line && (comesInCases(article) || line.most) && <MostInput name={`${path}.most`} text={line.most} />}
+      {asksForMost && <MostInput name={`${path}.most`} text={line.most} />}
     </Product>
   );
 }
@@ -200,11 +201,15 @@ interface EditorProps extends Props {
   readonly isFromPaper?: boolean;
 }
 
+/** Whether an officer attached the member's signed order. */
 const hasPaper = (form: FormData): boolean => Boolean((form.get('evidence') as File | null)?.size);
 
 /** Refuses a new basket without lines. A person may mistake "Save basket" for the button that repeats the last one. */
-export const refuseEmptyBasket: Check = (form) =>
-  form.has('isNew') && readDraft(form).size === 0 && !hasPaper(form) ? unclear('BASKET_EMPTY', {}) : form;
+export const refuseEmptyBasket: Check = (form) => {
+  if (!form.has('isNew')) return form;
+  const isEmpty = readDraft(form).size === 0 && !hasPaper(form);
+  return isEmpty ? unclear('BASKET_EMPTY', {}) : form;
+};
 
 const phoneMutation = 'recordPhoneOrder';
 

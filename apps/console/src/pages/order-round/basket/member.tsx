@@ -88,7 +88,8 @@ function WhatHappensNext({ round }: Props) {
   const mayDecline = isOpen && basket?.status !== 'EMPTY' && maySend(round, 'setBasket');
   const isBeforeOrder = isOpen || phase === 'CLOSED';
   // `progress` says roughly what percentage of the minimum order the baskets have reached.
-  const unreachedMinimum = isOpen && terms.minimumOrder && (progress ?? 0) < 100 ? terms.minimumOrder : undefined;
+  const isBelowMinimum = (progress ?? 0) < 100;
+  const unreachedMinimum = isOpen && isBelowMinimum ? terms.minimumOrder : undefined;
   return (
     <Card title={t('round.next.title')}>
       <Checks
@@ -194,19 +195,21 @@ function Summary({ round, changes }: Props) {
   const refusal = phase === 'OPEN' && round.viewerActions.find(({ command }) => command === 'setBasket')?.refusal;
   if (isCalledOff(round)) return <Progress round={round} />;
   const isFilled = basket?.status === 'FILLED';
+  const showsLines = isFilled || basket?.lines.some(({ taken }) => taken !== null);
+  const tookGoodsWithoutSigning = basket?.lines.some(({ unsigned }) => isPositive(unsigned));
   return (
     <>
       {refusal && <Notice>{format.refusal(refusal)}</Notice>}
       <BasketCost round={round} changes={changes} />
       {phase !== 'BILLED' && <Progress round={round} />}
-      {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (
+      {basket && showsLines && (
         <BasketLines
           lines={basket.lines}
           title={t('round.basket.yours')}
           shopPrices={phase === 'BILLED' ? round : undefined}
         />
       )}
-      {basket?.lines.some(({ unsigned }) => isPositive(unsigned)) && (
+      {tookGoodsWithoutSigning && (
         <Notice>
           {t('message.disputeTaken')} <a href={linkTo('money')}>{t('round.basket.viewAccount')}</a>
         </Notice>
@@ -242,6 +245,9 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
     : format.name(round.supplier);
+  // An officer can enter a basket from a signed paper or a phone call. It then waits for approval.
+  const waitsAsSignedPaper = basket?.paperWaits && phoneOrders.length === 0;
+  const hasAbandonedDraft = hasUnsaved && !editing && !round.orderedAt;
   const changeButton = mayChange && !editing && (
     <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">
       {t('round.basket.change')}
@@ -252,14 +258,14 @@ export const memberPage: Page = async (visit, id = '', part) => {
     <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
       <OwnTakings round={round} />
-      {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
+      {waitsAsSignedPaper && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       <PriceChanges
         round={isCalledOff(round) ? undefined : await loadPriceChanges(visit, id, basket)}
         enterpriseId={firm.id}
         mayAnswer={maySend(round, 'answerNewPrices')}
         isEditing={isEditing}
       />
-      {hasUnsaved && !editing && !round.orderedAt && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
+      {hasAbandonedDraft && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
       <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />
       {editing ? (
         <>

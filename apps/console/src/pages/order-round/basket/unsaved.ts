@@ -27,15 +27,20 @@ const unsavedChanges = new LRUCache<string, readonly Change[]>({
   ttl: thirtyDaysInMs,
 });
 
-const cacheKey = ({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId): string =>
-  JSON.stringify([linkAs(undefined, 'rounds', roundId), enterpriseId, who.me?.person?.id]);
+/** Each person has their own changes to a basket. The key names the round by its address, without a firm. */
+function cacheKey({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId): string {
+  const noFirm = undefined;
+  const addressOfRound = linkAs(noFirm, 'rounds', roundId);
+  return JSON.stringify([addressOfRound, enterpriseId, who.me?.person?.id]);
+}
 
 /** Whether two lines have the same quantities, so that "2.50" equals "2.5". An unreadable line equals no other line. */
 function isSameLine(typed: DraftLine | undefined, saved: DraftLine | undefined, format: Formatter): boolean {
   if (!typed || !saved) return typed === saved;
   const typedLine = readLine(typed, format);
   const savedLine = readLine(saved, format);
-  if ('code' in typedLine || 'code' in savedLine) return false;
+  const isUnreadable = 'code' in typedLine || 'code' in savedLine;
+  if (isUnreadable) return false;
   return new Decimal(typedLine.quantity).eq(savedLine.quantity) && new Decimal(typedLine.most).eq(savedLine.most);
 }
 

@@ -136,6 +136,7 @@ export const extrasPage: RoundPage = async (visit, round) => {
     return subpage(visit, round, header, <ExtraCorrectionForm round={round} extras={extras} extra={extraToCorrect} />);
   }
   const initialValues = findInitialValues(visit, extras, earlierExtras);
+  const isFormPrefilled = Boolean(initialValues.source);
   const form = members && <ExtraForm round={round} extras={extras} initial={initialValues} members={members} />;
   const previousExtras = earlierExtras.filter(({ name }) => !extras.some((extra) => extra.name === name));
   return tabPage(
@@ -143,10 +144,10 @@ export const extrasPage: RoundPage = async (visit, round) => {
     round,
     <>
       {/* A form that the address has filled in stands at the top. */}
-      {initialValues.source && form}
+      {isFormPrefilled && form}
       <WaitingTakings round={round} slips={linkToExtra(visit, round.id, 'show', 'slips')} />
       <Extras round={round} extras={extras} />
-      {!initialValues.source && form}
+      {!isFormPrefilled && form}
       {members && <EarlierExtras round={round} extras={previousExtras} />}
       {round.depositArticles.length === 0 && (
         <Row>
