@@ -18,8 +18,10 @@ const blankRowCount = 2;
  */
 export const dropRemovedPlaces: Check = (form) => {
   // The box of the field `places.2.name` is `places.2.isRemoved`.
-  const isRemoved = (name: string) => form.has(name.replace(/^(places\.\d+\.).*/, '$1isRemoved'));
-  return toForm([...form].filter(([name]) => !name.startsWith('places.') || !isRemoved(name)));
+  const removeBoxOf = (fieldName: string) => fieldName.replace(/^(places\.\d+\.).*/, '$1isRemoved');
+  const isOfRemovedPlace = (fieldName: string) => fieldName.startsWith('places.') && form.has(removeBoxOf(fieldName));
+  const keptFields = [...form].filter(([fieldName]) => !isOfRemovedPlace(fieldName));
+  return toForm(keptFields);
 };
 
 function PlaceRow({ place, row }: { readonly place: Partial<Place>; readonly row: number }) {
@@ -44,7 +46,8 @@ export const editPlacesPage: RoundPage = (visit, round) => {
   const hasPlaces = round.places.length > 0;
   // A round without a list of places has one place in `pickUp`, which becomes the first row.
   const currentPlaces = hasPlaces ? round.places : [{ details: round.pickUp }];
-  const rows = [...currentPlaces, ...Array.from({ length: blankRowCount }, () => ({}))].slice(0, mostPlaces);
+  const blankRows = Array.from({ length: blankRowCount }, () => ({}));
+  const rows = [...currentPlaces, ...blankRows].slice(0, mostPlaces);
   const placesTab = linkTo('rounds', round.id, 'places');
   const back = hasPlaces ? placesTab : linkTo('rounds', round.id);
   return formPage(

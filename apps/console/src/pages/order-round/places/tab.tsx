@@ -39,7 +39,9 @@ function Places({ round, goods }: GoodsProps) {
       </FormsInCell>
     );
   // `goods` is empty if the viewer may not see all baskets. The table then lists the places without their counts.
-  const rows = goods.length > 0 ? goods : round.places.map((place) => ({ place, basketCount: 0, lines: [] }));
+  const seesAllBaskets = goods.length > 0;
+  const rows = seesAllBaskets ? goods : round.places.map((place) => ({ place, basketCount: 0, lines: [] }));
+  const hasPapersToPrint = round.orderedAt !== null && !isCalledOff(round);
   return (
     <Table
       id="places"
@@ -52,9 +54,8 @@ function Places({ round, goods }: GoodsProps) {
           value: ({ place }) => nameOfPlace(visit, place),
           note: ({ place }) => place?.details,
         },
-        baskets: goods.length > 0 && { label: t('round.baskets'), value: 'basketCount', place: 'key' },
-        papers: round.orderedAt !== null &&
-          !isCalledOff(round) && { label: t('round.slips.title'), cell: printLinks, place: 'end' },
+        baskets: seesAllBaskets && { label: t('round.baskets'), value: 'basketCount', place: 'key' },
+        papers: hasPapersToPrint && { label: t('round.slips.title'), cell: printLinks, place: 'end' },
       }}
     />
   );
@@ -130,18 +131,19 @@ function Goods({ round, goods }: GoodsProps) {
   );
 }
 
-/**
- * Whether a member has goods to collect, or a basket from paper that waits for approval. A member with an empty basket
- * can have taken other goods, such as leftovers.
- */
-const hasGoodsToCollect = ({ status, goods, paperWaits }: Answer): boolean =>
-  status === 'FILLED' || paperWaits || (status === 'EMPTY' && isPositive(goods.amount));
+/** Whether a member has goods to collect, or a basket from paper that waits for approval. */
+function hasGoodsToCollect({ status, goods, paperWaits }: Answer): boolean {
+  if (status === 'FILLED' || paperWaits) return true;
+  // A member with an empty basket can have taken other goods, such as leftovers.
+  return status === 'EMPTY' && isPositive(goods.amount);
+}
 
 export const placesPage: RoundPage = async (visit, round) => {
   if (round.places.length === 0) return overviewPage(visit, round);
   const goods = await loadGoodsByPlace(visit, round.id);
   const answers = (await loadAnswers(visit, round, { orderBy: 'NAME' })).filter(hasGoodsToCollect);
-  const countWithoutPlace = answers.filter(isAt(null)).length;
+  const hasNoPlace = isAt(null);
+  const countWithoutPlace = answers.filter(hasNoPlace).length;
   return tabPage(
     visit,
     round,

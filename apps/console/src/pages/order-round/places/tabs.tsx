@@ -7,25 +7,29 @@ import { keyOfPlace, nameOfPlace, placesWithNone } from './words';
 
 type WithPlaces = Pick<Round, 'places'>;
 
-/**
- * Finds the place that the page's address names. Returns null if the address asks for the members without a place, and
- * undefined if all places are to be shown.
- */
+// A choice is one place, or one of these two values.
+const allPlaces = undefined;
+const membersWithoutPlace = null;
+
+/** Finds the choice that the page's address names. */
 function findAskedPlace({ address }: Visit, round: WithPlaces) {
-  if (round.places.length === 0) return undefined;
-  return placesWithNone(round).find((place) => keyOfPlace(place) === address.searchParams.get('place'));
+  if (round.places.length === 0) return allPlaces;
+  const askedKey = address.searchParams.get('place');
+  // A missing or unknown key finds nothing, which is the same as `allPlaces`.
+  return placesWithNone(round).find((place) => keyOfPlace(place) === askedKey);
 }
 
 /** Returns the arguments that narrow the API's field `baskets` to the place in the address. */
 export function readAskedPlace(visit: Visit, round: WithPlaces) {
   const place = findAskedPlace(visit, round);
-  return { placeId: place?.placeId ?? null, withoutPlace: place === null };
+  return { placeId: place?.placeId ?? null, withoutPlace: place === membersWithoutPlace };
 }
 
 /** Returns the page to show after a form, so that the form stays at its place and doesn't lead back to all places. */
 export function linkToSamePlace(visit: Visit, round: WithPlaces): string | undefined {
   const place = findAskedPlace(visit, round);
-  return place === undefined ? undefined : `${visit.address.pathname}?place=${keyOfPlace(place)}`;
+  if (place === allPlaces) return undefined;
+  return `${visit.address.pathname}?place=${keyOfPlace(place)}`;
 }
 
 export function PlaceTabs({ round }: { readonly round: WithPlaces }) {
@@ -33,13 +37,14 @@ export function PlaceTabs({ round }: { readonly round: WithPlaces }) {
   const { t, address } = visit;
   if (round.places.length === 0) return null;
   const currentPlace = findAskedPlace(visit, round);
-  // The first tab, `undefined`, is for all places. The parameter `paper` asks for the sheet to print, so each tab keeps
-  // that parameter.
-  const tabs = [undefined, ...placesWithNone(round)].map((place) => {
-    const query = new URLSearchParams(address.searchParams.has('paper') ? { paper: '1' } : {});
-    if (place !== undefined) query.set('place', keyOfPlace(place));
-    const label = place === undefined ? t('round.places.all') : nameOfPlace(visit, place);
-    return { href: address.pathname + (query.size > 0 ? `?${query}` : ''), label, isCurrent: place === currentPlace };
+  const tabs = [allPlaces, ...placesWithNone(round)].map((place) => {
+    const query = new URLSearchParams();
+    // The parameter `paper` asks for the sheet to print, so each tab keeps that parameter.
+    if (address.searchParams.has('paper')) query.set('paper', '1');
+    if (place !== allPlaces) query.set('place', keyOfPlace(place));
+    const href = query.size > 0 ? `${address.pathname}?${query}` : address.pathname;
+    const label = place === allPlaces ? t('round.places.all') : nameOfPlace(visit, place);
+    return { href, label, isCurrent: place === currentPlace };
   });
   return <Tabs label={t('round.places.title')} tabs={tabs} />;
 }

@@ -38,7 +38,8 @@ function PriceFields({ article }: ArticleProps) {
   const { currency } = orThrow(who.association, 'the association');
   const [firstTier, ...lowerTiers] = article?.tiers ?? [];
   // The lower tiers are followed by a blank row, if there is room for another tier.
-  const furtherRows = [...lowerTiers, undefined].slice(0, mostTiers - 1);
+  const blankRow = undefined;
+  const furtherRows = [...lowerTiers, blankRow].slice(0, mostTiers - 1);
   return (
     <>
       <Hidden values={{ 'article.tiers.0.from': '0' }} />
@@ -121,14 +122,15 @@ function ArticleFields({ article }: ArticleProps) {
  */
 export async function articlePage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
   const { t, format, linkTo, address } = visit;
-  const priceListId = (findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT'))
-    ?.priceList?.id;
+  const newestVersion = findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT');
+  const priceListId = newestVersion?.priceList?.id;
   if (!priceListId) return undefined;
   const code = address.searchParams.get('code');
   // A person who came from a round is led back to that round. There they can apply the change to the round, once the
   // change is approved.
-  const roundId = /^round_[\w-]+$/.exec(address.searchParams.get('round') ?? '')?.[0];
-  const returnLink = linkTo('rounds', roundId ?? agreement.id);
+  const roundId = address.searchParams.get('round') ?? '';
+  const cameFromRound = /^round_[\w-]+$/.test(roundId);
+  const returnLink = linkTo('rounds', cameFromRound ? roundId : agreement.id);
   const header = {
     title: t('round.oneArticle.title'),
     note: t('round.oneArticle.about'),
@@ -140,9 +142,12 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
       {t('round.oneArticle.add')}
     </LinkButton>
   );
-  if (code === null)
+  const isStillChoosing = code === null;
+  if (isStillChoosing)
     return withHeader({ ...header, actions: addButton }, await articlesTable(visit, priceListId, linkFor));
-  const article = code ? (await visit.query(document, { id: priceListId, code })).priceList?.article : undefined;
+  const isNewArticle = code === '';
+  const answer = isNewArticle ? undefined : await visit.query(document, { id: priceListId, code });
+  const article = answer?.priceList?.article;
   const form = { mutation: 'proposePriceChange', then: returnLink } as const;
   const agreementId = agreement.id;
   return formPage(

@@ -72,6 +72,7 @@ function withUsualFields<Value>(list: LoadedList<Value>): LoadedList<Value> {
  */
 async function loadPrices(visit: MemberVisit, supplierId: string, currency: string) {
   if (!visit.form) return undefined;
+  // `book` is the id of the consortium that buys, or null if the association buys.
   const book = visit.book?.id ?? null;
   // The articles of the supplier's last list keep their codes in the new list.
   const earlierArticles = (await visit.query(knownDocument, { supplierId, book })).knownArticles ?? [];
@@ -163,14 +164,11 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const supplier = suppliers.find(({ id }) => id === supplierId) ?? onlySupplier;
   const { currency } = orThrow(who.association, 'the association');
   const list = supplier && (await loadPrices(visit, supplier.id, currency));
-  if (!supplier || typeof list !== 'object') {
+  const fault = typeof list === 'string' ? list : undefined;
+  const isListRead = typeof list === 'object';
+  if (!supplier || !isListRead) {
     return (
-      <ListForm
-        label={t('round.import.file')}
-        hint={t('round.import.columns')}
-        accept=",.bnn"
-        fault={typeof list === 'string' ? list : undefined}
-      >
+      <ListForm label={t('round.import.file')} hint={t('round.import.columns')} accept=",.bnn" fault={fault}>
         <Field
           name="supplierId"
           label={t('common.supplier')}
@@ -220,7 +218,9 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
 export const importPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   const suppliers = await loadActiveSuppliers(visit);
-  const addSupplier = visit.book ? (
+  // `visit.book` is the consortium that the page is about. It is not set on the association's own pages.
+  const isForConsortium = Boolean(visit.book);
+  const addSupplier = isForConsortium ? (
     <FoldedForm
       title={t('step.registerSupplier.title')}
       mutation="registerSupplier"
@@ -250,7 +250,7 @@ export const importPage: Page = async (visit) => {
       <>
         {await importForm(visit, suppliers)}
         {/* A consortium's officers don't have the page of suppliers. */}
-        {visit.book && !visit.form && addSupplier}
+        {isForConsortium && !visit.form && addSupplier}
       </>
     ),
   );

@@ -50,11 +50,12 @@ export const pricesPage: Page = async (visit) => {
   };
   // `visit.book` is set if the page is about a consortium. Only a consortium's next rounds are shown here, since the
   // association's next rounds are on the list of rounds.
-  const { next = [] } = visit.book && actsAsCoordinator(visit) ? await loadNextRounds(visit) : {};
+  const showsNextRounds = Boolean(visit.book) && actsAsCoordinator(visit);
+  const nextRounds = showsNextRounds ? (await loadNextRounds(visit)).next : [];
   const body = (
     <>
       <RoundsHeader stressesImport />
-      <NextRounds all={next} />
+      <NextRounds all={nextRounds} />
       <Table
         id="agreements"
         title={t('round.agreement.list')}

@@ -15,12 +15,14 @@ export async function openPage(visit: MemberVisit, agreement: Agreement): Promis
   const clusters = await loadClusters(visit);
   const title = t('round.open.title');
   const back = linkTo('rounds', agreement.id);
+  const asksForCluster = clusters.length > 1;
+  const fixedValues = asksForCluster ? {} : { clusterId: cluster?.id };
   return formPage(
     { title, back: [back, format.name(agreement.supplier)] },
-    <Form {...formToOpen(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>
+    <Form {...formToOpen(visit, agreement, fixedValues)} cancel={back}>
       <NewerPricesWait agreement={agreement} />
       <Input name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
-      {clusters.length > 1 && (
+      {asksForCluster && (
         <Input name="clusterId" label={t('round.open.cluster')} options={clusters} value={cluster?.id} />
       )}
       <Input name="closesAt" value={closesAt} />

@@ -14,10 +14,11 @@ export const mayCorrectAnyBasket = (visit: MemberVisit, { phase }: StaffRound): 
   keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
 
 /** Whether the viewer may correct this basket. Officers can't correct the basket of an enterprise of their own. */
-export const mayCorrectBasket = (visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean =>
-  mayCorrectAnyBasket(visit, round) &&
-  status === 'FILLED' &&
-  !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+export function mayCorrectBasket(visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean {
+  if (!mayCorrectAnyBasket(visit, round) || status !== 'FILLED') return false;
+  const isViewersOwnBasket = visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+  return !isViewersOwnBasket;
+}
 
 function WantedInputs({ line, path }: { readonly line: Basket['lines'][number]; readonly path: string }) {
   const { t } = useMemberVisit();

@@ -31,8 +31,8 @@ function describeStatus({ t }: MemberVisit, { status, paperWaits, priceChanges, 
   if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' };
   if (priceChanges.some(({ awaitsAnswer }) => awaitsAnswer)) return { text: t('round.answer.newPrices'), tone: 'wait' };
   if (status !== 'FILLED') return { text: t(`round.answer.${status}`), tone: undefined };
-  // `isPaidAhead` is null where no payment ahead is asked for.
-  if (isPaidAhead === null) return { text: t(`round.answer.${status}`), tone: 'good' };
+  const needsNoPaymentAhead = isPaidAhead === null;
+  if (needsNoPaymentAhead) return { text: t(`round.answer.${status}`), tone: 'good' };
   if (!isPaidAhead) return { text: t('round.answer.unpaid'), tone: 'bad' };
   return { text: t(waived ? 'round.answer.waived' : 'round.answer.paid'), tone: 'good' };
 }
@@ -146,7 +146,9 @@ export const basketsPage: RoundPage = async (visit, round) => {
 export const unansweredMembersPage: RoundPage = async (visit, round) => {
   const { t, format, linkAs, address } = visit;
   const rows = await loadAnswers(visit, round, { status: 'NO_ANSWER' });
-  const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
+  // All members get the same link, so it names no enterprise to act for.
+  const noEnterprise = undefined;
+  const link = new URL(linkAs(noEnterprise, 'rounds', round.id), address).href;
   const text = t('round.remind.text', { title: round.title, time: format.shortDayAndTime(round.closesAt), link });
   return tabPage(
     visit,

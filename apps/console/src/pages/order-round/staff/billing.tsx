@@ -30,8 +30,8 @@ export function BillingCard({ round }: StaffProps) {
   const { id, billing, billedAt, nextStep, refusalIfAccepted: billingRefusal } = round;
   const figures = round.figuresToAccept ?? [];
   if (!billing) return null;
-  // The next step is `decide` while a supplier's invoice waits for approval.
-  const isViewersTurnToBill = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
+  const invoiceWaitsForApproval = nextStep?.command === 'decide';
+  const isViewersTurnToBill = !billing.isBilled && !invoiceWaitsForApproval && isViewersStep(round, 'billRound');
   const mayBill = isViewersTurnToBill && !billingRefusal;
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
   // The association bears the costs that members are not billed for. A negative amount is its gain.
@@ -92,20 +92,23 @@ function StepBeforeBilling({ round }: StaffProps) {
       {text} <a href={href}>{link}</a>
     </Notice>
   );
-  if (nextStep?.command === 'decide')
+  const invoiceWaitsForApproval = nextStep?.command === 'decide';
+  const isInvoiceMissing = nextStep?.command === 'recordRoundInvoice';
+  if (invoiceWaitsForApproval)
     return noticeWithLink(t('round.bill.invoiceWaits'), linkTo('rounds', id), t('round.bill.toApproval'));
-  if (nextStep?.command === 'recordRoundInvoice' && isOwnRecord)
+  if (isInvoiceMissing && isOwnRecord)
     return noticeWithLink(
       t('round.bill.invoiceFirst'),
       linkTo('rounds', id, 'invoice'),
       t('step.recordRoundInvoice.title'),
     );
+  // Figures that wait for acceptance, and hand-outs that wait for confirmation, have their own place on the page.
   if (waitsForAcceptance(round)) return null;
   if (refusal && !isOwnRecord && isViewersStep(round, 'billRound'))
     return <Notice tone="bad">{format.refusal(refusal)}</Notice>;
-  if (nextStep?.command === 'recordRoundInvoice')
-    return <Notice tone="wait">{t('step.recordRoundInvoice.waits')}</Notice>;
-  if (nextStep?.command !== 'billRound' || handOutsToConfirm?.length) return null;
+  if (isInvoiceMissing) return <Notice tone="wait">{t('step.recordRoundInvoice.waits')}</Notice>;
+  const waitsOnlyForBilling = nextStep?.command === 'billRound' && !handOutsToConfirm?.length;
+  if (!waitsOnlyForBilling) return null;
   return <Notice tone="wait">{t('step.billRound.waits')}</Notice>;
 }
 

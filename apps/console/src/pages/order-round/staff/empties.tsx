@@ -47,7 +47,10 @@ const document = graphql(`
  */
 export const refuseUnnoticedReplacement: Check = (form) => {
   const entry = `${readText(form, 'enterpriseId')} ${readText(form, 'lines.0.article')}`;
-  return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
+  const isAlreadyRecorded = form.getAll('recorded').includes(entry);
+  const meansToReplace = form.has('replaces');
+  if (isAlreadyRecorded && !meansToReplace) return unclear('EMPTIES_RECORDED', {});
+  return form;
 };
 
 /** Asks whether the empties are from earlier rounds. In a round without an order, they always are. */
@@ -68,12 +71,13 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
     name,
   }));
   // Those who hand out goods also take empties back.
-  const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
+  const mayRecord = maySend(round, 'recordRoundHandOut');
+  const members = mayRecord ? await loadMembers(visit) : [];
   return tabPage(
     visit,
     round,
     <>
-      {members && articles.length > 0 && (
+      {mayRecord && articles.length > 0 && (
         <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
             <Input name="enterpriseId" options={members} blank="" required />
@@ -95,7 +99,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
           member: nameColumn(visit),
           article: { label: t('round.article'), value: (returned) => returned.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
-          correct: members !== false && {
+          correct: mayRecord && {
             label: t('mend.correct'),
             cell: ({ enterprise, article }) =>
               enterprise && (

@@ -52,8 +52,10 @@ type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>
  * earlier papers, which are cut off here.
  */
 function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Paper) {
-  const previousPaper = papers.findLast((paper) => paper.id !== id && (paper.creditsId ?? paper.id) === creditsId);
-  return freeLines.slice(previousPaper?.freeLines.length);
+  const isOfCreditedInvoice = (paper: Paper) => (paper.creditsId ?? paper.id) === creditsId;
+  const previousPaper = papers.findLast((paper) => paper.id !== id && isOfCreditedInvoice(paper));
+  const earlierLineCount = previousPaper?.freeLines.length ?? 0;
+  return freeLines.slice(earlierLineCount);
 }
 
 /** Shows the form that corrects the paper whose id is `corrects`. */

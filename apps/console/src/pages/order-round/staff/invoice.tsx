@@ -62,7 +62,8 @@ export function InvoiceForm({ round }: StaffProps) {
   // A second button records the invoice and bills the members at once. It is not offered if the round was billed
   // before, or if the association would bear a cost or gain. The officer has to see those cases on the billing tab
   // first.
-  const mayBillAtOnce = billing && !billingRefusal && !round.billedAt && Number(billing.borne.amount) === 0;
+  const isReadyForFirstBilling = billing && !billingRefusal && !round.billedAt;
+  const mayBillAtOnce = isReadyForFirstBilling && Number(billing.borne.amount) === 0;
   return (
     <Card
       title={t('step.recordRoundInvoice.title')}
@@ -90,25 +91,26 @@ export function InvoiceForm({ round }: StaffProps) {
  * Reads the kind of paper from the last part of the path. That part is absent, "other", or the id of the invoice to
  * credit.
  */
-function readPaperKind(paper: string | undefined): PaperKind {
-  if (paper === undefined) return 'INVOICE';
-  return paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
+function readPaperKind(pathPart: string | undefined): PaperKind {
+  if (pathPart === undefined) return 'INVOICE';
+  return pathPart === 'other' ? 'OTHER' : 'CREDIT_NOTE';
 }
 
 /**
  * Shows the long form with all lines. It is for a supplier's invoice that differs from the order, for an invoice of
  * somebody else, and for a credit note.
  */
-export const invoicePage: RoundPage = async (visit, round, paper) => {
+export const invoicePage: RoundPage = async (visit, round, pathPart) => {
   const { t, linkTo } = visit;
   const { id, currency } = round;
-  const kind = readPaperKind(paper);
-  const creditedInvoiceId = kind === 'CREDIT_NOTE' ? paper : undefined;
+  const kind = readPaperKind(pathPart);
+  const creditedInvoiceId = kind === 'CREDIT_NOTE' ? pathPart : undefined;
   const draft = (await visit.query(draftDocument, { id, credits: creditedInvoiceId ?? null })).orderRound?.invoiceDraft;
   if (!draft) return undefined;
-  const suppliers = kind === 'OTHER' && (await loadActiveSuppliers(visit));
+  const isFromSomebodyElse = kind === 'OTHER';
+  const suppliers = isFromSomebodyElse ? await loadActiveSuppliers(visit) : [];
   // On an invoice of somebody else, all quantities begin at zero.
-  const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
+  const lines = isFromSomebodyElse ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
   // The address names an article if the person came to correct a price that no invoice has yet.
   const correctedCode = visit.address.searchParams.get('article');
   return subpage(
@@ -123,7 +125,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
         done={creditedInvoiceId && t('round.credit.done')}
       >
         <Stack>
-          {suppliers && (
+          {isFromSomebodyElse && (
             <Card>
               <Input name="supplierId" options={suppliers} blank="" required />
             </Card>

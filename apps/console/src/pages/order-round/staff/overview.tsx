@@ -92,6 +92,8 @@ function Articles({ round }: StaffProps) {
     if (!invoiced || Number(invoiced.unitPrice.amount) === Number(unitPrice.amount)) return false;
     return t('round.price.agreed', { price: format.exact(padToCurrencyDigits(unitPrice)) });
   };
+  const isReceived = receivedAt !== null;
+  const mayCorrectLines = isReceived && (maySend(round, 'recordRoundReceipt') || recordsRoundInvoices(round));
   return (
     <Table
       name={reference}
@@ -111,8 +113,8 @@ function Articles({ round }: StaffProps) {
         wanted: quantityColumn(t('round.wanted'), 'wanted'),
         ordered: quantityColumn(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
         cases: !orderedAt && { label: t('round.cases.title'), cell: (line) => <Cases line={line} />, place: 'brief' },
-        received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
-        taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
+        received: isReceived && quantityColumn(t('round.received'), 'received'),
+        taken: isReceived && quantityColumn(t('round.taken'), 'taken'),
         amount: {
           label: t('common.amount'),
           value: (line) => (line.invoiced ?? line).amount,
@@ -124,12 +126,11 @@ function Articles({ round }: StaffProps) {
           cell: ({ article }) => <CorrectLink href={linkToArticle(visit, round, article.code)} name={article.name} />,
           place: 'end',
         },
-        correct: receivedAt !== null &&
-          (maySend(round, 'recordRoundReceipt') || recordsRoundInvoices(round)) && {
-            label: t('mend.correct'),
-            cell: (line) => <Corrections round={round} line={line} />,
-            place: 'end',
-          },
+        correct: mayCorrectLines && {
+          label: t('mend.correct'),
+          cell: (line) => <Corrections round={round} line={line} />,
+          place: 'end',
+        },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />
@@ -149,10 +150,14 @@ const stepCommands = Object.keys(stepForms) as (keyof typeof stepForms)[];
 function NextStep({ round }: StaffProps) {
   const { t } = useVisit();
   const { nextStep } = round;
-  if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
+  // A step without a command is one that the server takes by itself.
+  const isServersStep = nextStep?.command === null;
+  if (isServersStep) return <Notice tone="wait">{t('round.busy')}</Notice>;
   const command = stepCommands.find((stepCommand) => stepCommand === nextStep?.command);
   if (!command) return null;
-  if (command === 'billRound' && (round.handOutsToConfirm?.length || waitsForAcceptance(round)))
+  const hasHandOutsToConfirm = Boolean(round.handOutsToConfirm?.length);
+  const isBillingHeldUp = command === 'billRound' && (hasHandOutsToConfirm || waitsForAcceptance(round));
+  if (isBillingHeldUp)
     return (
       <>
         <HandOutsToConfirm round={round} />

@@ -21,8 +21,9 @@ function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayC
   const { t, format } = visit;
   const { code, name, unit } = line.article;
   const { quantity, rest, restCost } = line.fullCase ?? line;
+  const isRoundedUp = !line.fullCase;
   const otherCodes = readRoundUp(visit).filter((roundedCode) => roundedCode && roundedCode !== code);
-  const codesAfterClick = line.fullCase ? [...otherCodes, code] : otherCodes;
+  const codesAfterClick = isRoundedUp ? otherCodes : [...otherCodes, code];
   const link = withParameter(visit, 'roundUp', codesAfterClick.join('\n'));
   const values = {
     name,
@@ -32,10 +33,10 @@ function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayC
   };
   return (
     <Row>
-      <p>{t(line.fullCase ? 'round.place.fullCase' : 'round.place.roundedUp', values)}</p>
+      <p>{t(isRoundedUp ? 'round.place.roundedUp' : 'round.place.fullCase', values)}</p>
       {mayChange && (
         <LinkButton href={link}>
-          {t(line.fullCase ? 'round.place.roundUp' : 'round.place.notRoundUp', { name })}
+          {t(isRoundedUp ? 'round.place.notRoundUp' : 'round.place.roundUp', { name })}
         </LinkButton>
       )}
     </Row>
@@ -69,6 +70,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
   const leftOutNames = format.list(leftOut.map(({ name }) => name));
   // The preview of an order without some baskets shows what is rounded up, but offers no change.
   const isPreview = leftOutNames !== '';
+  const mayBeRoundedUp = (line: OrderLine) => line.fullCase && !isPreview;
   return (
     <Card
       title={t('step.placeRoundOrder.title')}
@@ -106,7 +108,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
         </Form>
       )}
       {order.lines
-        .filter((line) => isRoundedUp(line) || (line.fullCase && !isPreview))
+        .filter((line) => isRoundedUp(line) || mayBeRoundedUp(line))
         .map((line) => (
           <FullCase line={line} mayChange={!isPreview} />
         ))}

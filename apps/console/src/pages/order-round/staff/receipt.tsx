@@ -38,15 +38,18 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       required
     />
   );
+  // If only some of the round's articles are loaded, the person types a code instead of choosing an article.
+  const articlesToChoose = articles.pageInfo.hasNextPage ? undefined : unorderedArticles;
+  const isFirstCount = !receivedAt || visit.form?.has('isFirstCount');
   const footer = (
     <Stack isTight>
       <OtherArticles
         title={t('round.receipt.replacement')}
         list="lines"
         start={lines.length}
-        articles={articles.pageInfo.hasNextPage ? undefined : unorderedArticles}
+        articles={articlesToChoose}
       />
-      {(!receivedAt || visit.form?.has('isFirstCount')) && <input type="hidden" name="isFirstCount" value="true" />}
+      {isFirstCount && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>

@@ -13,9 +13,11 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
   const { enterprise, status, lines } = basket;
   const isDelivered = round.phase === 'RECEIVED' || round.phase === 'BILLED';
   // After the delivery, the basket can be removed only once it is recorded that the member took nothing.
-  const hasNoGoods = round.phase === 'ORDERED' || (isDelivered && !lines.some(({ taken }) => isPositive(taken ?? '0')));
+  const tookNothing = isDelivered && !lines.some(({ taken }) => isPositive(taken ?? '0'));
+  const hasNoGoods = round.phase === 'ORDERED' || tookNothing;
   const isViewersOwnBasket = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-  if (status !== 'FILLED' || !hasNoGoods || !actsAsCoordinator(visit) || isViewersOwnBasket) return null;
+  if (status !== 'FILLED' || !hasNoGoods) return null;
+  if (!actsAsCoordinator(visit) || isViewersOwnBasket) return null;
   return (
     <FoldedForm
       title={t('round.takeOut.title')}
