@@ -35,8 +35,11 @@ export async function loadComingBookings(
 ) {
   // The query starts early enough to find the longest use that could still be running. `dueBackAt` is set while a
   // member has the asset. That use may span several bookings, so the query then goes back another 31 days.
-  const longestUseMilliseconds = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
-  const earliestEnd = dueBackAt && dueBackAt < now ? dueBackAt : now;
+  const longestBookingMilliseconds = rules.maximumMinutes * 60_000;
+  const isWithMember = dueBackAt !== null;
+  const longestUseMilliseconds = longestBookingMilliseconds + (isWithMember ? days(31) : 0);
+  const isReturnLate = isWithMember && dueBackAt < now;
+  const earliestEnd = isReturnLate ? dueBackAt : now;
   const from = shift(earliestEnd, -longestUseMilliseconds);
   const isMember = firm !== undefined;
   const bookings = await loadAll(
@@ -219,8 +222,8 @@ function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   const choice = buildChoice(booking, booking, rules, timeZone);
   const starts = choice?.starts.filter((start) => start >= format.now) ?? [];
   if (!choice || starts.length === 0) return null;
-  // With only one start and one end, there is nothing to choose.
-  if (starts.length + choice.ends.length < 3) return null;
+  const hasSomethingToChoose = starts.length > 1 || choice.ends.length > 1;
+  if (!hasSomethingToChoose) return null;
   // The change replaces this booking with a new one, so the purpose has to be sent again. The form that moves a booking
   // has the same mutation, and `change` tells the two forms apart.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'shorten' };

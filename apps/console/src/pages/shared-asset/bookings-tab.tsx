@@ -37,6 +37,8 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
     loadBillChanges(visit, asset.id, firm?.id),
   ]);
   const chosenMember = findChosenMember(visit, members);
+  // A coordinator who books for another member needs that member's signed paper.
+  const booksForOtherMember = chosenMember !== undefined && chosenMember.id !== firm?.id;
   const main = (
     <>
       <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />
@@ -50,13 +52,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
       <Displaced bookings={bookings} />
       {!asset.retiredAt && isCoordinator(visit) && <ChooseMember members={members} />}
       {!asset.retiredAt && (
-        <Days
-          asset={asset}
-          from={from}
-          later={later}
-          firm={chosenMember ?? firm}
-          isOnPaper={chosenMember !== undefined && chosenMember.id !== firm?.id}
-        />
+        <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
       )}
     </>
   );

@@ -52,7 +52,8 @@ function findWhyFull(asset: Asset, day: Day, now: string): ShownDay['whyFull'] {
   const isDowntimeOverdue = asset.downtime !== null && asset.downtime.expectedEndAt <= now;
   if (hasOutage || isDowntimeOverdue) return 'outOfOrder';
   if (entries.length === 0) return undefined;
-  return isOverdue(asset, now) && day.span.start <= now ? 'notReturned' : 'taken';
+  const isToday = day.span.start <= now;
+  return isOverdue(asset, now) && isToday ? 'notReturned' : 'taken';
 }
 
 interface DaysProps extends AssetProps {
@@ -71,13 +72,12 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
   const shownDays = listDays(visit, asset, from);
+  const hasFreeTimes = shownDays.some(({ whyFull }) => whyFull === undefined);
   // If a booking was refused, the form with that booking's start is unfolded again.
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
-      title={t(
-        shownDays.some(({ whyFull }) => !whyFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes',
-      )}
+      title={t(hasFreeTimes ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
       action={
         <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
           {t('equipment.booking.laterDays')}

@@ -12,8 +12,8 @@ import { joinAdjacentSlots, listHours, type Slot } from './hours';
  */
 function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefined {
   const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
-  // No booking is extended while maintenance is due, or while a downtime lasts longer than expected.
-  if (maintenancePlan?.due || (downtime && downtime.expectedEndAt <= now)) return undefined;
+  const isDowntimeOverdue = downtime !== null && downtime.expectedEndAt <= now;
+  if (maintenancePlan?.due || isDowntimeOverdue) return undefined;
   const days = [...week.days, ...weekAfter.days];
   const openTimes = joinAdjacentSlots(days.flatMap((day) => day.open));
   const openTime = openTimes.find(({ start, end }) => start <= booking.end && booking.end < end);

@@ -43,8 +43,12 @@ export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asO
     return { ...statement, isSettled };
   };
   // A period does not include its end, so it ends one millisecond after `asOf`.
-  const now = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
-  return loadYearUntil(now).catch(() => loadYearUntil(now.with({ day: 1 }).startOfDay()));
+  const periodEnd = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
+  const loadFullMonths = () => {
+    const startOfMonth = periodEnd.with({ day: 1 }).startOfDay();
+    return loadYearUntil(startOfMonth);
+  };
+  return loadYearUntil(periodEnd).catch(loadFullMonths);
 }
 
 export function listStatementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {

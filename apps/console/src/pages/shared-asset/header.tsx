@@ -56,6 +56,15 @@ function findSetUpStage(asset: Asset): (typeof setUpStages)[number] {
   return getPhase(asset) === 'FUNDED' || isPurchaseAwaitingApproval(asset) ? 'purchase' : 'funding';
 }
 
+function showsFundingTab(asset: Asset, isOfficer: boolean): boolean {
+  const hasShares = asset.shareCapital !== null;
+  if (hasShares) return !isCalledOff(asset);
+  const isAcquired = asset.acquisition !== null;
+  if (!isAcquired) return false;
+  const hasFundings = asset.fundings.length > 0;
+  return isOfficer || hasFundings;
+}
+
 /** Lists the tabs that follow the first one. A tab that is not for this viewer or this asset is falsy. */
 function listFurtherTabs(visit: MemberVisit, asset: Asset) {
   const { t, linkTo, who } = visit;
@@ -65,18 +74,16 @@ function listFurtherTabs(visit: MemberVisit, asset: Asset) {
   });
   const isOfficer = isStaff(visit);
   const isOfficerOrCustodian = isOfficer || asset.custodians.some((custodian) => isViewer(who, custodian));
-  // An asset with shares has the funding tab unless it was called off. Any other asset has the tab once it is acquired,
-  // and members get the tab only if money was raised.
-  const showsFunding = asset.shareCapital
-    ? !isCalledOff(asset)
-    : asset.acquisition && (isOfficer || asset.fundings.length > 0);
+  const isSetUp = hasFinishedSetUp(asset);
+  const showsRuns = isSetUp && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun'));
+  const mayChangeSettings = maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline');
   return [
-    hasFinishedSetUp(asset) && tab('uses'),
-    hasFinishedSetUp(asset) && isOfficer && tab('finances'),
-    hasFinishedSetUp(asset) && isOfficerOrCustodian && tab('upkeep'),
-    hasFinishedSetUp(asset) && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
-    showsFunding && tab('funding'),
-    (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
+    isSetUp && tab('uses'),
+    isSetUp && isOfficer && tab('finances'),
+    isSetUp && isOfficerOrCustodian && tab('upkeep'),
+    showsRuns && tab('runs'),
+    showsFundingTab(asset, isOfficer) && tab('funding'),
+    mayChangeSettings && tab('settings'),
   ];
 }
 

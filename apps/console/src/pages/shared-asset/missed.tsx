@@ -13,8 +13,11 @@ export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
   isCoordinator(visit) || custodians.some((custodian) => isViewer(visit.who, custodian));
 
 /** Whether the viewer may decide on this booking. Keepers may, unless they act for the member that booked. */
-export const decidesOn = (visit: MemberVisit, asset: Asset, { enterprise }: Pick<Booking, 'enterprise'>): boolean =>
-  isKeeper(visit, asset) && !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+export function decidesOn(visit: MemberVisit, asset: Asset, { enterprise }: Pick<Booking, 'enterprise'>): boolean {
+  if (!isKeeper(visit, asset)) return false;
+  const actsForBookingMember = visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+  return !actsForBookingMember;
+}
 
 /**
  * Shows keepers the bookings of the past week that count as missed, or that were cancelled late. If a keeper only

@@ -19,21 +19,26 @@ type HirePrice = Asset['hireBaselines'][number];
 /** Lists the hire price in force, and a later hire price if one waits for a verifier. */
 function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
   const priceInForce = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
-  return hireBaselines.filter((hire) => hire === priceInForce || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
+  const latestPrice = hireBaselines.at(-1);
+  const waitingPrice = latestPrice?.verifiedAt ? undefined : latestPrice;
+  return compact([priceInForce, waitingPrice]);
 }
 
 /**
  * Builds the form that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
  * tariff without figures. So the form is offered to those who may change the rules, who are the same people.
  */
-const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false =>
-  maySend(asset, 'changeAccessRules') && {
+function buildTariffCorrection(visit: Visit, asset: Asset, wrong: Tariff): RowForm | false {
+  if (!maySend(asset, 'changeAccessRules')) return false;
+  const isPastTariff = isTariffReplaced(visit, asset, wrong);
+  return {
     ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
     mutation: 'setTariff',
-    values: { assetId: asset.id, ...(isTariffReplaced(visit, asset, wrong) && { corrects: wrong.id }) },
-    note: isTariffReplaced(visit, asset, wrong) ? visit.t('equipment.prices.earlierHelp') : undefined,
+    values: { assetId: asset.id, ...(isPastTariff && { corrects: wrong.id }) },
+    note: isPastTariff ? visit.t('equipment.prices.earlierHelp') : undefined,
     fields: <TariffFields asset={asset} wrong={wrong} />,
   };
+}
 
 /**
  * Lists the past tariffs that ended so recently that their uses can still be corrected. Each gets its `end`, which is
@@ -42,7 +47,10 @@ const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowFo
 const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
   tariffs.flatMap((tariff, index) => {
     const end = tariffs[index + 1]?.startsAt;
-    return end && end <= visit.format.now && end > correctableSince(visit) ? [{ ...tariff, end }] : [];
+    const hasEnded = end !== undefined && end <= visit.format.now;
+    if (!hasEnded) return [];
+    const isStillCorrectable = end > correctableSince(visit);
+    return isStillCorrectable ? [{ ...tariff, end }] : [];
   });
 
 /** Lists the form that corrects a verified hire price, for the people who may declare hire prices. */

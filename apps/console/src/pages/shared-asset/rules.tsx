@@ -70,7 +70,9 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
   // A weekday has a row for each of its openings. A day on which the asset is closed has one row that is not ticked.
   const openingRows = weekdays.flatMap((weekday, weekdayIndex) => {
     const openings = rules.openingHours.filter((openingHour) => openingHour.weekday === weekday);
-    return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, weekdayIndex, opening }));
+    const noOpening = undefined;
+    const rowOpenings = openings.length > 0 ? openings : [noOpening];
+    return rowOpenings.map((opening) => ({ weekday, weekdayIndex, opening }));
   });
   return (
     <>

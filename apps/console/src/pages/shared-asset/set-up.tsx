@@ -75,15 +75,15 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
   const suppliers = await loadSuppliersForOfficer(visit);
   const steps = listStepsBeforeService(asset);
   // A consortium buys with its own money. Only a meeting can call for more.
-  const mustRaiseMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
+  const isOwnedByConsortium = Boolean(visit.book);
+  const mustRaiseMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !isOwnedByConsortium;
+  const isPurchaseDue = !mustRaiseMoneyFirst && steps.includes('recordAcquisition');
+  // The forms of the steps in `also` are folded, while the steps in `next` are shown as due.
+  const stepProps = mustRaiseMoneyFirst ? { also: steps } : { next: steps };
   const officerSteps = !visit.firm && (
     <>
       {steps.includes('recordAcquisition') && <FindSupplier of={suppliers} />}
-      <AssetSteps
-        asset={asset}
-        suppliers={suppliers?.nodes}
-        {...(mustRaiseMoneyFirst ? { also: steps } : { next: steps })}
-      />
+      <AssetSteps asset={asset} suppliers={suppliers?.nodes} {...stepProps} />
     </>
   );
   return (
@@ -91,9 +91,7 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
-      {visit.firm && !mustRaiseMoneyFirst && steps.includes('recordAcquisition') && (
-        <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>
-      )}
+      {visit.firm && isPurchaseDue && <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>}
       <Waiting of={asset} />
       {!mustRaiseMoneyFirst && officerSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset, suppliers?.nodes)}

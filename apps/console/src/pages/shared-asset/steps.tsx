@@ -65,7 +65,8 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
     // The API tries each step without input, and so lists `setTariff` and `commissionAsset` as refused: a higher price
     // needs a later day, and a meter needs its first reading. The people who may change the rules may also take these
     // two steps, so that right is checked instead.
-    return maySend(asset, step === 'setTariff' || step === 'commissionAsset' ? 'changeAccessRules' : step);
+    const isRefusedWithoutInput = step === 'setTariff' || step === 'commissionAsset';
+    return maySend(asset, isRefusedWithoutInput ? 'changeAccessRules' : step);
   };
   return (
     <NextSteps

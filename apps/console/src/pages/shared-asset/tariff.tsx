@@ -1,6 +1,6 @@
 // A tariff is what using a shared asset costs from a certain day on. It has a price for members, a price for
 // non-members, and some fees. This file has the tariff's form fields, and describes prices in words.
-import { Checkbox, Hidden, Input, present } from '../../components';
+import { Checkbox, Hidden, Input } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
@@ -19,15 +19,22 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   const { t, format } = visit;
   const { currency, tariffs, rules } = asset;
   const presetTariff = wrong ?? tariffs.at(-1);
-  const mayShareOnePrice = wrong !== undefined || presetTariff?.member.amount === presetTariff?.nonMember.amount;
+  const isCorrection = wrong !== undefined;
+  const arePresetPricesEqual = presetTariff?.member.amount === presetTariff?.nonMember.amount;
+  const mayNonMembersBook = rules.nonMembers;
+  const copiesMemberPrice = !mayNonMembersBook && (isCorrection || arePresetPricesEqual);
   // A new price begins late enough for members to cancel their bookings for free. Cancelling is free until
   // `cutOffHours` before a booking, and members get one more day to react. A second day is added, since a price begins
   // at the start of a day.
   const noticeHours = rules.cutOffHours + 2 * 24;
   const earliestStart = shift(format.now, noticeHours * 3_600_000);
-  const futureStart = wrong && wrong.startsAt > format.now ? wrong.startsAt : undefined;
-  const startInputProps = wrong ? { value: futureStart } : { day: 'start' as const, value: earliestStart };
-  const correctsReplacedTariff = wrong && isTariffReplaced(visit, asset, wrong);
+  const correctsComingTariff = isCorrection && wrong.startsAt > format.now;
+  const correctsCurrentTariff = isCorrection && wrong === findCurrentTariff(tariffs, format.now);
+  const correctsReplacedTariff = isCorrection && isTariffReplaced(visit, asset, wrong);
+  const isFirstTariff = presetTariff === undefined;
+  const asksForStart = !isFirstTariff && !correctsReplacedTariff;
+  const futureStart = correctsComingTariff ? wrong.startsAt : undefined;
+  const startInputProps = isCorrection ? { value: futureStart } : { day: 'start' as const, value: earliestStart };
   const renderAmountInput = (name: 'member' | (typeof amounts)[number]) => {
     const input = {
       name,
@@ -35,16 +42,14 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       currency,
       value: presetTariff?.[name],
     };
-    const follows = name.endsWith('Fee') ? t('equipment.tariffFields.feesStay') : undefined;
-    return wrong ? (
-      <CorrectedInput {...input} follows={follows} required={name === 'member' || name === 'nonMember'} />
-    ) : (
-      <Input {...input} />
-    );
+    if (!isCorrection) return <Input {...input} />;
+    const consequenceText = name.endsWith('Fee') ? t('equipment.tariffFields.feesStay') : undefined;
+    const isPrice = name === 'member' || name === 'nonMember';
+    return <CorrectedInput {...input} follows={consequenceText} required={isPrice} />;
   };
   return (
     <>
-      {presetTariff && !correctsReplacedTariff && (
+      {asksForStart && (
         <Input
           name="startsAt"
           label={t('equipment.tariffFields.startsAt')}
@@ -55,7 +60,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       {renderAmountInput('member')}
       <BasisInput name="basis" asset={asset} value={wrong?.basis} />
       {amounts.map((name) =>
-        name === 'nonMember' && mayShareOnePrice && !rules.nonMembers ? (
+        name === 'nonMember' && copiesMemberPrice ? (
           // While non-members can't book, they get the members' price. A field `same.<path>` copies the value of
           // another field to that path.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
@@ -63,7 +68,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
           renderAmountInput(name)
         ),
       )}
-      {wrong && wrong === findCurrentTariff(tariffs, format.now) && (
+      {correctsCurrentTariff && (
         <Checkbox name="corrects" value={wrong.id} checked>
           {t('equipment.billAgain', { day: format.day(wrong.startsAt) })}
         </Checkbox>
@@ -89,7 +94,10 @@ interface BasisProps extends AssetProps {
  */
 export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: BasisProps) {
   const { t } = useVisit();
-  const bases = present<Per>(['HOUR', meterUnit && 'METER', name === 'basis' && 'BOOKING']);
+  const isForTariff = name === 'basis';
+  const bases: Per[] = ['HOUR'];
+  if (meterUnit) bases.push('METER');
+  if (isForTariff) bases.push('BOOKING');
   const options = bases.map((id) => ({ id, name: t(`equipment.per.${id}`, { unit: meterUnit ?? '' }) }));
   return (
     <Input

@@ -76,8 +76,12 @@ function buildCorrectionForm(visit: MemberVisit, asset: Asset, { id, at, reading
   const unit = asset.meterUnit ?? '';
   // Recent readings can be corrected. The meter's present reading can be corrected however old it is, unless it belongs
   // to a booking and so to a bill.
-  const isCorrectable = at >= correctableSince(visit) || (!booking && reading === asset.meter);
-  if (!isCorrectable || !decidesOn(visit, asset, booking ?? { enterprise: null })) return false;
+  const isRecent = at >= correctableSince(visit);
+  const isPresentReadingWithoutBill = !booking && reading === asset.meter;
+  if (!isRecent && !isPresentReadingWithoutBill) return false;
+  // Custodians and coordinators may correct a reading, unless they act for the member that booked.
+  const bookedByNobody = { enterprise: null };
+  if (!decidesOn(visit, asset, booking ?? bookedByNobody)) return false;
   const inputTexts = {
     label: t('equipment.meterReading', { unit }),
     follows: booking ? t('funding.follows.reading') : undefined,

@@ -34,7 +34,8 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
   const { meterUnit: unit } = asset;
   const times = wrong && getActualTimes(wrong);
   const user = wrong?.enterprise;
-  const options = user && !members.some(({ id }) => id === user.id) ? [user, ...members] : members;
+  const isUserUnlisted = user && !members.some(({ id }) => id === user.id);
+  const options = isUserUnlisted ? [user, ...members] : members;
   const renderReadingInput = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
     <Input name={name} label={t(`equipment.logbook.${name}`, { unit: unit ?? '' })} value={value} expected={null} />
   );
@@ -97,10 +98,12 @@ function listKeeperForms(visit: MemberVisit, asset: Asset, use: Use, members: re
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
   // A keeper is impartial unless they act for the member that used the asset.
   const isImpartial = decidesOn(visit, asset, use);
-  const hasTimesForm = !use.enteredAt && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
+  const wasBookedInAdvance = !use.enteredAt;
+  const hasTimesForm = wasBookedInAdvance && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
   const hasOpenDispute = use.dispute?.upheldAt === null;
   return [
     hasTimesForm && buildTimesForm(visit, use),
+    // This form replaces the whole use. Beside the form for the times, it is labelled as the one for another member.
     {
       ...mendingWords(visit, 'correct', name),
       ...(hasTimesForm && { label: t('equipment.uses.otherMember'), submit: t('mend.correct') }),
