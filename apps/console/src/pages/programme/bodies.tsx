@@ -100,6 +100,8 @@ function SeatsForm({ seats, values }: FormProps) {
 /** The form that records the minutes of a meeting. If `wrong` is given, the form corrects those minutes. */
 function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Minutes }) {
   const { t, format } = useVisit();
+  // For a new meeting, the form suggests that everybody with a seat was invited.
+  const suggestedInvited = seats.length > 0 ? seats.length : undefined;
   return (
     <FoldedForm
       title={t(wrong ? 'mend.correct' : 'programme.bodies.recordMeeting')}
@@ -110,11 +112,7 @@ function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Mi
       <Input name="heldAt" day="start" label={t('programme.bodies.metOn')} value={wrong?.heldAt ?? format.now} />
       <div class="inline">
         <Input name="present" label={t('programme.bodies.present')} value={wrong?.present} />
-        <Input
-          name="invited"
-          label={t('programme.bodies.invited')}
-          value={wrong ? wrong.invited : seats.length || undefined}
-        />
+        <Input name="invited" label={t('programme.bodies.invited')} value={wrong ? wrong.invited : suggestedInvited} />
       </div>
       <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} value={wrong?.decided} />
       <EarlierPaper of={wrong?.evidence} />

@@ -11,10 +11,12 @@ import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { ClusterHeader, type ChosenCluster } from './header';
 
 /**
- * In `ties`, `linked` counts the members that joint actions link with others. `withoutAgent` is that count without the
- * joint actions in which a development agent had a part. `withoutFirst` is that count without the member that took part
- * in most joint actions. The `places` of a joint action are the indexes of its members in `enterprises`. That list is
- * empty for viewers who may not see names.
+ * Two members have a tie if they took part in the same joint action. These are the fields of `ties`:
+ * - `linked` counts the members that have a tie.
+ * - `withoutAgent` is that count without the joint actions in which a development agent had a part.
+ * - `withoutFirst` is that count without the member that took part in most joint actions.
+ * - `enterprises` lists the members. The list is empty for viewers who may not see names.
+ * - The `places` of a joint action are the indexes of its members in `enterprises`.
  */
 const document = graphql(`
   query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
@@ -72,8 +74,12 @@ function Months({ months }: { readonly months: NonNullable<Cluster['months']> })
   const column = (month: (typeof months)[number]) => ({
     // The API gives a month by the first moment after it.
     label: format.dayAndYear(lastMomentBefore(month.asOf)),
-    // Attendance is null if nobody counted. It stays null, since 0 % would mean that nobody came.
-    value: (figure: (typeof figures)[number]) => month[figure] && Math.round(Number(month[figure])),
+    value: (figure: (typeof figures)[number]) => {
+      const value = month[figure];
+      // Attendance is null if nobody counted. It stays null, since 0 % would mean that nobody came.
+      if (value === null) return null;
+      return Math.round(Number(value));
+    },
   });
   const firstMonth = months.length > 1 && months[0];
   const lastMonth = months.at(-1);

@@ -18,12 +18,12 @@ interface FiguresProps {
  */
 export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const { t, format, who } = useMemberVisit();
-  // A target with an indicator is computed, so nobody reports it. Planners can report all other targets. Anybody else
-  // can report only the targets that name them as reporter.
   const isPlanner = Boolean(figures);
   const reportableTargets = (plan?.targets ?? []).filter(({ indicator, reporter }) => {
-    const isReporter = reporter && reporter.id === who.me?.person?.id;
-    return !indicator && (isPlanner || isReporter);
+    const isComputed = Boolean(indicator);
+    if (isComputed) return false;
+    const isViewerReporter = reporter !== null && reporter.id === who.me?.person?.id;
+    return isPlanner || isViewerReporter;
   });
   if (!isPlanner && reportableTargets.length === 0) return null;
   return (

@@ -210,8 +210,12 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
   // `declined` is null for viewers who may not see totals of all members.
   const seesTotals = declined !== null;
   const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
-  // A coordinator can enter and correct members' reports until the totals are published. `members` is loaded only then.
-  const members = !totals && isCoordinator(visit) ? await membersByName(visit, cluster.id) : undefined;
+  const isPublished = totals !== undefined;
+  const mayEnterFromPaper = !isPublished && isCoordinator(visit);
+  const members = mayEnterFromPaper ? await membersByName(visit, cluster.id) : undefined;
+  const mayPublish = !isPublished && seesTotals && mayPlan(visit);
+  const actsForMember = firm !== undefined;
+  const showsReportsTable = !actsForMember || mayEnterFromPaper;
   const tabs = years.map((tabYear) => ({
     href: withParameter(visit, 'year', String(tabYear)),
     label: String(tabYear),
@@ -222,11 +226,11 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
       <ClusterHeader cluster={cluster} seesTotals={seesTotals} />
       <Tabs label={t('common.year')} tabs={tabs} />
       <Columns>
-        {totals && <Totals of={totals} />}
-        {!totals && firm && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
-        {!totals && seesTotals && mayPlan(visit) && <PublishTotals values={values} members={members} />}
+        {isPublished && <Totals of={totals} />}
+        {!isPublished && actsForMember && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
+        {mayPublish && <PublishTotals values={values} members={members} />}
       </Columns>
-      {(!firm || members) && <Reports values={values} reports={reports} mayCorrect={members !== undefined} />}
+      {showsReportsTable && <Reports values={values} reports={reports} mayCorrect={mayEnterFromPaper} />}
     </>
   );
   return { title: t('programme.firms.title'), body };

@@ -71,7 +71,8 @@ async function clusterPage(
   // The plan's form lists everybody who acts for a member, which can be thousands of people. So these people are loaded
   // only if the address asks for the form, or if there is no plan yet.
   const wantsForm = address.searchParams.has('revise') || cluster.plans.length === 0;
-  const people = isPlanner && tab === 'plan' && wantsForm ? await loadPeople(visit) : undefined;
+  const showsPlanForm = isPlanner && tab === 'plan' && wantsForm;
+  const people = showsPlanForm ? await loadPeople(visit) : undefined;
   const jointActions = data.jointActions?.nodes ?? [];
   const badge = <Badge>{t(`code.${cluster.stage}`)}</Badge>;
   const body = (

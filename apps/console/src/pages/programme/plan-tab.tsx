@@ -21,14 +21,15 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { id, plans, targets, figures, trainings } = cluster;
-  const plan = version ? plans.find((candidate) => candidate.version === version) : plans.at(-1);
+  const showsCurrentPlan = version === null;
+  const plan = showsCurrentPlan ? plans.at(-1) : plans.find((candidate) => candidate.version === version);
   const formTitle = chooseFormTitle(visit, plan, version);
   const otherPlans = plans.filter((candidate) => candidate !== plan);
   // `declined` is null for viewers who may not see totals of all members. They get rounded figures.
   const isRounded = cluster.declined === null;
   return (
     <>
-      {version && plan && <Notice>{t('programme.earlierPlan', { day: format.day(plan.adoptedAt) })}</Notice>}
+      {!showsCurrentPlan && plan && <Notice>{t('programme.earlierPlan', { day: format.day(plan.adoptedAt) })}</Notice>}
       <Card
         title={plan?.vision}
         note={plan && t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
@@ -51,7 +52,7 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
         </Stack>
         <Stack>
           {plan && <Targets targets={plan.targets} results={targets} isRounded={isRounded} />}
-          {version === null && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
+          {showsCurrentPlan && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
           {otherPlans.length > 0 && <OtherVersions clusterId={id} plans={otherPlans} />}
         </Stack>
       </Columns>

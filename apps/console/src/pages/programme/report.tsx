@@ -85,12 +85,15 @@ export async function reportPage(visit: MemberVisit, chosen: ChosenCluster): Pro
   // These fields are null for people who may not see totals of all members. Such people get no report.
   if (!targets || !results || !attendance) return undefined;
 
+  // The period can lack its start, its end, or both.
   const isBeforeEnd = (time: string): boolean => !end || time < end;
+  const isInPeriod = (time: string): boolean => (!start || time >= start) && isBeforeEnd(time);
+  const wasOverByEnd = (year: number): boolean => !end || year < Number(format.field(end).slice(0, 'YYYY'.length));
   const plan = cluster.plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt));
-  const trainings = cluster.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && isBeforeEnd(heldAt));
+  const trainings = cluster.trainings.filter(({ heldAt }) => isInPeriod(heldAt));
   // The firms' totals are those of the latest year that was over by the end of the period. The targets use the same
   // year.
-  const totals = cluster.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
+  const totals = cluster.firmTotals.find(({ year }) => wasOverByEnd(year));
   const lastDay = end ? format.lastDay(end) : format.day(format.now);
   const period = start ? `${format.day(start)} – ${lastDay}` : lastDay;
   const sheet = (): Sheet => ({

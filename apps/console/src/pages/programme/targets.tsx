@@ -56,7 +56,9 @@ export function computeProgress(
   const to = Number(target);
   // For a computed figure, more is always better. If such a figure began at or above its target, the progress is
   // measured from zero.
-  if (indicator && from >= to && to > 0) return current / to;
+  const isComputed = Boolean(indicator);
+  const beganAtOrAboveTarget = from >= to;
+  if (isComputed && beganAtOrAboveTarget && to > 0) return current / to;
   if (from === to) return current >= to ? 1 : 0;
   return (current - from) / (to - from);
 }
@@ -90,8 +92,10 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
   const withUnit = (value: string) => formatFigure(visit, target, value);
   // The goal usually reads like "120 of 200". KEPT is the percentage of obligations that were met, and "90 % of 95 %"
   // would mislead. So that goal is named as a target instead.
-  const goalKey = reached && indicator !== 'KEPT' ? 'common.ofTotal' : 'programme.target';
-  const hasRoundingNote = isRounded && (indicator === 'SAVED' || indicator === 'KEPT');
+  const isPercentage = indicator === 'KEPT';
+  const goalKey = reached && !isPercentage ? 'common.ofTotal' : 'programme.target';
+  const hasRoundingNote = isRounded && (indicator === 'SAVED' || isPercentage);
+  const hasMeasuringDetails = Boolean(forWhom ?? reporter ?? every);
   return (
     <div>
       <p class="row ends">
@@ -108,7 +112,7 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
           isThick
         />
       )}
-      {(forWhom ?? reporter ?? every) && (
+      {hasMeasuringDetails && (
         <small>
           {joinWithDots(
             forWhom,

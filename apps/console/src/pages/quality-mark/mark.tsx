@@ -24,12 +24,15 @@ import { nameColumn } from '../../parts/members/member-column';
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, firm } = visit;
   const queryMarkPage = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
-  const { qualityMark, proposals, waiting } = await queryMarkPage(null);
+  const firstPageCursor = null;
+  const { qualityMark, proposals, waiting } = await queryMarkPage(firstPageCursor);
   if (!qualityMark) return undefined;
   // The mark came with the first page of its holders, so only the later pages are loaded here.
-  const holders = await loadAll(
-    async (after) => (after ? (await queryMarkPage(after)).qualityMark : qualityMark)?.holders,
-  );
+  const holders = await loadAll(async (after) => {
+    if (!after) return qualityMark.holders;
+    const laterPage = await queryMarkPage(after);
+    return laterPage.qualityMark?.holders;
+  });
   const loadedMark = { ...qualityMark, holders };
   const { requirements, evidence } = orThrow(loadedMark.criteria.at(-1), 'the latest criteria of the mark');
   // Coordinators can apply for any member that signed a paper.

@@ -90,10 +90,13 @@ export function CallOff({ mark }: OfMark) {
  * Whether the viewer may edit this holder's licence. Nobody edits the licence of an enterprise that they act for.
  * `actionsOnOthers` lists what the viewer may do about other enterprises.
  */
-export const mayEditLicence = ({ who }: MemberVisit, mark: Mark, { standing, enterprise }: Holder): boolean =>
-  (standing === 'VALID' || standing === 'SUSPENDED') &&
-  maySend({ viewerActions: mark.actionsOnOthers }, 'editMarkProducts') &&
-  !who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+export function mayEditLicence({ who }: MemberVisit, mark: Mark, { standing, enterprise }: Holder): boolean {
+  const holdsLicence = standing === 'VALID' || standing === 'SUSPENDED';
+  if (!holdsLicence) return false;
+  if (!maySend({ viewerActions: mark.actionsOnOthers }, 'editMarkProducts')) return false;
+  const actsForHolder = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+  return !actsForHolder;
+}
 
 export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder }) {
   const visit = useMemberVisit();

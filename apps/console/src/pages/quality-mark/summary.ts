@@ -39,7 +39,10 @@ export const markSummary: LoadSummary = async (visit, id) => {
   const mark = await loadPage(null);
   if (!mark) return undefined;
   // The mark came with the first page of its holders, so only the later pages are loaded here.
-  const holders = await loadAll(async (after) => (after ? await loadPage(after) : mark)?.holders);
+  const holders = await loadAll(async (after) => {
+    const page = after ? await loadPage(after) : mark;
+    return page?.holders;
+  });
   return {
     stage: t(mark.calledOffAt ? 'audit.replay.endedEarly' : 'qualityMark.standings.VALID'),
     figures: [],

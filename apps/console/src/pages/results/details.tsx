@@ -98,7 +98,9 @@ function Savings({ of: { total, hardShare } }: Props) {
 function Trust({ of: { total, keptByKind } }: Props) {
   const { t, linkAs } = useMemberVisit();
   if (total.kept.n === 0) return null;
-  const memberRecordsLink = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
+  // A link without a firm shows the page to the viewer as an officer.
+  const noFirm = undefined;
+  const memberRecordsLink = <a href={`${linkAs(noFirm, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (
     <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={memberRecordsLink}>
       <Facts of={keptByKind.map(({ kind, kept }) => [t(`memberRecord.kinds.${kind}`), t('results.share', kept)])} />

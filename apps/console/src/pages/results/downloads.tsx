@@ -76,13 +76,14 @@ type Files = ResultField<typeof document, 'results'>;
  * savings on one basis. Its number is the index of that basis among the proven savings, whose class is `HARD`.
  */
 export async function loadDownloads(visit: MemberVisit, selection: Selection) {
-  const position = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
-  if (!position && !isDownload(visit)) return null;
+  const basisIndex = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
+  const asksForMembers = basisIndex !== undefined;
+  if (!asksForMembers && !isDownload(visit)) return null;
   const { results } = await visit.query(document, selection);
   if (!results) return null;
   const provenSavings = results.savings.filter((group) => group.class === 'HARD');
-  const chosenGroup = provenSavings[Number(position)];
-  if (chosenGroup) return <MembersOnBasis id={`members${position}`} of={chosenGroup} />;
+  const chosenGroup = asksForMembers ? provenSavings[Number(basisIndex)] : undefined;
+  if (chosenGroup) return <MembersOnBasis id={`members${basisIndex}`} of={chosenGroup} />;
   return <Download sheet={() => buildSheet(visit, { ...results, savings: provenSavings })} />;
 }
 
@@ -94,9 +95,9 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
   const rows = byAction.flatMap(({ action, account, borneByAssociation: borneCost, ...row }) => {
     const { baselineCost, jointCost, saving } = toComparison(row);
     const zero = padToCurrencyDigits({ ...saving, amount: '0' });
-    const bases = savings
-      .filter((group) => group.byAction.some((part) => part.action?.id === action?.id))
-      .map(({ basis }) => t.optional(`results.bases.${basis}`));
+    const includesThisAction = (group: Files['savings'][number]) =>
+      group.byAction.some((entry) => entry.action?.id === action?.id);
+    const bases = savings.filter(includesThisAction).map(({ basis }) => t.optional(`results.bases.${basis}`));
     const toCells = (amounts: readonly Money[], note: string) => [
       action?.title,
       ...amounts.map(({ amount }) => ({ amount })),

@@ -17,6 +17,9 @@ import { Choice, chosenPeriod, kinds } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
 import { ByAction, ByMember } from './tables';
 
+/** A link without a firm shows the page to the viewer as an officer. */
+const noFirm = undefined;
+
 /**
  * The page of results shows what joint actions saved in a period, who took part, and how well commitments were kept.
  */
@@ -34,8 +37,10 @@ export const results: Page = async (visit, part) => {
   const loadContent = showsDetails ? loadDetails : loadReport;
   const content = selection && (await loadContent(visit, selection, foundedAt));
   const header = showsDetails
-    ? { title: t('common.details'), back: [linkAs(undefined, 'results') + address.search, t('results.title')] as const }
+    ? { title: t('common.details'), back: [linkAs(noFirm, 'results') + address.search, t('results.title')] as const }
     : { title: t('results.title'), actions: content && <Actions /> };
+  // The content is missing if the period has no days, or if the viewer's role is limited to another cluster.
+  const whyNoContent = period ? 'results.chooseCluster' : 'results.noDays';
   const subject = cluster?.name ?? who.association?.name;
   return withHeader(
     {
@@ -44,7 +49,7 @@ export const results: Page = async (visit, part) => {
     },
     <>
       <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} kind={kind} />
-      {content ?? <Notice>{t(period ? 'results.chooseCluster' : 'results.noDays')}</Notice>}
+      {content ?? <Notice>{t(whyNoContent)}</Notice>}
     </>,
   );
 };
@@ -59,7 +64,7 @@ function Actions() {
   const { t, linkAs, address } = useMemberVisit();
   return (
     <>
-      <LinkButton href={linkAs(undefined, 'results', 'details') + address.search}>{t('common.details')}</LinkButton>
+      <LinkButton href={linkAs(noFirm, 'results', 'details') + address.search}>{t('common.details')}</LinkButton>
       <PrintButton />
       <DownloadMenu />
     </>

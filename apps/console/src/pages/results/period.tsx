@@ -14,10 +14,17 @@ import type { Clusters } from './query';
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
   const requestedPeriod = readPeriod(visit);
   const defaultPeriod = lastTwelveMonths(visit);
-  const requestedStart = requestedPeriod.start ?? (requestedPeriod.end ? foundedAt : defaultPeriod.start);
-  const start = Math.max(Date.parse(requestedStart), getStartOfDay(visit, foundedAt).epochMilliseconds);
-  const end = Math.min(Date.parse(requestedPeriod.end ?? defaultPeriod.end), Date.parse(defaultPeriod.end));
-  return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
+  // A period for which only an end is chosen starts at the founding.
+  const defaultStart = requestedPeriod.end ? foundedAt : defaultPeriod.start;
+  const requestedStart = Date.parse(requestedPeriod.start ?? defaultStart);
+  const requestedEnd = Date.parse(requestedPeriod.end ?? defaultPeriod.end);
+  const earliestStart = getStartOfDay(visit, foundedAt).epochMilliseconds;
+  const latestEnd = Date.parse(defaultPeriod.end);
+  const start = Math.max(requestedStart, earliestStart);
+  const end = Math.min(requestedEnd, latestEnd);
+  const hasDays = start < end;
+  if (!hasDays) return undefined;
+  return { start: new Date(start).toISOString(), end: new Date(end).toISOString() };
 }
 
 const pagesOfKinds = {
@@ -44,11 +51,15 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
   const { t, format, address } = visit;
   const foundingDay = format.field(foundedAt);
   const year = Number(format.field(format.now).slice(0, 4));
+  const chosenFrom = address.searchParams.get('from') ?? '';
+  const chosenUntil = address.searchParams.get('until') ?? '';
   const buildTab = (label: string, from = '', until = '') => {
-    const query = new URLSearchParams(
-      Object.entries({ from, until, cluster: clusterId ?? '', kind: kind ?? '' }).filter(([, value]) => value),
-    );
-    const isCurrent = ['from', 'until'].every((name) => (address.searchParams.get(name) || null) === query.get(name));
+    const query = new URLSearchParams();
+    if (from) query.set('from', from);
+    if (until) query.set('until', until);
+    if (clusterId) query.set('cluster', clusterId);
+    if (kind) query.set('kind', kind);
+    const isCurrent = from === chosenFrom && until === chosenUntil;
     return { label, isCurrent, href: `${address.pathname}?${query}` };
   };
   const existedLastYear = foundingDay < `${year}`;
@@ -59,7 +70,8 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
     existedLastYear && buildTab(t('results.periods.all'), foundingDay),
   ];
   const isUsualPeriod = tabs.some((periodTab) => periodTab && periodTab.isCurrent);
-  const options = { '': t('results.allClusters'), ...format.namesById(clusters) };
+  const isFiltered = Boolean(clusterId ?? kind);
+  const clusterOptions = { '': t('results.allClusters'), ...format.namesById(clusters) };
   // The form offers the chosen kind, and the kinds that the association has begun to use.
   const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]));
   const kindOptions = { '': t('results.allKinds'), ...t.labels('results.kinds', usedKinds) };
@@ -67,11 +79,11 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <div class="no-print">
-        <details open={Boolean(clusterId ?? kind) || !isUsualPeriod}>
+        <details open={isFiltered || !isUsualPeriod}>
           <summary>{t('results.filters')}</summary>
           <PeriodForm>
             {clusters.length > 1 && (
-              <Field name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
+              <Field name="cluster" label={t('results.cluster')} options={clusterOptions} value={clusterId ?? ''} />
             )}
             <Field name="kind" label={t('common.type')} options={kindOptions} value={kind ?? ''} />
           </PeriodForm>

@@ -21,10 +21,13 @@ function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
 
 const maxFilterLength = 100;
 
+/** A link without a firm shows the page to the viewer as an officer. */
+const noFirm = undefined;
+
 /** A supplier has no page of its own, so the link leads to the list of suppliers, filtered by its name. */
 function Supplier({ of }: { readonly of: Subject<'Supplier'> }) {
   const { format, linkAs } = useMemberVisit();
-  const list = linkAs(undefined, 'members', of.isBuyer ? 'buyers' : 'suppliers');
+  const list = linkAs(noFirm, 'members', of.isBuyer ? 'buyers' : 'suppliers');
   const filter = new URLSearchParams({ q: of.name?.slice(0, maxFilterLength) ?? '' });
   return <Task title={format.name(of)} href={`${list}?${filter}`} />;
 }
@@ -49,8 +52,11 @@ function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
  */
 function linkForMember({ linkAs, format }: MemberVisit, item: Subject<'AccountItem'>, firmId: string): string {
   if (item.status !== 'POSTED') return linkAs(firmId, 'money');
-  if (item.paidAt && !isZero(item.amount)) return linkAs(firmId, 'print', 'receipt', item.id);
-  const query = new URLSearchParams({ from: format.field(item.datedAt), ...(item.book && { book: item.book.id }) });
+  const hasReceipt = item.paidAt && !isZero(item.amount);
+  if (hasReceipt) return linkAs(firmId, 'print', 'receipt', item.id);
+  const query = new URLSearchParams({ from: format.field(item.datedAt) });
+  // An item has a `book` if it is in the accounts of a consortium.
+  if (item.book) query.set('book', item.book.id);
   return `${linkAs(firmId, 'print', 'statement', firmId)}&${query}#${item.id}`;
 }
 
@@ -79,7 +85,7 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
     format.dayAndYear(of.datedAt),
     isReduced && t('search.originally', { amount: format.money(originalAmount) }),
   );
-  const href = isSeenAsMember && party ? linkForMember(visit, of, party.id) : linkAs(undefined, 'money', 'items', id);
+  const href = isSeenAsMember && party ? linkForMember(visit, of, party.id) : linkAs(noFirm, 'money', 'items', id);
   return (
     <Task title={party ? format.name(party) : name} note={details} href={href}>
       <ItemStatus of={of} />

@@ -26,7 +26,8 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   });
   // Codes that were requested with an API token are not split, so their `half` has the length of a whole code. Sheets
   // with such codes are not shown here.
-  const sheets = (data.signInSheets ?? []).filter(({ codes }) => codes?.[0]?.half.length !== wholeCodeLength);
+  const hasWholeCodes = (sheet: Sheet) => sheet.codes?.[0]?.half.length === wholeCodeLength;
+  const sheets = (data.signInSheets ?? []).filter((sheet) => !hasWholeCodes(sheet));
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
   // After a list was imported, the address says how many members it added and changed.

@@ -111,6 +111,7 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
 function Roles({ association }: Data) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
+  const mayRevokeRoleOf = (personId: string) => isCoordinator(visit) || personId === visit.who.me?.person?.id;
   return (
     <Table
       name={t('people.officers.title')}
@@ -145,7 +146,7 @@ function Roles({ association }: Data) {
           place: 'end',
           cell: ({ person, role, awaits }) =>
             person &&
-            (isCoordinator(visit) || person.id === visit.who.me?.person?.id) && (
+            mayRevokeRoleOf(person.id) && (
               <Form
                 mutation="revokeRole"
                 // `awaits` means that this grant waits for approval. The person may already hold the role in an earlier
@@ -195,7 +196,8 @@ function AppointmentForms({ data, former }: AppointProps) {
   const people = nameCandidates(visit, { data, former });
   // The list begins with a blank option, so that nobody gets a role by mistake. The blank is left out if there is only
   // one person, or if a person's role was just revoked. That person comes first and is selected.
-  const personOptions = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
+  const isPersonPreselected = former !== null || Object.keys(people).length === 1;
+  const personOptions = isPersonPreselected ? people : { '': '–', ...people };
   const roleHolderOptions = format.namesById(roles.flatMap(({ person }) => person ?? []));
   const clusters = { '': '–', ...format.namesById(data.clusters?.nodes ?? []) };
   const actions = {

@@ -39,10 +39,9 @@ type Key = ResultRow<typeof document, 'programKeys'>;
 
 const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE', 'NAMES'] as const;
 
-/**
- * The colour of the badge for each status. The statuses that are missing here mean that the key has ended. So this
- * table also tells which keys get buttons.
- */
+const hasEnded = ({ status }: Key): boolean => !['ACTIVE', 'PROPOSED', 'SUSPENDED'].includes(status);
+
+/** The colour of the badge for each status. The badge of a key that has ended has no colour. */
 const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 'wait', SUSPENDED: 'bad' };
 
 export async function programKeys(visit: MemberVisit): Promise<PageContent | undefined> {
@@ -114,7 +113,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
         actions: keepsBooks(visit) && {
           label: t('keys.revoke'),
           place: 'end',
-          cell: (key) => tones[key.status] && <Actions of={key} />,
+          cell: (key) => (hasEnded(key) ? undefined : <Actions of={key} />),
         },
       }}
     />

@@ -84,9 +84,10 @@ function Ranking(selection: Selection) {
   const formatRankAndName = (candidate: Candidate) => `${candidate.rank}. ${requireCluster(candidate).name}`;
   // This builds the ranking as a spreadsheet. The fixed headings don't include the criteria, since the association
   // names those. So the criteria's headings are inserted after the first fixed heading.
+  const criterionHeadings = criterionColumns.map(({ label }) => label);
   const sheet = () => ({
     name: t('programme.selection.ranking'),
-    head: listHeadings(t, 'selection').toSpliced(1, 0, ...criterionColumns.map(({ label }) => label)),
+    head: listHeadings(t, 'selection').toSpliced(1, 0, ...criterionHeadings),
     rows: selection.candidates.map((candidate) => [
       formatRankAndName(candidate),
       ...criterionColumns.map(({ value }) => value(candidate)),
@@ -214,7 +215,8 @@ function Decision(selection: Selection) {
   const { t, format } = visit;
   const isPlanner = mayPlan(visit);
   const { decision, candidates } = selection;
-  if (!decision && (!isPlanner || candidates.length === 0)) return null;
+  const canDecide = isPlanner && candidates.length > 0;
+  if (!decision && !canDecide) return null;
   const note = decision && (
     <PaperLink evidence={decision.evidence}>
       {t('programme.bodies.meetingOf', { day: format.dayAndYear(decision.decidedAt) })}
