@@ -65,7 +65,8 @@ export function enterByLink(visit: Visit, cookies: string | null, half: string):
   const isHalfWithOwner = /^\w{5}$/.test(half) && /^\w{1,8}$/.test(owner);
   if (!isHalfWithOwner) return renderPage(visit, signInPage(visit, half));
   const storedHalf = new RegExp(`(?:^|; )half-${owner}=(\\w{5})`).exec(cookies ?? '')?.[1];
-  const code = storedHalf && storedHalf !== half ? `${storedHalf}${half}` : half;
+  const hasOtherHalf = storedHalf !== undefined && storedHalf !== half;
+  const code = hasOtherHalf ? `${storedHalf}${half}` : half;
   const page = renderPage(visit, signInPage(visit, code));
   return withCookie(page, `half-${owner}=${half}; Path=/enter; Max-Age=${halfCookieSeconds}; HttpOnly; SameSite=Lax`);
 }

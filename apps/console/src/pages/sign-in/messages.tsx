@@ -18,14 +18,13 @@ export function askToSignIn(visit: Visit, messages: MessageServer | undefined): 
   // A text message has no room for a second link that stops messages, so this page offers that link. The parameter
   // `text` has the token of the message's short link, `/-/<association>/<token>`.
   const token = searchParams.get('text');
+  const [, association] = pathname.split('/');
   const codeRequestForm = messages && (
     <>
       <SendCode then={pathname + search} />
       {token && (
         <p>
-          <a href={`/-/${pathname.split('/')[1]}/${encodeURIComponent(token)}?stop`}>
-            {visit.t('message.settings.link')}
-          </a>
+          <a href={`/-/${association}/${encodeURIComponent(token)}?stop`}>{visit.t('message.settings.link')}</a>
         </p>
       )}
     </>
@@ -95,8 +94,8 @@ export function sendRequestedCode(visit: Visit, messages: MessageServer, form: F
 export function withNextPage(form: FormData, { headers }: Request): FormData {
   const encodedPath = readCookie(headers, 'then');
   const then = Buffer.from(encodedPath ?? '', 'base64url').toString();
-  // The pattern matches a path of printable ASCII characters.
-  if (!form.has('then') && /^\/[!-~]+$/.test(then)) form.set('then', then);
+  const isPrintableAsciiPath = /^\/[!-~]+$/.test(then);
+  if (!form.has('then') && isPrintableAsciiPath) form.set('then', then);
   return form;
 }
 
@@ -111,14 +110,15 @@ export function withNextPage(form: FormData, { headers }: Request): FormData {
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
   const { t } = visit;
   const isUnsubscribe = form?.get('List-Unsubscribe') === 'One-Click';
-  const change = isUnsubscribe ? await buildChoiceWithoutMails(messages, pageId) : form && readChoice(form, visit);
-  const choice = await messages.choiceAt(pageId, change);
+  const newChoice = isUnsubscribe ? await buildChoiceWithoutMails(messages, pageId) : form && readChoice(form, visit);
+  // `choiceAt` stores the new choice, if there is one, and returns the choice that holds now.
+  const choice = await messages.choiceAt(pageId, newChoice);
   if (!choice)
     return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
   const { stopped, hour = 8 } = choice;
+  // Each choice is named by the channels that it switches off. So the choice EMAIL means "by phone only".
   const currentChoice = stopped.join(' ');
-  // Each choice is named by the channels that it switches off.
-  const choices: Readonly<Record<string, string>> = {
+  const labelsByStoppedChannels: Readonly<Record<string, string>> = {
     'PHONE EMAIL': t('message.settings.channels.none'),
     EMAIL: t('message.settings.channels.phoneOnly'),
     PHONE: t('message.settings.channels.emailOnly'),
@@ -128,9 +128,9 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
     title: t('message.settings.title'),
     body: (
       <form method="post" class="form">
-        <PageHeader title={`${t('message.settings.title')}: ${choices[currentChoice]}`} />
+        <PageHeader title={`${t('message.settings.title')}: ${labelsByStoppedChannels[currentChoice]}`} />
         <Row>
-          {Object.entries(choices).map(([value, label]) => (
+          {Object.entries(labelsByStoppedChannels).map(([value, label]) => (
             <button name="stopped" value={value}>
               {value === currentChoice ? t('common.save') : label}
             </button>
@@ -157,7 +157,8 @@ async function buildChoiceWithoutMails(messages: MessageServer, pageId: string) 
 function readChoice(form: FormData, { t }: Visit) {
   const stopped = form.get('stopped');
   if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;
-  const [hour] = hours.find(([offeredHour]) => String(offeredHour) === readText(form, 'hour')) ?? [];
+  const offeredHours = hours.map(([offeredHour]) => offeredHour);
+  const hour = offeredHours.find((offeredHour) => String(offeredHour) === readText(form, 'hour'));
   return {
     stopped: stopped.split(' ').filter(Boolean),
     ...(hour && { hour }),

@@ -48,10 +48,14 @@ export async function setupPage(
   { secret, headers, form }: SetupRequest,
 ): Promise<Response> {
   // A cookie with a random UUID lets the server recognise this browser.
-  const browser = /^[\w-]{36}$/.exec(readCookie(headers, 'setup') ?? '')?.[0] ?? randomUUID();
-  const state = await (form ? submit(setup, { secret, browser }, form) : setup.stateOf({ secret, browser }));
+  const storedId = readCookie(headers, 'setup') ?? '';
+  const looksLikeUuid = /^[\w-]{36}$/.test(storedId);
+  const browser = looksLikeUuid ? storedId : randomUUID();
+  const visitor = { secret, browser };
+  const state = await (form ? submit(setup, visitor, form) : setup.stateOf(visitor));
   const reasons = state.is === 'OPEN' ? state.refused : undefined;
-  const shownVisit = form && reasons ? { ...visit, refused: { form, reasons: rewordRefusals(visit, reasons) } } : visit;
+  const refused = form && reasons && { form, reasons: rewordRefusals(visit, reasons) };
+  const shownVisit = refused ? { ...visit, refused } : visit;
   const secureAttribute = visit.address.protocol === 'https:' ? '; Secure' : '';
   const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secureAttribute}`;
   return withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);

@@ -44,11 +44,16 @@ const document = graphql(
 
 const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wait' } as const;
 
+/** The cursor of a page is the number of requests before it. It counts as 0 if it is missing or is no such number. */
+function readCursor(cursor: string | null | undefined): number {
+  return cursor && /^\d{1,9}$/.test(cursor) ? Number(cursor) : 0;
+}
+
 export async function decidedRequests(visit: MemberVisit) {
   const { t, format, linkTo } = visit;
   const rows = await loadPage(visit, async ({ first, after }, { show }) => {
-    // The cursor is the number of requests before the page. One more is read to see whether a page follows.
-    const skip = after && /^\d{1,9}$/.test(after) ? Number(after) : 0;
+    const skip = readCursor(after);
+    // One more request than the page shows is read, to see whether a page follows.
     const requests = (await visit.query(document, { first: first + 1, skip, mine: show === 'mine' })).proposals ?? [];
     return {
       nodes: requests.slice(0, first),
@@ -64,8 +69,12 @@ export async function decidedRequests(visit: MemberVisit) {
         request: {
           label: t('tasks.request'),
           value: (request) => t(`approval.question.${getQuestion(request)}`),
-          // A path with only one part leads back to the page of tasks, so it gets no link.
-          href: (request) => getDecisionPath(request).length > 1 && linkTo(...getDecisionPath(request)),
+          href: (request) => {
+            const path = getDecisionPath(request);
+            // A request without a page of its own has the path `['tasks']`.
+            const hasOwnPage = path.length > 1;
+            return hasOwnPage && linkTo(...path);
+          },
           note: (request) =>
             joinWithCommas(titleAbout(request), (request.person ?? request.enterprise ?? request.supplier)?.name),
         },

@@ -121,13 +121,17 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const skip = readSkippedEntries(visit);
   const entries = await loadOwnEntries(visit, { skip });
   const isTruncated = proposals?.length === maxProposals;
+  // Requests about people and requests for sign-in codes have components of their own.
+  const remainingApprovals = approvals.filter(
+    (proposal) => !isPersonToApprove(proposal) && proposal.kind !== 'SIGN_IN',
+  );
   const body = (
     <>
       <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
       <ApprovePeople proposals={approvals.filter(isPersonToApprove)} sheets={sheets} />
       <ApproveCodes all={approvals} sheets={sheets} />
       <ProposalsToDecide
-        all={approvals.filter((proposal) => !isPersonToApprove(proposal) && proposal.kind !== 'SIGN_IN')}
+        all={remainingApprovals}
         asideOf={(proposal) => <ProposalContext proposal={proposal} waiting={waiting} />}
       />
       {(toDos.length > 0 || approvals.length === 0) && (
@@ -146,13 +150,14 @@ async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { stuck, proposals } = await visit.query(othersDocument);
   // `stuck` lists the tasks of other officers that are overdue or have no deadline. It lacks the requests that nobody
   // can approve, and those that wait for a member's contact person. These are shown as notices above the tasks.
-  const listedIds = new Set(stuck?.map(({ subject }) => subject?.id));
-  // Requests that wait for the viewer are on the viewer's own list.
-  listedIds.add(visit.who.me?.person?.id);
-  const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor }) => {
-    const isListedElsewhere = listedIds.has(id) || waitsFor.some((person) => listedIds.has(person.id));
+  const stuckSubjectIds = new Set(stuck?.map(({ subject }) => subject?.id));
+  const viewerId = visit.who.me?.person?.id;
+  const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor: approvers }) => {
     // `noApprover` is a message if nobody can approve the request, and null otherwise.
-    return noApprover ?? (waitsFor.length > 0 && !isListedElsewhere);
+    if (noApprover !== null) return Boolean(noApprover);
+    const isAmongOthersTasks = stuckSubjectIds.has(id) || approvers.some((person) => stuckSubjectIds.has(person.id));
+    const isAmongViewersTasks = approvers.some((person) => person.id === viewerId);
+    return approvers.length > 0 && !isAmongOthersTasks && !isAmongViewersTasks;
   });
   const othersTasks = listOthersTasks(visit, stuck);
   const body = (
@@ -219,13 +224,14 @@ interface ProposalContextProps {
 /** Shows a link to a proposal's joint action, and the record of its supplier. `waiting` has the viewer's tasks. */
 function ProposalContext({ proposal, waiting }: ProposalContextProps) {
   const { t, linkTo } = useMemberVisit();
-  const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
-  const path = task?.__typename === 'Proposal' ? getDecisionPath(task) : [];
-  // A path with only one part leads back to this page of tasks, so it gets no link.
-  const hasOwnPage = task?.__typename === 'Proposal' && path.length > 1;
+  // The task's copy of the proposal has the fields that name the joint action.
+  const taskSubject = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
+  const path = taskSubject?.__typename === 'Proposal' ? getDecisionPath(taskSubject) : [];
+  // A proposal without a page of its own has the path `['tasks']`.
+  const hasOwnPage = taskSubject?.__typename === 'Proposal' && path.length > 1;
   return (
     <>
-      {hasOwnPage && <LinkButton href={linkTo(...path)}>{titleAbout(task) ?? t('tasks.open')}</LinkButton>}
+      {hasOwnPage && <LinkButton href={linkTo(...path)}>{titleAbout(taskSubject) ?? t('tasks.open')}</LinkButton>}
       <SupplierRecord of={proposal.supplier} />
     </>
   );

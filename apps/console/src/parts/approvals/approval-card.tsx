@@ -51,12 +51,15 @@ const isDearer = (changes: readonly Change[]): boolean =>
 function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
-  for (const [name, stated] of Object.entries(titlesByQuestion[question] ?? {})) {
-    const values = stated.map((field) => [field, valuesInWords(visit, field, getNewValue(changes, field))] as const);
-    if (values.some(([, words]) => !words)) continue;
-    if (name === 'dearer' && !isDearer(changes)) continue;
-    const title = visit.t.optional(`approval.ask.${name}`, Object.fromEntries(values));
-    if (title) return { title, stated };
+  const fieldsByTitleName = titlesByQuestion[question] ?? {};
+  const writeNewValue = (field: string) => valuesInWords(visit, field, getNewValue(changes, field));
+  for (const [titleName, fields] of Object.entries(fieldsByTitleName)) {
+    const wordsByField = Object.fromEntries(fields.map((field) => [field, writeNewValue(field)] as const));
+    const hasAllValues = fields.every((field) => wordsByField[field]);
+    if (!hasAllValues) continue;
+    if (titleName === 'dearer' && !isDearer(changes)) continue;
+    const title = visit.t.optional(`approval.ask.${titleName}`, wordsByField);
+    if (title) return { title, stated: fields };
   }
   return { title: visit.t(`approval.question.${question}`), stated: [] };
 }
@@ -86,12 +89,15 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
   const invoiceNumber = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
+  const shownChanges = changes && difference(changes, unchangedTerms);
+  // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
+  const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
   return (
     <Approval
       proposal={proposal}
       title={title}
       aside={aside}
-      pricesOf={['BASELINE', 'AWARD', 'BUDGET'].includes(kind) ? getAction(proposal)?.id : undefined}
+      pricesOf={setsPrices ? getAction(proposal)?.id : undefined}
       isImpossible={Boolean(obstacle)}
       isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
       {...(invoiceNumber && { paper: t('approval.invoicePaper', { number: invoiceNumber }) })}
@@ -103,7 +109,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
         </Notice>
       )}
       <Warnings of={{ warnings }} />
-      <Changes of={{ changes: changes && difference(changes, unchangedTerms) }} stated={stated} />
+      <Changes of={{ changes: shownChanges }} stated={stated} />
       {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && !obstacle && <Checks of={[{ text: effect }]} />}

@@ -93,10 +93,14 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   const amount = money ?? unitPrice;
   if (amount) return format.money(amount);
   if (quantity) return format.quantity(quantity);
-  if (text === null) return type === 'TEXT' || partyFieldPattern.test(field) ? t('common.erasedName') : undefined;
+  if (text === null) {
+    const wasErased = type === 'TEXT' || partyFieldPattern.test(field);
+    return wasErased ? t('common.erasedName') : undefined;
+  }
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
   if (type === 'SHARE') return format.number(text, { style: 'percent' });
-  if (field === 'expected') return format.wholePercent(text, 'floor');
+  const isReliability = field === 'expected';
+  if (isReliability) return format.wholePercent(text, 'floor');
   return type === 'NUMBER' && !nameFieldPattern.test(field) ? format.number(text) : text;
 }
 
@@ -119,8 +123,11 @@ function withArticle(visit: Visit, row: readonly Value[]): Value[] {
   const code = findText('article');
   const name = findText('name');
   const unit = findText('unit');
-  if (!code || !name || !unit || !row.some(({ field }) => field === 'quantity')) return [...row];
-  const articleName = takesPart(visit) && !isStaff(visit) ? name : nameWithCode({ code, name });
+  const hasQuantity = row.some(({ field }) => field === 'quantity');
+  const isAboutArticle = code && name && unit && hasQuantity;
+  if (!isAboutArticle) return [...row];
+  const isViewedByMember = takesPart(visit) && !isStaff(visit);
+  const articleName = isViewedByMember ? name : nameWithCode({ code, name });
   return row
     .filter(({ field }) => field !== 'name' && field !== 'unit')
     .map((value): Value => {
@@ -135,16 +142,24 @@ function withArticle(visit: Visit, row: readonly Value[]): Value[] {
  * "Payment received in cash". The changes stay as they are if there is no text for their combination.
  */
 function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Change[] {
-  const parts = ['kind', 'direction', 'through'].map((name) => changes.find(({ field }) => field === name));
-  const [kind] = parts;
+  const findChange = (fieldName: string) => changes.find(({ field }) => field === fieldName);
+  const kind = findChange('kind');
+  if (!kind) return changes;
+  const mergedChanges = [kind, findChange('direction'), findChange('through')];
+
   const nameEntry = (side: 'before' | 'after'): Value[] => {
-    const text = t.optional(`change.entry.${parts.map((part) => part?.[side][0]?.text).join('_')}`);
-    const value = kind?.[side][0];
-    return value && text ? [{ ...value, field: 'entry', type: 'TEXT', text }] : [];
+    const codes = mergedChanges.map((change) => change?.[side][0]?.text);
+    const entryName = t.optional(`change.entry.${codes.join('_')}`);
+    const [kindValue] = kind[side];
+    if (!kindValue || !entryName) return [];
+    return [{ ...kindValue, field: 'entry', type: 'TEXT', text: entryName }];
   };
-  if (!kind || nameEntry('after').length === 0) return changes;
-  const name: Change = { ...kind, field: 'entry', before: nameEntry('before'), after: nameEntry('after') };
-  return [name, ...changes.filter((change) => !parts.includes(change))];
+
+  const after = nameEntry('after');
+  if (after.length === 0) return changes;
+  const entryChange: Change = { ...kind, field: 'entry', before: nameEntry('before'), after };
+  const otherChanges = changes.filter((change) => !mergedChanges.includes(change));
+  return [entryChange, ...otherChanges];
 }
 
 /** Moves the end of a period directly behind its start, so that the reader sees "From" and then "Until". */
@@ -152,9 +167,11 @@ function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   const start = changes.find(({ field }) => field === 'start' || field === 'startsAt');
   const end = changes.find(({ field }) => field === 'end' || field === 'endsAt');
   if (!start || !end) return changes;
+  // The start is renamed to the field `start`, so that it gets that field's label.
   const asStart = (value: Value): Value => ({ ...value, field: 'start' });
-  const from = { ...start, field: 'start', before: start.before.map(asStart), after: start.after.map(asStart) };
-  return changes.filter((change) => change !== end).flatMap((change) => (change === start ? [from, end] : change));
+  const renamedStart = { ...start, field: 'start', before: start.before.map(asStart), after: start.after.map(asStart) };
+  const changesWithoutEnd = changes.filter((change) => change !== end);
+  return changesWithoutEnd.flatMap((change) => (change === start ? [renamedStart, end] : change));
 }
 
 /** Whether a change is the address or the hash of an attached paper. These are hidden, as the page links the paper. */

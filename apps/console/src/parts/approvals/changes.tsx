@@ -35,10 +35,10 @@ export function Changes({ of: proposal, stated = [] }: ChangesProps) {
   const singleValues = groups.filter((group) => !isList(group)).flat();
   const comparison = findComparison(visit, singleValues);
   const otherChanges = singleValues.filter((change) => !comparison?.shows.includes(change));
+
   const chooseOldLabel = (change: Change) => getOldLabel(change, singleValues);
-  const replacements = otherChanges.filter(
-    (change) => chooseOldLabel(change) === 'change.before' && isReplaced(visit, change),
-  );
+  const isComparedWithAgreed = (change: Change) => chooseOldLabel(change) === 'change.agreed';
+  const replacements = otherChanges.filter((change) => !isComparedWithAgreed(change) && isReplaced(visit, change));
   const warningChanges = otherChanges.filter((change) => hasOnlyWarnings(visit, change));
   const isInHeading = (change: Change) => stated.includes(change.field) && !isReplaced(visit, change);
   const facts = otherChanges.filter(
@@ -70,12 +70,11 @@ export function ChangesInBrief({ of: proposal, stated = [] }: ChangesProps) {
     const warnings = listWarnings(visit, change);
     if (warnings.length > 0) return warnings.map(({ text }) => <div>{text}</div>);
     const oldLabel = getOldLabel(change, changes);
-    const value = showOldAndNew(
-      visit,
-      oldLabel === 'change.agreed' ? withoutAgreedParts(visit, change) : change,
-      oldLabel,
-    );
-    if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
+    const shownChange = oldLabel === 'change.agreed' ? withoutAgreedParts(visit, change) : change;
+    const value = showOldAndNew(visit, shownChange, oldLabel);
+    if (!value) return null;
+    const isInOtherColumn = stated.includes(change.field) && !isReplaced(visit, change);
+    if (isInOtherColumn) return null;
     return (
       <div>
         {speaksForItself(visit, change)
@@ -91,7 +90,8 @@ export function ChangesInBrief({ of: proposal, stated = [] }: ChangesProps) {
  * A member's command from a paper, such as "buys", continues its label.
  */
 function speaksForItself(visit: Visit, change: Change): boolean {
-  if (change.field === 'command') return /^\p{Lu}/u.test(inWords(visit, change));
+  const capitalAtStart = /^\p{Lu}/u;
+  if (change.field === 'command') return capitalAtStart.test(inWords(visit, change));
   return change.field === 'entry' || change.after[0]?.field === 'article';
 }
 
@@ -112,15 +112,17 @@ function withoutAgreedParts(visit: Visit, change: Change): Change {
   return { ...change, before: change.before.filter((old) => !isKept(old)) };
 }
 
+/** Writes a change's new value, or the value on the given side. The text is empty if that side has no value. */
 const inWords = (visit: Visit, change: Sides, side: 'before' | 'after' = 'after'): string =>
   valuesInWords(visit, change.field, change[side]);
 
+/** Whether the change has an old value that reads differently from the new one. */
 function isReplaced(visit: Visit, change: Sides): boolean {
   const before = inWords(visit, change, 'before');
   return before !== '' && before !== inWords(visit, change);
 }
 
-/** Whether its values are the parts of one row, such as the name and the amount of a budget line. */
+/** Whether a change's values are the cells of one row, such as the name and the amount of a budget line. */
 const isRow = ({ field, after }: Change): boolean => after.filter((value) => value.field !== field).length > 1;
 
 const isList = (group: FieldGroup<Change>): boolean => group.length > 1 || isRow(group[0]);
@@ -183,13 +185,14 @@ function findComparison(visit: Visit, changes: readonly Change[]) {
 /** A field that is a list of rows, such as the lines of an invoice. Only a very long one has pages. */
 function Rows({ rows, oldLabel }: { readonly rows: FieldGroup<Change>; readonly oldLabel: OldLabel }) {
   const visit = useVisit();
-  const buildColumn = (part: Value, { isFirst }: { readonly isFirst: boolean }): Column<Change> => {
-    const valuesInColumn = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
+  const buildColumn = (firstCell: Value, { isFirst }: { readonly isFirst: boolean }): Column<Change> => {
+    const valuesInColumn = (values: readonly Value[]) => values.filter(({ field }) => field === firstCell.field);
     return {
-      label: getLabel(visit, part),
+      label: getLabel(visit, firstCell),
       cell: ({ before, after }) => {
-        const sides = { field: part.field, before: valuesInColumn(before), after: valuesInColumn(after) };
-        if (after.length > 0 || oldLabel === 'change.agreed') return showOldAndNew(visit, sides, oldLabel);
+        const sides = { field: firstCell.field, before: valuesInColumn(before), after: valuesInColumn(after) };
+        const isRemovedRow = after.length === 0 && oldLabel !== 'change.agreed';
+        if (!isRemovedRow) return showOldAndNew(visit, sides, oldLabel);
         return (
           <>
             <del>{inWords(visit, sides, 'before')}</del>{' '}
@@ -201,9 +204,11 @@ function Rows({ rows, oldLabel }: { readonly rows: FieldGroup<Change>; readonly 
   };
   const cells = rows.flatMap(({ after, before }) => [...after, ...before]);
   // The cells of one name form a column, unless all of them are empty.
-  const filledColumns = groupByField(cells).filter((values) => valuesInWords(visit, '', values));
+  const noListField = '';
+  const hasText = (values: readonly Value[]) => valuesInWords(visit, noListField, values) !== '';
+  const filledColumns = groupByField(cells).filter(hasText);
   const columns = Object.fromEntries(
-    filledColumns.map(([part], index) => [part.field, buildColumn(part, { isFirst: index === 0 })]),
+    filledColumns.map(([firstCell], index) => [firstCell.field, buildColumn(firstCell, { isFirst: index === 0 })]),
   );
   const [firstRow] = rows;
   return (

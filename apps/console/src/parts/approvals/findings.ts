@@ -74,7 +74,8 @@ type Figures = Pick<Finding, 'rule' | 'variant'> &
 /** Formats the old or new value of a changed setting. The finding's `subject` names the setting. */
 function ruleValueInWords({ t, format }: Visit, { rule, subject }: Figures, value: string | null | undefined): string {
   if (rule === 'PAY_TO_CHANGED') return value ?? '';
-  if (!value || (subject === 'sealedBidsAbove' && Number(value) === 0)) return t('change.none');
+  const isZeroLimitForSealedBids = subject === 'sealedBidsAbove' && Number(value) === 0;
+  if (!value || isZeroLimitForSealedBids) return t('change.none');
   if (subject === 'disclosure') return t.optional(`code.disclosure.${value}`) ?? t.optional(`code.${value}`) ?? value;
   return subject === 'invoiceTolerance' ? format.percent(value) : format.number(value);
 }

@@ -60,8 +60,11 @@ const draftDocument = graphql(
 type EnteredProposal = Extract<ResultOf<typeof draftDocument>['node'], { __typename: 'Proposal' }>;
 type EnteredValue = NonNullable<EnteredProposal['changes']>[number]['after'][number];
 
-const toFormValue = ({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) =>
-  type === 'REFERENCE' ? subject?.id : (money ?? unitPrice ?? quantity ?? at ?? text);
+/** Returns a value as a form's field takes it. A reference becomes the id of the thing that it refers to. */
+function toFormValue({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) {
+  if (type === 'REFERENCE') return subject?.id;
+  return money ?? unitPrice ?? quantity ?? at ?? text;
+}
 
 /** The lists whose rows people type freely. The rows of other forms are fixed, and may come in another order. */
 const freeLists = ['declareBaseline.schedule', 'recordOffer.tiers', 'proposeCampaignBudget.lines'];
@@ -76,9 +79,10 @@ function collectFormValues(mutation: string, changes: NonNullable<EnteredProposa
       }
       continue;
     }
-    // Any other field is filled in only if it has a single value.
+
     const [value, ...furtherValues] = rows.flatMap(({ after }) => after);
-    if (value?.field === field && furtherValues.length === 0) formValues.set(field, toFormValue(value));
+    const hasSingleValue = value?.field === field && furtherValues.length === 0;
+    if (hasSingleValue) formValues.set(field, toFormValue(value));
   }
   return formValues;
 }
@@ -106,5 +110,7 @@ const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|c
 export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {
   if (idWithProposalsPattern.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
   const proposalId = visit.address.searchParams.get('again') ?? '';
-  return /^proposal_[\w-]+$/.test(proposalId) ? { ...visit, draft: await loadDraft(visit, proposalId) } : visit;
+  const isProposalId = /^proposal_[\w-]+$/.test(proposalId);
+  if (!isProposalId) return visit;
+  return { ...visit, draft: await loadDraft(visit, proposalId) };
 }

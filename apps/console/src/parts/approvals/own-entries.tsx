@@ -49,6 +49,12 @@ export function OwnEntries({ entries, namesActions = false, older: olderEntriesL
   const { t, format, linkTo } = useMemberVisit();
   if (entries.length === 0) return null;
   const title = t('ownEntries.title');
+  const linkToAction = (entry: OwnEntry) => {
+    const path = getDecisionPath(entry);
+    // An entry without a page of its own has the path `['tasks']`.
+    const hasOwnPage = path.length > 1;
+    return hasOwnPage && linkTo(...path);
+  };
   const olderButton = entries.length > entriesPerPage && (
     <Row>
       <LinkButton href={olderEntriesLink}>{t('ownEntries.older')}</LinkButton>
@@ -66,7 +72,7 @@ export function OwnEntries({ entries, namesActions = false, older: olderEntriesL
           entry: {
             label: t('tasks.request'),
             value: (entry) => t(`approval.entry.${getQuestion(entry)}`),
-            href: (entry) => namesActions && getDecisionPath(entry).length > 1 && linkTo(...getDecisionPath(entry)),
+            href: (entry) => namesActions && linkToAction(entry),
             note: (entry) => joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt)),
           },
           changes: { label: t('common.details'), cell: (entry) => <Summary entry={entry} />, place: 'full' },

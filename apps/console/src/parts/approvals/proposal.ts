@@ -80,8 +80,10 @@ export const isSupplyTerms = ({ subject }: { readonly subject: { readonly __type
 /** The joint action, agreement or dispute of a proposal; null if it is about a person, a payment or a code. */
 export function getAction(proposal: Proposal) {
   const { kind, subject, purchase, round, sale, consortium, asset, campaign, mark } = proposal;
+  const action = purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark;
+  if (action) return action;
   const subjectHasOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
-  return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (subjectHasOwnPage ? subject : null);
+  return subjectHasOwnPage ? subject : null;
 }
 
 type QuestionFields = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
@@ -96,8 +98,11 @@ export function getQuestion(proposal: QuestionFields) {
 }
 
 /** Whether its approval lets a member have goods or equipment that it pays for later. */
-export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | 'purchase' | 'round'>): boolean =>
-  kind === 'BOOKING' || kind === 'PHONE_ORDER' || (kind === 'WORD' && Boolean(purchase ?? round));
+export function givesCredit({ kind, purchase, round }: Pick<Proposal, 'kind' | 'purchase' | 'round'>): boolean {
+  // A proposal of the kind WORD is an answer that was recorded from a signed paper.
+  const isOrderFromPaper = kind === 'WORD' && Boolean(purchase ?? round);
+  return kind === 'BOOKING' || kind === 'PHONE_ORDER' || isOrderFromPaper;
+}
 
 /** The proposals about this joint action or dispute. */
 export const proposalsAbout = (id: string, proposals: readonly Proposal[] | null): Proposal[] =>

@@ -14,23 +14,33 @@ const timestampPattern = /^\d{4}-\d\d-\d\dT/;
 
 const findValue = (terms: Terms, field: string) => terms.find((term) => term.field === field)?.value;
 
-/** Puts one term of a proposal into words. Its `value` is a text, a code or a date. */
+/** Writes the highest price that a member accepts, with the unit of the term `quantity` if there is one. */
+function maximumUnitPriceInWords(t: MemberVisit['t'], price: string, terms: Terms): string {
+  // A quantity has a number before its unit, and may have the sign "×" between them. "20 kg" has the unit "kg".
+  const numberBeforeUnit = /^\S+ (× )?/;
+  const unit = findValue(terms, 'quantity')?.replace(numberBeforeUnit, '');
+  const priceWithUnit = unit ? t('common.currencyPerUnit', { currency: price, unit }) : price;
+  return t('approval.maximumPrice', { price: priceWithUnit });
+}
+
+/**
+ * Puts one term of a proposal into words. Its `value` is a text, a code or a date. A cast such as `as 'BOOK'` names one
+ * of the possible codes, only because the types need a known key of the texts.
+ */
 function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], terms: Terms): string {
   if (hiddenFields.includes(field)) return '';
-  if (field === 'scopes') return joinWithCommas(...value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`)));
+  if (field === 'scopes') {
+    const scopeNames = value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`));
+    return joinWithCommas(...scopeNames);
+  }
   if (field === 'most') return t('approval.maximumPrice', { price: value });
   const start = findValue(terms, 'start');
   const end = findValue(terms, 'end');
   // The start and the end of a booking are written together, in the place of the start.
   if (start && end && field === 'end') return '';
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
-  if (field === 'maximumLandedUnitPrice') {
-    // The unit follows the number, as in "20 kg".
-    const unit = findValue(terms, 'quantity')?.replace(/^\S+ (× )?/, '');
-    return t('approval.maximumPrice', { price: unit ? t('common.currencyPerUnit', { currency: value, unit }) : value });
-  }
+  if (field === 'maximumLandedUnitPrice') return maximumUnitPriceInWords(t, value, terms);
   if (field === 'corrects') return t('sale.replacesEarlier');
-  // `value` can be any stage, role or count. The casts name one of each, since the types need a key of the texts.
   if (field === 'stage') return t(`code.${value as 'PERFORMING'}`);
   if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);
   const nameOfCountedThings = t.optional(`meeting.counts.${field}`);

@@ -31,6 +31,7 @@ export function nameSubject({ subject }: Waiting): string | undefined {
   return titleWithBook(subject);
 }
 
+/** The tab of a cluster's page on which each of these mutations has its form. */
 const clusterTabs: Readonly<Record<string, readonly string[]>> = {
   recordClusterStudy: ['organisation'],
   reportFirmFigures: ['firms'],
@@ -55,16 +56,15 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   if (subject?.__typename === 'AccountItem') return describeItem(visit, command, subject);
   const words = chooseWords(visit, task);
   if (command === 'closeYear') {
-    // The task has a subject only if it closes the year of a consortium's book.
-    const bookPath = subject && nameSubject(task) ? [subject.id] : [];
+    // The task has a named subject only if it closes the year of a consortium's book (set of accounts).
+    const isConsortiumsYear = subject && Boolean(nameSubject(task));
+    const bookPath = isConsortiumsYear ? [subject.id] : [];
     return { ...words, path: ['money', ...bookPath, 'close-year'] };
   }
-  if (command === 'enterPayments')
-    return {
-      ...words,
-      ...describePayments(visit, task),
-      about: task.isPayout ? nameDebtor(visit, task.book) : undefined,
-    };
+  if (command === 'enterPayments') {
+    const debtorNote = task.isPayout ? nameDebtor(visit, task.book) : undefined;
+    return { ...words, ...describePayments(visit, task), about: debtorNote };
+  }
   if (!subject) return undefined;
   const { id } = subject;
   if (command === 'correctRunCost') return { ...words, path: ['equipment', id, 'runs'] };
@@ -133,8 +133,10 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
     return { title, path: ['money', 'batches', batch.id, member.id] };
   }
   const amount = format.money(item.open);
-  if (command !== 'enterPayments') {
-    const about = item.booking ? billFor(visit, item) : (item.action?.title ?? item.purpose ?? undefined);
+  const isMembersBill = command !== 'enterPayments';
+  if (isMembersBill) {
+    const actionOrPurpose = item.action?.title ?? item.purpose ?? undefined;
+    const about = item.booking ? billFor(visit, item) : actionOrPurpose;
     return { title: t('task.pay', { amount }), go: t('task.howToPay'), about, path: ['money'] };
   }
   const path = ['money', 'items', item.id];
@@ -143,6 +145,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
   // A dividend's joint action is the consortium that owes it, and that name should not be shown twice.
-  const action = item.action?.title === item.book?.title ? undefined : item.action?.title;
-  return { title, as: action, about: nameDebtor(visit, item.book), path };
+  const isActionTheDebtor = item.action?.title === item.book?.title;
+  const actionTitle = isActionTheDebtor ? undefined : item.action?.title;
+  return { title, as: actionTitle, about: nameDebtor(visit, item.book), path };
 }

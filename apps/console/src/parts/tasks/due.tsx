@@ -46,16 +46,18 @@ export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
     const { command, persons } = step;
     const paymentTask = command === 'enterPayments' && describePayments(visit, step);
     const title = paymentTask ? paymentTask.title : t.optional(`step.${command}.title`);
-    if (paymentTask && step === viewerSteps[0])
+    const isViewersNextStep = step === viewerSteps[0];
+    if (paymentTask && isViewersNextStep)
       return (
         <NextStepCard title={title} note={t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help')}>
           <LinkButton href={linkTo(...paymentTask.path)}>{title}</LinkButton>
         </NextStepCard>
       );
     const names = format.either(persons.map(format.name));
-    // A step without a mutation has no title, and the text then gets no name for it.
+    // A step without a title is named by its mutation, if it has one.
     const stepName = title ?? command ?? '';
     const text = names ? t('task.waitsFor', { step: stepName, names }) : t.optional(`step.${command}.waits`);
-    return text && !viewerSteps.includes(step) && <Notice tone="wait">{text}</Notice>;
+    const waitsForOthers = !viewerSteps.includes(step);
+    return text && waitsForOthers && <Notice tone="wait">{text}</Notice>;
   });
 }

@@ -6,10 +6,11 @@ import type { proposalTaskFields } from './to-do.query';
 type Proposal = ResultOf<typeof proposalTaskFields>;
 
 /** A proposal about a funding names the funded asset, campaign or consortium only in its `subject`. */
-const findFunded = (subject: Proposal['subject']) =>
-  subject?.__typename === 'SharedAsset' || subject?.__typename === 'Campaign' || subject?.__typename === 'Consortium'
-    ? subject
-    : null;
+function findFunded(subject: Proposal['subject']) {
+  const canBeFunded =
+    subject?.__typename === 'SharedAsset' || subject?.__typename === 'Campaign' || subject?.__typename === 'Consortium';
+  return canBeFunded ? subject : null;
+}
 
 /** The joint action or quality mark that a proposal is about. */
 const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark, subject }: Proposal) =>

@@ -49,9 +49,11 @@ const countCodes = (task: Waiting): number => Number(findTerm(task, 'people'));
 /** Returns the name of the group whose entry covers this task, or undefined if the task gets an entry of its own. */
 function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' | undefined {
   const { command, subject } = task;
-  // A payment to enter is a refund if its party is a member, unless the member has reported a payment of its own.
-  if (command === 'enterPayments' && subject?.__typename === 'AccountItem')
-    return subject.party?.__typename === 'Enterprise' && !subject.paymentNotice ? 'refunds' : undefined;
+  if (command === 'enterPayments' && subject?.__typename === 'AccountItem') {
+    // A payment to enter is a refund if its party is a member, unless the member has reported a payment of its own.
+    const isRefund = subject.party?.__typename === 'Enterprise' && !subject.paymentNotice;
+    return isRefund ? 'refunds' : undefined;
+  }
   if (subject?.__typename !== 'Proposal') return undefined;
   if (subject.kind === 'PAYMENT') return findTerm(task, 'kind') === 'REVERSAL' ? 'reversals' : 'payments';
   if (subject.kind === 'SIGN_IN' && countCodes(task) > 0) return 'codes';
@@ -70,16 +72,17 @@ export function listToDos(visit: MemberVisit, waiting: readonly Waiting[]): ToDo
   return [...withoutRepeats(singleEntries), ...groupEntries, ...listRefunds(visit, refunds)];
 }
 
+/** The consortium in whose book (set of accounts) a task's debt is. It is null for the association's own book. */
 const bookOfItem = ({ subject }: Waiting) => (subject?.__typename === 'AccountItem' ? subject.book : null);
 
 /** What is owed to members, as one entry for each book. */
 function listRefunds(visit: MemberVisit, refunds: readonly Waiting[]): ToDo[] {
-  const byBook = groupBy(refunds.map(bookOfItem), (book) => book?.id ?? '');
-  return [...byBook.values()].map((books) => {
-    const [book = null] = books;
+  const refundsByBook = groupBy(refunds, (refund) => bookOfItem(refund)?.id ?? '');
+  return [...refundsByBook.values()].map((refundsInBook) => {
+    const [book = null] = refundsInBook.map(bookOfItem);
     const href = visit.linkTo(...describePayments(visit, { isPayout: true, book }).path);
     return {
-      title: visit.t('task.payRefunds', { count: books.length }),
+      title: visit.t('task.payRefunds', { count: refundsInBook.length }),
       about: nameDebtor(visit, book),
       href,
       icon: 'money',

@@ -82,8 +82,9 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const { t, format } = visit;
   const rows = buildRows(groups);
   const savings = rows.flatMap(({ saved }) => saved ?? []);
+  const distinctCurrencies = new Set(savings.map(({ currency }) => currency));
   // Amounts in other currencies are converted to the first one.
-  const [commonCurrency = '', ...otherCurrencies] = new Set(savings.map(({ currency }) => currency));
+  const [commonCurrency = '', ...otherCurrencies] = distinctCurrencies;
   const totalSaved = sumBy(savings, (saved) => convert(visit, saved, commonCurrency));
   const form = <SettingsForm commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
   return (
