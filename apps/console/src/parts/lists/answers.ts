@@ -42,10 +42,12 @@ const answersForOneList = [
 ];
 
 /** Whether an answer also holds for the next list. */
-export const isLasting = ({ question, answer }: Answer): boolean =>
-  !isAboutOneRow(question) &&
-  !answersForOneList.includes(question) &&
-  !answersForOneList.includes(`${withoutSubject(question)} ${answer}`);
+export function isLasting({ question, answer }: Answer): boolean {
+  if (isAboutOneRow(question)) return false;
+  const questionAndAnswer = `${withoutSubject(question)} ${answer}`;
+  const isForOneList = answersForOneList.includes(question) || answersForOneList.includes(questionAndAnswer);
+  return !isForOneList;
+}
 
 /** The number of exceptions is remembered under this name. The exceptions themselves don't fit the next list's rows. */
 const exceptionCountKey = 'ROW_EXCEPTIONS';

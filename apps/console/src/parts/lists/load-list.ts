@@ -82,19 +82,20 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   if (form?.has('isExpired')) return 'EXPIRED';
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
-  const key = { list: `${kind.name} ${owner}`.trim(), book };
-  const saidInForm = readSaid(form, kind.several);
-  const earlierLists = (await query(rememberedDocument, key)).rememberedListChoices ?? [];
+  const memoryKey = { list: `${kind.name} ${owner}`.trim(), book };
+  const settingsInForm = readSaid(form, kind.several);
+  const earlierLists = (await query(rememberedDocument, memoryKey)).rememberedListChoices ?? [];
   // An answer that the person has emptied does not come back from an earlier list.
+  const wasEmptied = (question: string) => settingsInForm[`answer.${question}`] === '';
   const remembered = earlierLists.map((earlier) => ({
     ...earlier,
-    answers: earlier.answers.filter((answer) => isLasting(answer) && saidInForm[`answer.${answer.question}`] !== ''),
+    answers: earlier.answers.filter((answer) => isLasting(answer) && !wasEmptied(answer.question)),
   }));
   const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
   const readWith = (settings: Said) => readList(kind, { ...list, choices: toChoices(settings, kind.meanings) });
 
   // 1. Read the list with the settings in the form.
-  const firstReading = await readWith(saidInForm);
+  const firstReading = await readWith(settingsInForm);
   if ('reason' in firstReading) return firstReading.reason;
 
   // 2. If the person chose another sheet or heading row, carry their columns over to the new table, unless columns are
@@ -102,20 +103,21 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const carriedOverSettings = firstReading.remembered
     ? {}
     : proposeSettingsAfterMove(form, firstReading.columns, kind.several);
-  const proposedSettings = { ...carriedOverSettings, ...saidInForm };
-  const secondReading = isEqual(proposedSettings, saidInForm) ? firstReading : await readWith(proposedSettings);
+  const proposedSettings = { ...carriedOverSettings, ...settingsInForm };
+  const secondReading = isEqual(proposedSettings, settingsInForm) ? firstReading : await readWith(proposedSettings);
   if ('reason' in secondReading) return secondReading.reason;
 
   // 3. Add the remembered choices and the proposed answers. The API gets them as choices about this very list, so the
   // preview has to read it with them too.
   const said = {
-    ...rememberedAsSaid(secondReading),
+    ...rememberedAsSettings(secondReading),
     ...adoptProposedAnswers(secondReading.questions, proposedSettings),
     ...proposedSettings,
   };
   const reading = isEqual(said, proposedSettings) ? secondReading : await readWith(said);
   if ('reason' in reading) return reading.reason;
-  if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
+  const rowsWithValue = reading.rows.filter(({ value }) => value);
+  if (rowsWithValue.length > mostRows) return 'TOO_MANY_ROWS';
 
   const choices = toChoices(said, kind.meanings);
   const answeredQuestions = findAnsweredQuestions(form, said, reading.questions);
@@ -132,7 +134,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
     meanings: JSON.stringify(collectMeaningsByHeading(form, reading.columns, said, kind.several)),
     said: JSON.stringify(said),
     questions: JSON.stringify(questions),
-    remember: toRemember(reading, choices, key),
+    remember: toRemember(reading, choices, memoryKey),
   });
   return { ...reading, kind, content, choices, said, questions, isConfirmed, carried };
 }
@@ -147,8 +149,12 @@ function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: rea
   const hasOtherColumns = Object.keys(readChangedListFields(form)).some((name) => name.startsWith('field.'));
   const lastQuestions = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
   return lastQuestions.filter(({ code, values }) => {
-    if (!said[`answer.${code}`] || currentKinds.has(withoutSubject(code))) return false;
-    return !(hasOtherColumns && values['column']);
+    const hasAnswer = Boolean(said[`answer.${code}`]);
+    if (!hasAnswer) return false;
+    const isAskedAnew = currentKinds.has(withoutSubject(code));
+    if (isAskedAnew) return false;
+    const isAboutFormerColumns = hasOtherColumns && Boolean(values['column']);
+    return !isAboutFormerColumns;
   });
 }
 
@@ -158,13 +164,14 @@ function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: rea
  */
 function areColumnsSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
   if (columns.length === 0) return true;
-  if (faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'))) return false;
+  const hasColumnInDoubt = questions.some(({ code }) => code.startsWith('COLUMN:'));
+  if (faults.length > 0 || hasColumnInDoubt) return false;
   const chosenColumns = new Set(choices.columns?.map(({ column }) => `column.${column}`));
   return Object.keys(toLayoutSettings(columns)).every((name) => chosenColumns.has(name));
 }
 
 /** Turns what a reading took from an earlier list into settings for this one. */
-function rememberedAsSaid({ remembered, source, encoding }: Reading<unknown, unknown>): Said {
+function rememberedAsSettings({ remembered, source, encoding }: Reading<unknown, unknown>): Said {
   const said: Record<string, string> = {};
   // The exceptions of single rows are not remembered, so the person has to look at the list again.
   if (countEarlierExceptions(remembered) > 0) said['unconfirmed'] = 'true';
@@ -180,12 +187,16 @@ function rememberedAsSaid({ remembered, source, encoding }: Reading<unknown, unk
 }
 
 /** Returns the choices to remember for the next list as JSON, or an empty text if there is nothing new to remember. */
-function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
+function toRemember(
+  { layout, remembered }: Reading<unknown, unknown>,
+  choices: ListChoices,
+  memoryKey: object,
+): string {
   const { columns = [], answers = [] } = choices;
   const next = { columns, answers: chooseAnswersToRemember(answers, remembered?.answers) };
   const isRemembered =
     JSON.stringify(next) === JSON.stringify({ columns: remembered?.columns, answers: remembered?.answers });
-  return layout && !isRemembered ? JSON.stringify({ ...key, layout, ...next }) : '';
+  return layout && !isRemembered ? JSON.stringify({ ...memoryKey, layout, ...next }) : '';
 }
 
 /**

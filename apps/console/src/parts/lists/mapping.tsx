@@ -1,5 +1,7 @@
 // The card in which a person maps the columns of an imported list to fields. A column's meaning is the field that it
-// fills, such as "price". The person confirms the mapping once for all lists with the same headings. See said.ts.
+// fills, such as "price". The person confirms the mapping once for all lists with the same headings.
+// A constant is a value that the person types once for all rows, such as a tax rate, in place of choosing a column.
+// `list.said` has the settings that the person has made so far. The constant for "tax" is its `answer.ALL:tax`.
 import type { ComponentChildren } from 'preact';
 import { partition } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
@@ -28,6 +30,7 @@ interface Slot {
 const shorten = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
 
+/** Finds the open question that asks which column has this meaning. */
 const findColumnQuestion = ({ questions }: Props['of'], meaning: string) =>
   questions.find(({ code }) => code === `COLUMN:${meaning}`);
 
@@ -54,7 +57,8 @@ function isInView(list: Props['of'], { meaning, index, column }: Slot): boolean 
   const { needs, constants = [] } = list.kind;
   const isMissing = (group: readonly string[]) =>
     !list.columns.some((listColumn) => group.includes(listColumn.meaning));
-  return constants.includes(meaning) || needs.some((group) => group.includes(meaning) && isMissing(group));
+  if (constants.includes(meaning)) return true;
+  return needs.some((group) => group.includes(meaning) && isMissing(group));
 }
 
 export function Mapping({ of: list }: Props) {
@@ -93,17 +97,17 @@ const useFieldName = ({ kind }: Props['of']) => {
 /** The names of the fields that have one value for all rows, by their meanings. */
 export function useConstantNames(list: Props['of']): Record<string, string> {
   const nameOf = useFieldName(list);
-  const isConstant = (meaning: string) =>
-    list.said[`answer.ALL:${meaning}`] && !list.columns.some((column) => column.meaning === meaning);
-  return Object.fromEntries(
-    (list.kind.constants ?? []).filter(isConstant).map((meaning) => [meaning, nameOf(meaning)]),
-  );
+  const hasTypedConstant = (meaning: string) => Boolean(list.said[`answer.ALL:${meaning}`]);
+  const hasColumn = (meaning: string) => list.columns.some((column) => column.meaning === meaning);
+  const possibleConstants = list.kind.constants ?? [];
+  const usedConstants = possibleConstants.filter((meaning) => hasTypedConstant(meaning) && !hasColumn(meaning));
+  return Object.fromEntries(usedConstants.map((meaning) => [meaning, nameOf(meaning)]));
 }
 
 function Summary({ of: list }: Props) {
   const { t } = useVisit();
   const nameOf = useFieldName(list);
-  const parts = listSlots(list).map(({ meaning, index, column }) => {
+  const sourceTexts = listSlots(list).map(({ meaning, index, column }) => {
     const field = nameOf(meaning);
     const constant = index === 0 && list.said[`answer.ALL:${meaning}`];
     if (column) return t('list.fromColumn', { field, column: column.heading || column.column });
@@ -111,7 +115,9 @@ function Summary({ of: list }: Props) {
   });
   const { sheet, sheets = [] } = list.source ?? {};
   return (
-    <small>{joinWithDots(sheets.length > 1 && t('list.source.fromSheet', { sheet: sheet ?? '' }), ...parts)}</small>
+    <small>
+      {joinWithDots(sheets.length > 1 && t('list.source.fromSheet', { sheet: sheet ?? '' }), ...sourceTexts)}
+    </small>
   );
 }
 
@@ -156,10 +162,11 @@ function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { 
   const { t } = useVisit();
   const name = useFieldName(list)(meaning);
   const question = findColumnQuestion(list, meaning);
-  // A constant is one value for all rows. If the list asks for it, its input is among the questions and not here.
+  // If the list asks for the constant, its input is among the questions and not here.
   const constantCode = `ALL:${meaning}`;
   const isConstantAsked = list.questions.some(({ code }) => code === constantCode);
   const takesConstant = list.kind.constants?.includes(meaning) && !isConstantAsked;
+  const showsConstantInput = takesConstant && !column && !question && index === 0;
   const examples = column && (joinWithDots(...column.examples.map((text) => shorten(text, 24))) || '–');
   return (
     <div class="stack tight">
@@ -171,7 +178,7 @@ function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { 
         blank={question && ''}
         options={{ none: t('list.leaveOut'), ...Object.fromEntries(list.columns.map(toOption)) }}
       />
-      {takesConstant && !column && !question && index === 0 && (
+      {showsConstantInput && (
         <ListField
           name={`answer.${constantCode}`}
           label={t('list.forAllRows', { field: name })}

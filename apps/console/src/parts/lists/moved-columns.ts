@@ -1,7 +1,8 @@
 // A move is the choice of another sheet or heading row in the preview of a list. It gives another table, whose columns
 // may have other letters. So the meanings that the person chose are carried over by heading. A column's meaning is the
-// field that it fills, such as "price". `several` lists the meanings that more than one column can have.
-// `Said` is a record of the preview's settings, which said.ts lists.
+// field that it fills, such as "price".
+// `Said` is a record of the preview's settings, such as `{ 'column.C': 'price', 'answer.ALL:tax': '19' }`. The prefix
+// `answer.ALL:` marks a value that the person typed once for all rows.
 import { isEqual, omitBy } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
 import {
@@ -34,9 +35,10 @@ function addMeanings(earlier: Said, headings: Said, layout: Said): Said {
 }
 
 /** Reads the meanings that the person chose in this form and in the forms before it, by heading. */
-function chosenInForm(form: FormData, several: readonly string[]): Said {
+function chosenInForm(form: FormData, meaningsWithSeveralColumns: readonly string[]): Said {
   const changedColumnFields = listSettingsWithPrefix(readChangedListFields(form), 'field.');
-  const layout = changedColumnFields.length > 0 ? applyColumnChanges(form, changedColumnFields, several) : {};
+  const layout =
+    changedColumnFields.length > 0 ? applyColumnChanges(form, changedColumnFields, meaningsWithSeveralColumns) : {};
   return addMeanings(readField(form, 'meanings'), readField(form, 'headings'), layout);
 }
 
@@ -45,8 +47,8 @@ export const collectMeaningsByHeading = (
   form: FormData,
   columns: readonly ListColumn[],
   said: Said,
-  several: readonly string[] = [],
-) => addMeanings(chosenInForm(form, several), mapColumnsToHeadings(columns), said);
+  meaningsWithSeveralColumns: readonly string[] = [],
+) => addMeanings(chosenInForm(form, meaningsWithSeveralColumns), mapColumnsToHeadings(columns), said);
 
 /**
  * Proposes settings for the new table after a move. A column gets the meaning that the person chose for its heading. A
@@ -55,24 +57,26 @@ export const collectMeaningsByHeading = (
 export function proposeSettingsAfterMove(
   form: FormData,
   columns: readonly ListColumn[],
-  several: readonly string[] = [],
+  meaningsWithSeveralColumns: readonly string[] = [],
 ): Said {
   const changes = readChangedListFields(form);
   if (!isMove(changes)) return {};
   const earlier = readField(form, 'said');
-  const meaningByHeading = new Map(Object.entries(chosenInForm(form, several)));
+  const meaningByHeading = new Map(Object.entries(chosenInForm(form, meaningsWithSeveralColumns)));
   const takenMeanings = new Set(columns.map(({ heading }) => meaningByHeading.get(heading)));
   const proposedColumns = columns.map((column) => {
     // A column loses its guessed meaning if the person chose that meaning for another heading.
     const guessedMeaning = takenMeanings.has(column.meaning) ? 'none' : column.meaning;
     return { ...column, meaning: meaningByHeading.get(column.heading) ?? guessedMeaning };
   });
-  const constants = listSettingsWithPrefix({ ...earlier, ...changes }, 'answer.ALL:')
-    .filter(([meaning]) => !proposedColumns.some((column) => column.meaning === meaning))
+  const hasColumn = (meaning: string) => proposedColumns.some((column) => column.meaning === meaning);
+  const valuesForAllRows = listSettingsWithPrefix({ ...earlier, ...changes }, 'answer.ALL:');
+  const keptValuesForAllRows = valuesForAllRows
+    .filter(([meaning]) => !hasColumn(meaning))
     .map(([meaning, value]) => [`answer.ALL:${meaning}`, value] as const);
   const changesColumns = !isEqual(proposedColumns, columns);
   return {
-    ...Object.fromEntries(constants),
+    ...Object.fromEntries(keptValuesForAllRows),
     ...(changesColumns && { ...toLayoutSettings(proposedColumns), unconfirmed: 'true' }),
   };
 }

@@ -72,7 +72,12 @@ export function Rows<PreviewRow extends ListRow<unknown>>(
   const { columns, said, showsCells, constants } = props;
   const isLong = selectPage(props).shown.length > mostRowsWithInputs;
   // The inputs of all rows would make a long page too large.
-  const hasInputs = (row: PreviewRow) => !isLong || row.original || row.remarks.length > 0 || row.place === said.edit;
+  const hasInputs = (row: PreviewRow) => {
+    const wasCorrected = Boolean(row.original);
+    const isDoubtful = row.remarks.length > 0;
+    const isRequested = row.place === said.edit;
+    return !isLong || wasCorrected || isDoubtful || isRequested;
+  };
   const columnsOfFile: TableColumns<PreviewRow> = {
     cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, longestRowText) },
   };
@@ -103,7 +108,9 @@ export function withHeadings({
   headings = [],
   used,
 }: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
-  const filledIndexes = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
+  const isFilled = (index: number) => textIn(cells[index]) !== '';
+  const isWanted = (index: number) => !used || used.includes(index);
+  const filledIndexes = range(cells.length).filter((index) => isFilled(index) && isWanted(index));
   const writeCell = (index: number) => {
     const heading = textIn(headings[index]).slice(0, longestHeading);
     const text = textIn(cells[index]).replace(endOfLongCell, '…');
@@ -130,7 +137,7 @@ function CellInputs({ row, said, constants = {} }: CorrectionProps) {
     <div class="group inline">
       {indexes.map((index) => {
         // The column's letter goes before the row's number: "Seed!6" becomes "Seed!C6".
-        const cell = place.replace(/\d+$/, `${columnName(index)}$&`);
+        const cell = place.replace(/\d+$/, (rowNumber) => `${columnName(index)}${rowNumber}`);
         const label = t('list.cell', { cell });
         return (
           <ListField
@@ -161,13 +168,14 @@ function Correction({ row, said, constants }: CorrectionProps) {
   // A waiting row depends on a question above the rows. Until that is answered, it has no remarks and no "leave out".
   const isWaiting = status === 'WAITING';
   const remarks = isWaiting ? [] : row.remarks;
+  const isUnfolded = place === said.edit || status === 'WRONG' || status === 'LEFT_OUT';
   return (
     <>
       {remarkTexts(t, remarks).map((text) => (
         <p class={status === 'WRONG' ? 'error' : undefined}>{text}</p>
       ))}
       {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, longestRowText) })}</small>}
-      <details class="edit" open={place === said.edit || status === 'WRONG' || status === 'LEFT_OUT'}>
+      <details class="edit" open={isUnfolded}>
         <summary>{t('list.editRow', { row: place })}</summary>
         {status !== 'LEFT_OUT' && used && <CellInputs row={row} said={said} constants={constants} />}
         {!isWaiting && (

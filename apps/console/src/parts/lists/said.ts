@@ -69,17 +69,19 @@ const meaningOfField = (field: string) => field.split('.')[0] ?? '';
  * Applies the person's column changes to the layout that the preview showed, and returns the new layout. If "price"
  * moves from column C to column D, then C gets the meaning "none" and D gets "price".
  * @param fields the changed fields with their new columns, such as `['price.0', 'D']`
- * @param several the meanings that several columns can have. Such a field gives up only the column that it showed.
+ * @param meaningsWithSeveralColumns the field of such a meaning gives up only the column that it showed
  */
 export function applyColumnChanges(
   form: FormData,
   fields: ReturnType<typeof listSettingsWithPrefix>,
-  several: readonly string[],
+  meaningsWithSeveralColumns: readonly string[],
 ): Said {
   const isGivenUp = (column: string, meaning: string) =>
     fields.some(([field]) => {
       if (meaningOfField(field) !== meaning) return false;
-      return !several.includes(meaning) || form.get(`was.field.${field}`) === column;
+      const hasOnlyOneColumn = !meaningsWithSeveralColumns.includes(meaning);
+      const shownColumn = form.get(`was.field.${field}`);
+      return hasOnlyOneColumn || shownColumn === column;
     });
 
   const layout: Record<string, string> = {};
@@ -123,8 +125,10 @@ function keepAfterMove(earlier: Said, changes: Said): Said {
 export function adoptProposedAnswers(questions: readonly Question[], said: Said): Said {
   const adopted: Record<string, string> = {};
   for (const { code, answer: proposal } of questions) {
+    if (!proposal) continue;
     const ownAnswer = said[`own.${code}`] ?? proposal;
-    if (proposal && proposal === ownAnswer) adopted[`answer.${code}`] = proposal;
+    const personAnsweredOtherwise = ownAnswer !== proposal;
+    if (!personAnsweredOtherwise) adopted[`answer.${code}`] = proposal;
   }
   return adopted;
 }
@@ -139,17 +143,25 @@ export function isAnswered({ code, options }: Question, said: Said): boolean {
  * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
  * If the person changes or confirms any column, the meanings of all shown columns become settings.
  */
-export function readSaid(form: FormData, several: readonly string[] = []): Said {
+export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly string[] = []): Said {
   const earlier = readField(form, 'said');
   const buttonSettings = readField(form, 'ask');
   const changes = readChangedListFields(form);
   if (isMove(changes)) return keepAfterMove(earlier, changes);
-  const fields = listSettingsWithPrefix(changes, 'field.');
-  const isAboutColumns = fields.length > 0 || 'unconfirmed' in buttonSettings;
+
+  const changedColumnFields = listSettingsWithPrefix(changes, 'field.');
+  const otherChanges = Object.entries(changes).filter(([name]) => !name.startsWith('field.'));
+  const confirmsColumns = 'unconfirmed' in buttonSettings;
+  const isAboutColumns = changedColumnFields.length > 0 || confirmsColumns;
+  // The button that confirms the columns empties `unconfirmed` again, since its settings come last.
+  const columnSettings = isAboutColumns && {
+    ...applyColumnChanges(form, changedColumnFields, meaningsWithSeveralColumns),
+    unconfirmed: 'true',
+  };
   return {
     ...earlier,
-    ...(isAboutColumns && { ...applyColumnChanges(form, fields, several), unconfirmed: 'true' }),
-    ...Object.fromEntries(Object.entries(changes).filter(([name]) => !name.startsWith('field.'))),
+    ...columnSettings,
+    ...Object.fromEntries(otherChanges),
     ...copyAsOwnAnswers(changes),
     ...buttonSettings,
   };

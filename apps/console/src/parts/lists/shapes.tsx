@@ -17,13 +17,19 @@ const shapesOnPage = 60;
 function chooseSamples<PreviewRow extends ListRow<unknown>>(rows: readonly PreviewRow[]) {
   // The prefix keeps the groups in their order, since an object sorts keys that are numbers.
   const rowsByShape = groupBy(rows, ({ shape }) => `shape ${shape}`);
-  const shapes = Object.values(rowsByShape).map((rowsOfShape) => ({
-    sample: rowsOfShape.filter(({ place }) => place === rowsOfShape[0]?.place),
-    priority: rowsOfShape.some(({ remarks }) => remarks.length > 0) ? 1 : 0,
-    alike: uniqBy(rowsOfShape, ({ place }) => place).length,
-  }));
-  const samples = orderBy(shapes, ['priority', 'alike'], ['desc', 'desc']).flatMap(
-    ({ sample, alike: rowCountOfShape }) => sample.map((row) => ({ ...row, alike: rowCountOfShape })),
+  const shapes = Object.values(rowsByShape).map((rowsOfShape) => {
+    // A row's `place` is its number in the file.
+    const firstPlace = rowsOfShape[0]?.place;
+    const hasRemarks = rowsOfShape.some(({ remarks }) => remarks.length > 0);
+    return {
+      sampleRows: rowsOfShape.filter(({ place }) => place === firstPlace),
+      priority: hasRemarks ? 1 : 0,
+      rowCountOfShape: uniqBy(rowsOfShape, ({ place }) => place).length,
+    };
+  });
+  const orderedShapes = orderBy(shapes, ['priority', 'rowCountOfShape'], ['desc', 'desc']);
+  const samples = orderedShapes.flatMap(({ sampleRows, rowCountOfShape }) =>
+    sampleRows.map((row) => ({ ...row, rowCountOfShape })),
   );
   return { samples, count: shapes.length };
 }
@@ -39,7 +45,7 @@ export function Shapes<PreviewRow extends ListRow<unknown>>({ rows, columns, sai
   const { samples, count } = chooseSamples(rows);
   const renderSourceCells = (row: (typeof samples)[number]) => (
     <>
-      <b>{t('list.alike', { row: row.place, count: row.alike - 1 })}</b>
+      <b>{t('list.alike', { row: row.place, count: row.rowCountOfShape - 1 })}</b>
       <OwnCells row={row} />
       {remarkTexts(t, row.remarks).map((text) => (
         <p>{text}</p>
