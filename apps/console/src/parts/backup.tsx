@@ -40,11 +40,12 @@ export function BackupCard({ of: backup }: Props) {
   const visit = useVisit();
   const { t } = visit;
   if (!backup) return null;
+  const needsAttention = backup.lacksPapers || !['FINE', 'WAITING'].includes(backup.status);
   const sentences = [
     t(`backup.status.${backup.status}`),
     backup.lastGoodAt && describeLastBackup(visit, backup),
     backup.lacksPapers && t('backup.lacksPapers'),
-    (backup.lacksPapers || !['FINE', 'WAITING'].includes(backup.status)) && t('backup.tell'),
+    needsAttention && t('backup.tell'),
   ];
   return <Card title={t('backup.title')} note={sentences.filter(Boolean).join(' ')} />;
 }

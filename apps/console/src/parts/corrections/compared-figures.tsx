@@ -32,6 +32,7 @@ export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   if (value === undefined) return <Input {...input} {...(unit && { unit })} />;
   // A meter's reading is a plain number, and has its unit only in the question.
   const isQuantity = typeof value === 'object' && value !== null && 'value' in value;
+  // The typed figure is in the field `<name>.amount` for money, `<name>.value` for a quantity, and `<name>` otherwise.
   const pathWithoutCurrency = isQuantity ? `${name}.value` : name;
   const path = currency ? `${name}.amount` : pathWithoutCurrency;
   const shownUnit = isQuantity && 'unit' in value ? String(value.unit) : unit;
@@ -70,8 +71,9 @@ function compare(form: FormData, comparison: Partial<Comparison>, { format }: Vi
     difference: formatFigure(difference.abs().toFixed()),
   };
   const values = { ...figures, follows, direction: difference.isNegative() ? 'less' : 'more' };
-  // The question is asked again if either figure changes.
-  return { difference, path, values, subject: `${path}=${figure}:${typedFigure}` };
+  // A confirmation holds for one subject. So the question is asked again if either figure changes.
+  const subject = `${path}=${figure}:${typedFigure}`;
+  return { difference, path, values, subject };
 }
 
 /** The most figures that are compared in one form. The delivery of an order round shows up to 250 lines. */

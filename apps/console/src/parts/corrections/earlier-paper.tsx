@@ -28,8 +28,12 @@ interface EarlierPaperProps {
 export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierPaperProps) {
   const visit = useMemberVisit();
   const { t } = visit;
+  const plainInput = <Input name="evidence" {...field} />;
+  if (!paper?.uri) return plainInput;
   // People can cite the papers that they may open. Coordinators and treasurers can also cite those stored elsewhere.
-  if (!paper?.uri || !(paper.path || keepsBooks(visit))) return <Input name="evidence" {...field} />;
+  // A paper has a `path` if the viewer may open it.
+  const mayCite = Boolean(paper.path) || keepsBooks(visit);
+  if (!mayCite) return plainInput;
   return (
     <>
       {!isHidden && <Input name="evidence" hint={t('mend.paperStays')} required={false} {...field} />}
@@ -40,9 +44,9 @@ export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierP
 
 /** Fills in the form's `evidence` with the earlier paper, unless a new one was attached or named. */
 export const citeEarlierPaper: Check = (form) => {
-  const hasNewPaper = [...form].some(
-    ([name, value]) => name.startsWith('evidence') && (typeof value === 'string' ? value : value.size),
-  );
+  const isFilled = (textOrFile: string | { readonly size: number }) =>
+    typeof textOrFile === 'string' ? textOrFile !== '' : textOrFile.size > 0;
+  const hasNewPaper = [...form].some(([name, value]) => name.startsWith('evidence') && isFilled(value));
   for (const field of ['uri', 'sha256']) {
     const earlier = readText(form, `earlierPaper.${field}`);
     if (earlier && !hasNewPaper) form.set(`evidence.${field}`, earlier);

@@ -48,7 +48,10 @@ function getPledgeStatus(pledge: Pledge) {
   return pledge.status as keyof typeof statusTones;
 }
 
-/** The rows of the table. `share` is what the contributor really gives, which is known once the funding is closed. */
+/**
+ * The rows of the table. `share` is what the contributor really gives, which is known once the funding is closed and
+ * has an `outcome`. It is first what the contributor must pay (`called`), and later what was spent of that (`borne`).
+ */
 const listContributors = (visit: MemberVisit, { action, options = [] }: ContributorsProps, funding: Funding) => [
   ...funding.grants.map((grant) => ({
     id: grant.id,
@@ -115,7 +118,8 @@ function LossesOfCalledOff(props: ContributorsProps) {
   const { t, format } = visit;
   const rows = props.action.fundings
     .filter(({ outcome }) => outcome === 'CANCELLED')
-    .flatMap((funding) => (wasCalled(funding) ? listContributors(visit, props, funding) : []))
+    .filter(wasCalled)
+    .flatMap((funding) => listContributors(visit, props, funding))
     .filter(({ share }) => isAboveZero(share));
   return (
     <>

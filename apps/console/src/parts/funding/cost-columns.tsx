@@ -16,7 +16,8 @@ interface Cost {
 /** Leaves out the costs that a correction has replaced. The correction gets the replaced amount as `was`. */
 export function withoutReplaced<Entry extends Cost>(costs: readonly Entry[]) {
   const amountsById = new Map(costs.map(({ id, amount }) => [id, amount]));
-  const replacedIds = new Set(costs.flatMap(({ status, corrects }) => (status === 'COUNTED' ? corrects : [])));
+  const countedCosts = costs.filter(({ status }) => status === 'COUNTED');
+  const replacedIds = new Set(countedCosts.map(({ corrects }) => corrects));
   return costs
     .filter(({ id }) => !replacedIds.has(id))
     .map((cost) => ({ ...cost, was: amountsById.get(cost.corrects ?? '') }));

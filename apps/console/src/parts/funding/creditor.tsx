@@ -13,7 +13,8 @@ interface SuppliersProps {
 /** Asks which supplier is owed a cost. Without one, the association has paid it itself. */
 export function CreditorField({ suppliers, recorded }: SuppliersProps) {
   const { t } = useVisit();
-  const options = [...(recorded ? [recorded] : []), ...onlyActive(suppliers).filter(({ id }) => id !== recorded?.id)];
+  const otherSuppliers = onlyActive(suppliers).filter(({ id }) => id !== recorded?.id);
+  const options = recorded ? [recorded, ...otherSuppliers] : otherSuppliers;
   if (options.length === 0) return null;
   const blank = t('funding.noSupplier');
   return <Input name="supplierId" label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;

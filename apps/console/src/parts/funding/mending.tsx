@@ -1,5 +1,6 @@
 // The forms that change a funding and its grants afterwards. A funding raises money for a joint action, from members'
 // pledges and from grants. When it is closed with its target reached, the pledges are called: members must pay them.
+// A funding has no `outcome` while it is open. A form that the viewer is not offered is `false`.
 import { maySend } from '../../api/mutations';
 import { Input, ReasonField, type Some } from '../../components';
 import { isStaff, useVisit, type MemberVisit } from '../../visit';
@@ -39,12 +40,14 @@ function targetForm(visit: MemberVisit, action: Funded, funding: Funding): RowFo
   const { currency } = action;
   const { target, outcome } = funding;
   const hasSucceeded = outcome === 'REACHED' || outcome === 'SPENT';
-  const isCorrectable = !outcome || (hasSucceeded && funding === action.fundings.at(-1));
+  const isOpen = !outcome;
+  const isLatest = funding === action.fundings.at(-1);
+  const isCorrectable = isOpen || (hasSucceeded && isLatest);
   if (!isCorrectable || !maySend(action, 'correctFundingTarget')) return false;
   return {
     ...mendingWords(visit, 'correct', t('funding.target')),
     mutation: 'correctFundingTarget',
-    note: t(outcome ? 'funding.targetHelpAfterCall' : 'funding.targetHelp'),
+    note: t(isOpen ? 'funding.targetHelp' : 'funding.targetHelpAfterCall'),
     values: { actionId: action.id },
     fields: (
       <CorrectedInput name="target" label={t('funding.targetIn', { currency })} currency={currency} value={target} />
@@ -101,19 +104,24 @@ export function GrantFields({
 }
 
 /** The form that adds a grant after the funding was closed. */
-export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: readonly Named[]): RowForm | false =>
-  isStaff(visit) &&
-  maySend(action, 'addLateGrant') && {
+export function lateGrantForm(visit: MemberVisit, action: Funded, suppliers: readonly Named[]): RowForm | false {
+  if (!isStaff(visit) || !maySend(action, 'addLateGrant')) return false;
+  // Only active suppliers were loaded, but `GrantFields` expects each to have its status.
+  const activeSuppliers = suppliers.map((supplier) => ({ ...supplier, status: 'ACTIVE' }));
+  return {
     mutation: 'addLateGrant',
     label: visit.t('funding.addGrant'),
     title: visit.t('funding.addGrant'),
     note: visit.t('funding.follows.lateGrant'),
     values: { actionId: action.id },
     submit: visit.t('common.sendForApproval'),
-    fields: (
-      <GrantFields action={action} suppliers={suppliers.map((supplier) => ({ ...supplier, status: 'ACTIVE' }))} />
-    ),
+    fields: <GrantFields action={action} suppliers={activeSuppliers} />,
   };
+}
+
+/** Whether the viewer is an officer with the right to record grants, whether or not the funding is still open. */
+const managesGrants = (visit: MemberVisit, action: Funded): boolean =>
+  isStaff(visit) && hasRightTo(action, 'recordGrant', fundingClosedCode);
 
 /** Whether the grantor still has something to pay: it has not paid, and its final share, `borne`, is not zero. */
 const isOutstanding = ({ isPaid, borne }: Grant): boolean => !isPaid && !(borne && isZero(borne));
@@ -121,7 +129,7 @@ const isOutstanding = ({ isPaid, borne }: Grant): boolean => !isPaid && !(borne 
 export function grantForms(visit: MemberVisit, action: Funded, funding: Funding, grant: Grant): Some<RowForm> {
   const { t, format } = visit;
   const { id: grantId, amount, goesBack } = grant;
-  if (!isStaff(visit) || !hasRightTo(action, 'recordGrant', fundingClosedCode)) return [];
+  if (!managesGrants(visit, action)) return [];
   const name = format.name({ name: grant.grantor });
   const consequenceText = t(funding.outcome ? 'funding.follows.calledGrant' : 'funding.follows.grant');
   return [
@@ -148,15 +156,14 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
 }
 
 /** The suppliers that can give or advance a grant. They are loaded only for those forms. */
-export const loadAdvancers = async (visit: MemberVisit): Promise<readonly Named[]> =>
-  isStaff(visit) && (isOpened(visit, 'bridgeGrant') || isOpened(visit, 'addLateGrant'))
-    ? loadActiveSuppliers(visit)
-    : [];
+export async function loadAdvancers(visit: MemberVisit): Promise<readonly Named[]> {
+  const formNeedsSuppliers = isOpened(visit, 'bridgeGrant') || isOpened(visit, 'addLateGrant');
+  return isStaff(visit) && formNeedsSuppliers ? loadActiveSuppliers(visit) : [];
+}
 
 /**
- * The form that says who advances a grant's money until the grantor pays. That party is the grant's `bridge`. Officers
- * can choose a supplier or nobody. Only a member's own delegate can offer the member's money. The form needs a grantor
- * with an account, which is the grant's `party`.
+ * The form that says who advances a grant's money until the grantor pays. Officers can choose a supplier or nobody.
+ * Only a member's own delegate can offer the member's money. The form needs a grantor with an account.
  */
 export function advanceForm(
   visit: MemberVisit,
@@ -165,15 +172,17 @@ export function advanceForm(
   advancers: readonly Named[],
 ): RowForm | false {
   const { t, format, firm } = visit;
-  const { id: grantId, party, bridge } = grant;
-  if (!party || !isOutstanding(grant)) return false;
+  const { id: grantId, party: grantorWithAccount, bridge: currentAdvancer } = grant;
+  if (!grantorWithAccount || !isOutstanding(grant)) return false;
   const title = t('funding.advanceOf', { grantor: format.name({ name: grant.grantor }) });
   const form = { mutation: 'bridgeGrant', title, note: t('funding.advanceHelp'), submit: t('common.save') } as const;
   const letter = <Input name="evidence" label={t('funding.grantLetter')} />;
-  if (isStaff(visit) && hasRightTo(action, 'recordGrant', fundingClosedCode)) {
-    const chooser = <Input name="partyId" options={advancers} blank={t('funding.nobody')} value={bridge?.id} />;
+  if (managesGrants(visit, action)) {
+    const chooser = (
+      <Input name="partyId" options={advancers} blank={t('funding.nobody')} value={currentAdvancer?.id} />
+    );
     return { ...form, label: t('field.partyId'), values: { grantId }, fields: [chooser, letter] };
   }
-  if (!firm || bridge || !hasRightTo(action, 'pledge', fundingClosedCode)) return false;
+  if (!firm || currentAdvancer || !hasRightTo(action, 'pledge', fundingClosedCode)) return false;
   return { ...form, label: t('funding.advance'), values: { grantId, partyId: firm.id }, fields: letter };
 }

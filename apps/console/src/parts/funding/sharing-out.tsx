@@ -97,7 +97,8 @@ function TermsFields({
 }) {
   const { t } = useVisit();
   // The form has a row for each reserve, and up to three empty ones.
-  const rows = Array.from({ length: Math.min(mostReserves, reserves.length + 3) }, (_, index) => reserves[index]);
+  const rowCount = Math.min(mostReserves, reserves.length + 3);
+  const rows = Array.from({ length: rowCount }, (_, index) => reserves[index]);
   return (
     <>
       {rows.map((row, index) => (

@@ -38,8 +38,10 @@ const namesBook = ([kind = '', id = '', page = '']: readonly string[]): boolean 
   kinds.includes(kind) && id === findConsortiumId(id) && pagesOfBook.includes(page);
 
 /** Removes the consortium's id from a path: `purchases/<consortium>/new` becomes `purchases/new`. */
-export const withoutBook = (path: readonly string[]): readonly string[] =>
-  namesBook(path) ? path.filter((_part, place) => place !== 1) : path;
+export function withoutBook(path: readonly string[]): readonly string[] {
+  const indexOfConsortiumId = 1;
+  return namesBook(path) ? path.filter((_part, index) => index !== indexOfConsortiumId) : path;
+}
 
 /** Lists the parts of the address that can be the id of a consortium, or of something that belongs to one. */
 function listIdsInAddress({ searchParams }: URL, [page = '', ...rest]: readonly string[]): (string | null)[] {
@@ -51,7 +53,8 @@ function listIdsInAddress({ searchParams }: URL, [page = '', ...rest]: readonly 
 /** The visit with the consortium that the address names, by its own id or by that of one of its joint actions. */
 export function withBookOfPage(visit: MemberVisit, path: readonly string[]): Promise<MemberVisit> {
   const consortiumIds = listIdsInAddress(visit.address, path).map((id) => findConsortiumId(id ?? ''));
-  return withBook(visit, consortiumIds.find(Boolean));
+  const firstConsortiumId = consortiumIds.find((id) => id !== undefined);
+  return withBook(visit, firstConsortiumId);
 }
 
 /** The visit with the person's rights in this consortium's book. Without a consortium, it stays as it is. */
@@ -77,6 +80,7 @@ export function speakingOfConsortium(t: Translate): Translate {
   const findVariant: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
   const optional: Translate['optional'] = (key, values) => findVariant(key, values) ?? t.optional(key, values);
   const translate = (...[key, values]: Parameters<Translate>) => findVariant(key, values) ?? t(key, values);
+  // A translator is a function with methods. The new function gets all methods of `t`, with its own `optional`.
   return Object.assign(translate, t, { optional });
 }
 
@@ -84,7 +88,8 @@ export function speakingOfConsortium(t: Translate): Translate {
 function asOfficer(visit: MemberVisit): MemberVisit {
   const address = new URL(visit.address);
   address.searchParams.delete('for');
-  return { ...visit, address, firm: undefined, linkTo: (...path) => visit.linkAs(undefined, ...path) };
+  const noFirm = undefined;
+  return { ...visit, address, firm: noFirm, linkTo: (...path) => visit.linkAs(noFirm, ...path) };
 }
 
 async function loadOwner({ query }: MemberVisit, id: string): Promise<BookOwner | undefined> {

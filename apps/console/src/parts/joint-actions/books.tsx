@@ -75,8 +75,10 @@ export function startButtons(
   const { page, text } =
     kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
   const associationLinks = mayStartInAssociation ? [{ href: linkTo(kind, page), label: t(text) }] : [];
+  // The viewer starts a consortium's joint action as its officer, and not for a member firm.
+  const noFirm = undefined;
   const consortiumLinks = books.filter(mayStartIn).map(({ id, title }) => ({
-    href: linkAs(undefined, kind, id, page),
+    href: linkAs(noFirm, kind, id, page),
     label: t('book.startFor', { action: t(text), name: title }),
   }));
   const links = [...associationLinks, ...consortiumLinks];

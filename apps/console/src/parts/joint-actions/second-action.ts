@@ -44,7 +44,8 @@ export function isNearlySame(title: string, otherTitle: string): boolean {
   // The titles are compared up to their first difference, and again after the letters that may be mistyped.
   let commonPrefixLength = 0;
   while (shorter[commonPrefixLength] === longer[commonPrefixLength]) commonPrefixLength++;
-  return shorter.endsWith(longer.slice(commonPrefixLength + mostMistyped));
+  const restAfterMistake = longer.slice(commonPrefixLength + mostMistyped);
+  return shorter.endsWith(restAfterMistake);
 }
 
 export const askAboutSecondAction =

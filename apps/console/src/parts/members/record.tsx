@@ -136,25 +136,30 @@ function Explanation({ of: record }: RecordProps) {
 
 type Unpaid = Readonly<Record<'unpaid' | 'writtenOff', Money | null | undefined>>;
 
-const calculateStillOwed = ({ unpaid, writtenOff }: Unpaid): Money | undefined =>
-  unlessZero(unpaid && writtenOff ? subtract(unpaid, writtenOff) : (unpaid ?? undefined));
+/** Returns the unpaid amount less what was written off, or undefined if nothing is owed any more. */
+function calculateStillOwed({ unpaid, writtenOff }: Unpaid): Money | undefined {
+  if (!unpaid) return undefined;
+  return unlessZero(writtenOff ? subtract(unpaid, writtenOff) : unpaid);
+}
 
-const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !calculateStillOwed(entry);
+const isFullyWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !calculateStillOwed(entry);
+
+/** Whether a rise shows in the reliability, which is written in whole percent and rounded down. */
+function isVisibleRise(present: string | null, future: string): boolean {
+  if (!present) return false;
+  const futureWholePercent = Math.floor(Number(future) * 100);
+  return futureWholePercent > Number(present) * 100;
+}
 
 /** Advice on what would raise the member's reliability. */
 function listAdvice(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
   const { t, format } = visit;
   const { overdueAmount: amountToPay, afterNextMonth, monthsToGoodRecord } = outlook;
   const writtenOff = sum(notKept.flatMap((entry) => entry.writtenOff ?? []));
-  // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
-  const wouldRise =
-    afterNextMonth &&
-    reliability.expected &&
-    Math.floor(Number(afterNextMonth) * 100) > Number(reliability.expected) * 100;
   const advice: string[] = [];
   if (amountToPay) advice.push(t('memberRecord.advice.pay', { amount: format.money(amountToPay) }));
   if (writtenOff) advice.push(t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }));
-  if (wouldRise) {
+  if (afterNextMonth && isVisibleRise(reliability.expected, afterNextMonth)) {
     const figure = reliabilityInWords(visit, afterNextMonth);
     advice.push(t(amountToPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', { figure }));
   }
@@ -164,6 +169,13 @@ function listAdvice(visit: Visit, { outlook, reliability, kept, notKept }: Membe
 
 /** The table shows no value for these kinds. Their value is the price of the booked time, which nobody owes. */
 const timeCommitmentKinds = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
+
+/** Chooses a commitment's amount: what is still owed, or else what was written off, or else the commitment's value. */
+function chooseAmount(entry: MemberRecord['notKept'][number]) {
+  const debt = calculateStillOwed(entry) ?? entry.writtenOff;
+  if (debt) return debt;
+  return timeCommitmentKinds.has(entry.kind) ? null : entry.value;
+}
 
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, format, linkTo } = useMemberVisit();
@@ -190,17 +202,16 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
         result: {
           label: t('memberRecord.result'),
           cell: (entry) =>
-            isWrittenOff(entry)
+            isFullyWrittenOff(entry)
               ? t('benefits.writtenOff')
               : t(`memberRecord.results.${entry.result}`, { days: countDaysLate(entry), kind: entry.kind }),
-          tone: (entry) => (entry.result === 'LATE' || isWrittenOff(entry) ? undefined : 'bad'),
+          tone: (entry) => (entry.result === 'LATE' || isFullyWrittenOff(entry) ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },
         amount: {
           label: t('common.amount'),
-          value: (entry) =>
-            calculateStillOwed(entry) ?? entry.writtenOff ?? (timeCommitmentKinds.has(entry.kind) ? null : entry.value),
+          value: chooseAmount,
           note: describeWriteOff,
         },
       }}

@@ -36,9 +36,11 @@ const getItemKind = ({ id }: Item): string => id.replace(/_.*/, '');
 
 function describeStatus({ t, format }: MemberVisit, { kind, open: openAmount, book, paymentReference }: Item): string {
   if (!isAboveZero(openAmount)) return t('consortium.own.paid');
+  // An item has a `book` if it is in the consortium's own accounts, and none if it is in the association's.
+  const isInConsortiumsBook = Boolean(book);
   return t(kind === 'CHARGE' ? 'consortium.own.toPay' : 'consortium.own.toGet', {
     amount: format.money(openAmount),
-    isDirect: String(Boolean(book)),
+    isDirect: String(isInConsortiumsBook),
     reference: paymentReference ?? '',
   });
 }

@@ -7,8 +7,13 @@ interface SellerWarningProps {
 
 /** Warns that the seller's details or payment account are `missing`, so that invoices to members would lack them. */
 export function SellerWarning({ missing }: SellerWarningProps) {
-  const { t, linkAs, book } = useMemberVisit();
-  const detailsLink = `${linkAs(undefined, 'invoices', 'details')}${book ? `?book=${book.id}` : ''}`;
+  // The seller is the consortium whose book (set of accounts) the page is about, or else the association.
+  const { t, linkAs, book: consortium } = useMemberVisit();
+  const isAssociationSeller = !consortium;
+  // The links lead to officers' pages, so they name no member firm to act for.
+  const noFirm = undefined;
+  const bookParameter = consortium ? `?book=${consortium.id}` : '';
+  const detailsLink = `${linkAs(noFirm, 'invoices', 'details')}${bookParameter}`;
   if (missing.length === 0) return null;
   return (
     <Notice tone="wait">
@@ -20,7 +25,7 @@ export function SellerWarning({ missing }: SellerWarningProps) {
       {missing.includes('paymentAccount') && (
         <p>
           {t('invoices.missing.account')}{' '}
-          {!book && <a href={linkAs(undefined, 'money', 'details')}>{t('money.paymentAccount.add')}</a>}
+          {isAssociationSeller && <a href={linkAs(noFirm, 'money', 'details')}>{t('money.paymentAccount.add')}</a>}
         </p>
       )}
     </Notice>

@@ -18,6 +18,8 @@ interface FindProps {
 /** Forms list a hundred suppliers at most. Where there are more, this finds the others by name. */
 export function FindSupplier({ of: suppliers }: FindProps) {
   const visit = useMemberVisit();
-  if (!suppliers || (!suppliers.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
+  if (!suppliers) return null;
+  const listsAllSuppliers = !suppliers.pageInfo.hasNextPage && !searchedSupplier(visit);
+  if (listsAllSuppliers) return null;
   return <Search found={suppliers.nodes.length} name={parameterName} label={visit.t('people.suppliers.search')} />;
 }

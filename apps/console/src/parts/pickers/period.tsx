@@ -18,12 +18,13 @@ function findLimits({ address: { pathname }, sections, who }: MemberVisit) {
 }
 
 /**
- * Moves a day into the permitted range, by taking the middle one of the three days. An open start is the empty
- * text, which sorts first. An open end is undefined, which sorts last.
+ * Moves a day into the permitted range. Days such as "2026-11-01" sort as texts, and the middle one of the three is the
+ * result. An open start is the empty text, which sorts first. An open end is undefined, which sorts last.
  */
 function clampDay(day: string | undefined, firstPermittedDay: string, lastPermittedDay: string | undefined): string {
-  const [, middle = ''] = [firstPermittedDay, day, lastPermittedDay].sort();
-  return middle;
+  const daysInOrder = [firstPermittedDay, day, lastPermittedDay].sort();
+  const middleDay = daysInOrder[1];
+  return middleDay ?? '';
 }
 
 /**
@@ -34,13 +35,16 @@ function clampDay(day: string | undefined, firstPermittedDay: string, lastPermit
 function readTypedPeriod(visit: MemberVisit, usual: UsualDays) {
   const { address, format } = visit;
   const parameters = Object.fromEntries(address.searchParams);
-  const requestedDays = 'from' in parameters || 'until' in parameters ? parameters : usual;
+  const addressNamesPeriod = 'from' in parameters || 'until' in parameters;
+  const requestedDays = addressNamesPeriod ? parameters : usual;
   const { start, end } = findLimits(visit) || {};
   const firstPermittedDay = start ? format.field(start) : '';
   const lastPermittedDay = end ? format.field(lastMomentBefore(end)) : undefined;
   const from = clampDay(requestedDays.from ?? '', firstPermittedDay, lastPermittedDay);
   const until = clampDay(requestedDays.until || lastPermittedDay, firstPermittedDay, lastPermittedDay);
-  return { from, until, moments: [from && format.moment(from, 'start'), until && format.moment(until, 'end')] };
+  const startOrRefusal = from && format.moment(from, 'start');
+  const endOrRefusal = until && format.moment(until, 'end');
+  return { from, until, moments: [startOrRefusal, endOrRefusal] };
 }
 
 /** The first moment of the period and the first one after it; null for a day that is missing or can't be read. */
@@ -61,14 +65,17 @@ export function PeriodForm({ usual = {}, isOneDay, children }: PeriodFormProps) 
   const visit = useMemberVisit();
   const { t, address } = visit;
   const { from, until, moments } = readTypedPeriod(visit, usual);
+  const refusals = moments.filter((moment) => typeof moment === 'object');
+  // Sending the form replaces the address's parameters, so the form has to carry those that should stay.
+  const keptParameters = Object.fromEntries(
+    ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),
+  );
   return (
     <form class="inline no-print">
-      {moments.map((moment) => typeof moment === 'object' && <Alert>{t.refusal(moment)}</Alert>)}
-      <Hidden
-        values={Object.fromEntries(
-          ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),
-        )}
-      />
+      {refusals.map((refusal) => (
+        <Alert>{t.refusal(refusal)}</Alert>
+      ))}
+      <Hidden values={keptParameters} />
       {!isOneDay && <Field type="date" name="from" label={t('common.periodFrom')} value={from} />}
       <Field type="date" name="until" label={t(isOneDay ? 'common.date' : 'print.periodUntil')} value={until} />
       {children}

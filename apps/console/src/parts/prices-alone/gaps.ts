@@ -25,8 +25,11 @@ export interface Prices {
 }
 
 /** Whether `high` is suspiciously far above `low`. It is false if `low` is zero, as a machine can be free to use. */
-export const isSeveralTimes = (high: number, low: number): boolean =>
-  low > 0 && Number((high / low).toFixed(6)) >= doubtfulFactor;
+export function isSeveralTimes(high: number, low: number): boolean {
+  // The ratio is rounded, since 0.3 / 0.1 is slightly less than 3 in floating point.
+  const ratio = Number((high / low).toFixed(6));
+  return low > 0 && ratio >= doubtfulFactor;
+}
 
 /** Finds the pairs of a price alone and a price together that are too far apart. */
 function findGaps({ name, isSale, alone: pricesAlone, together: pricesTogether }: Prices) {
@@ -53,8 +56,11 @@ export function askAboutGaps({ format, who }: MemberVisit, comparisons: readonly
   const gaps = comparisons.flatMap(findGaps);
   return gaps.map(({ name, alone, together }) => {
     const path = alone.path ?? together.path;
-    const otherGapCount = path ? 0 : gaps.length - 1;
+    const isAboutTypedPrice = Boolean(path);
+    const otherGapCount = isAboutTypedPrice ? 0 : gaps.length - 1;
     const values = { name, alone: writePrice(alone), together: writePrice(together), others: String(otherGapCount) };
-    return question('PRICE_ALONE_FAR_OFF', `${path ?? name}=${alone.amount}:${together.amount}`, values, path);
+    // A confirmation holds for one subject. So the question is asked again if either price changes.
+    const subject = `${path ?? name}=${alone.amount}:${together.amount}`;
+    return question('PRICE_ALONE_FAR_OFF', subject, values, path);
   });
 }

@@ -80,7 +80,8 @@ export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount')
  * together, and only this form at the end of a campaign says how many members share it.
  */
 export const askAboutCostPerMember: Ask = async (form, visit) => {
-  const memberCount = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value).length;
+  const chosenMembers = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value);
+  const memberCount = chosenMembers.length;
   if (memberCount === 0 || readText(form, 'reason')) return [];
   const lines = await loadPrices(visit, readText(form, 'campaignId'));
   const perMember = ({ amount }: Price) => ({ amount: amount / memberCount });
