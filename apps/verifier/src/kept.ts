@@ -42,12 +42,13 @@ const shortPattern = /(?<!\S)\d+\s+[A-Za-z0-9+/]{32}(?!\S)/g;
 /**
  * Finds the checkpoints in a text. A signed one gets back its original line ends and dash, which copying may change.
  */
-const extractCheckpoints = (text: string): string[] => [
-  ...[...text.matchAll(notePattern)].map(([, origin, size, root, signer, signature]) =>
-    [origin, size, root, '', `— ${signer} ${signature}`, ''].join('\n'),
-  ),
-  ...(text.match(shortPattern) ?? []),
-];
+function extractCheckpoints(text: string): string[] {
+  const signedCheckpoints = [...text.matchAll(notePattern)].map(
+    ([, origin, size, root, signer, signature]) => `${origin}\n${size}\n${root}\n\n— ${signer} ${signature}\n`,
+  );
+  const shortCheckpoints = text.match(shortPattern) ?? [];
+  return [...signedCheckpoints, ...shortCheckpoints];
+}
 
 /**
  * Refuses a text that has neither a key nor a checkpoint. It also refuses a text with a damaged key or checkpoint,
@@ -55,16 +56,18 @@ const extractCheckpoints = (text: string): string[] => [
  */
 function requireFullyReadable({ name, text }: Named): void {
   const unrecognisedText = text.replace(keyPattern, '').replace(notePattern, '').replace(shortPattern, '');
-  const hasRemains = /jointly\/|[A-Za-z0-9+/]{20}/.test(unrecognisedText);
-  if (unrecognisedText === text || hasRemains) throw new Unusable('notKept', name);
+  const isNothingRecognised = unrecognisedText === text;
+  const hasDamagedRemains = /jointly\/|[A-Za-z0-9+/]{20}/.test(unrecognisedText);
+  if (isNothingRecognised || hasDamagedRemains) throw new Unusable('notKept', name);
 }
 
 /** Reads the log's key and all checkpoints from the texts. @throws Unusable */
 export function parseKeptTexts(texts: readonly Named[]): { readonly key: NoteKey | undefined; readonly kept: Kept[] } {
   for (const text of texts) requireFullyReadable(text);
-  const keys = texts.flatMap(({ name, text }) =>
-    (text.match(keyPattern) ?? []).map((keyText) => ({ name, key: readOrRefuse(name, () => parseNoteKey(keyText)) })),
-  );
+  const keys = texts.flatMap(({ name, text }) => {
+    const keyTexts = text.match(keyPattern) ?? [];
+    return keyTexts.map((keyText) => ({ name, key: readOrRefuse(name, () => parseNoteKey(keyText)) }));
+  });
   const key = keys[0]?.key;
   // A log that is moved keeps its key, but the key gets another name. So `isSameKey` ignores the names.
   const conflictingKey = key && keys.find((candidate) => !isSameKey(candidate.key, key));

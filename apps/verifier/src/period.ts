@@ -11,7 +11,8 @@ function formatLabel(comparison: ComparedFigure, t: Translate): string {
     return [t(`recompute.figure.${figure}`), subject].filter(Boolean).join(', ');
   // Any other figure is the balance of a group of accounts. A group such as INCOME_DUES is named by its category.
   const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(subject) ?? [];
-  const group = t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${subject}`) as Key);
+  const groupKey = side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${subject}`;
+  const group = t(groupKey as Key);
   return `${t('recompute.figure.balance')}, ${group}`;
 }
 

@@ -35,7 +35,7 @@ const totals = [
  * Checks the proof, and returns the sequence number of the record's event in the log. The result is undefined unless
  * the key signed an event with exactly the file's identity and figures.
  */
-function findProvenEntry({ identity, figures, proof }: RecordFile, key: NoteKey): number | undefined {
+function findProvenSequence({ identity, figures, proof }: RecordFile, key: NoteKey): number | undefined {
   try {
     const { sequence, event } = checkEvent(proof, key).entry;
     if (!event) return undefined;
@@ -51,8 +51,8 @@ function findProvenEntry({ identity, figures, proof }: RecordFile, key: NoteKey)
 /**
  * Rates the proof. It is weak if only the file's own key confirms it, since anybody can sign with a key of their own.
  */
-function judgeProof(entry: number | undefined, trustedKey: NoteKey | undefined) {
-  if (!entry) return 'bad';
+function judgeProof(provenSequence: number | undefined, trustedKey: NoteKey | undefined) {
+  if (!provenSequence) return 'bad';
   return trustedKey ? 'good' : 'weak';
 }
 
@@ -65,17 +65,17 @@ export function reportOnRecord(text: string, trustedKey: NoteKey | undefined, t:
   const file = JSON.parse(text) as RecordFile;
   const key = trustedKey ?? (file.key ? parseNoteKey(file.key) : undefined);
   if (!key) throw new Unusable('noKey', '');
-  const entry = findProvenEntry(file, key);
-  const outcome = judgeProof(entry, trustedKey);
+  const provenSequence = findProvenSequence(file, key);
+  const outcome = judgeProof(provenSequence, trustedKey);
   const verdict = {
     title: t('verifier.checked'),
     lines: [t(`verifier.record.says.${outcome}`, { key: formatNoteKey(key) })],
   };
-  const sections = entry ? [verdict, ...describeContents(file, entry, t)] : [verdict];
+  const sections = provenSequence ? [verdict, ...describeContents(file, provenSequence, t)] : [verdict];
   return { outcome, title: t(`verifier.record.outcome.${outcome}`), sections };
 }
 
-function describeContents({ identity, figures }: RecordFile, entry: number, t: Translate): Report['sections'] {
+function describeContents({ identity, figures }: RecordFile, provenSequence: number, t: Translate): Report['sections'] {
   const { bills, daysLate, reliability = 'none', issuedAt } = figures;
   const { association, member } = identity;
   const number = identity.registrationNumber ?? identity.memberNumber ?? '–';
@@ -86,7 +86,7 @@ function describeContents({ identity, figures }: RecordFile, entry: number, t: T
   const aboutLines = t('verifier.record.about', {
     association,
     number,
-    entry,
+    entry: provenSequence,
     reliability,
     daysLate,
     day: issuedAt.slice(0, 10),

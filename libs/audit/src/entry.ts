@@ -37,10 +37,12 @@ type ParsedBody = readonly [place: EventPlace & { readonly v: number }, rest: Ev
 export function parseLogEntry(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
   const [place, content] = read;
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
-  if (typeof content !== 'string')
-    return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, content) };
+  const isHidden = typeof content === 'string';
+  if (!isHidden) return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, content) };
   // The text of the place is the body between its opening bracket and the last comma.
-  const leaf = hashHidden(body.slice(1, body.lastIndexOf(',')), Buffer.from(content, 'base64url'));
+  const placeText = body.slice(1, body.lastIndexOf(','));
+  const contentHash = Buffer.from(content, 'base64url');
+  const leaf = hashHidden(placeText, contentHash);
   return { sequence, body, read, leaf, place };
 }
 

@@ -1,4 +1,5 @@
-// Keeps the state of every stream while a log is read.
+// Keeps the state of every stream while a log is read, so that an audit can judge each event by what came before it.
+// An export may hide events from its reader. The state of their streams is then unknown.
 import { allAggregates, allEvents, type Asset } from '@jointly/domain';
 import {
   EventRegistry,
@@ -78,13 +79,16 @@ export class History {
    */
   admit(entry: Entry): entry is Required<Entry> {
     const { stream, revision } = entry.place;
-    const opening = this.carriedOver.get(stream);
-    if (entry.event && opening?.revision === revision - 1) {
+    const isShown = entry.event !== undefined;
+    const openingState = this.carriedOver.get(stream);
+    const followsOpeningState = openingState !== undefined && openingState.revision === revision - 1;
+    if (isShown && followsOpeningState) {
       this.hidden.delete(stream);
-      this.known.set(stream, opening);
+      this.known.set(stream, openingState);
     }
     const nextRevision = (this.known.get(stream)?.revision ?? -1) + 1;
-    if (!entry.event || revision !== nextRevision) this.hide(stream);
+    const followsGap = revision !== nextRevision;
+    if (!isShown || followsGap) this.hide(stream);
     return !this.isHidden(stream);
   }
 
@@ -96,10 +100,9 @@ export class History {
     const { state } = this.at(stream);
     const aggregate = findAggregate(stream);
     const passedDeadline = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
-    const events = passedDeadline
-      ? orThrow(aggregate?.passDeadline?.(state, passedDeadline, recordedAt), 'the events of a deadline')
-      : [LogRestored];
-    return events.some((event) => event.type === type || wasDueFormerly(type, event.type, state));
+    if (!passedDeadline) return type === LogRestored.type;
+    const dueEvents = orThrow(aggregate?.passDeadline?.(state, passedDeadline, recordedAt), 'the events of a deadline');
+    return dueEvents.some((dueEvent) => dueEvent.type === type || wasDueFormerly(type, dueEvent.type, state));
   }
 
   /**

@@ -69,7 +69,8 @@ export function* evidenceInTree(
     const name = signer.nameIn?.(input.entry);
     if (name) yield name;
     treeSoFar = withLeaf(treeSoFar, row.leaf);
-    if (row.sequence % signedEvery === 0 && row.sequence < size)
+    const isInterimCheckpointDue = row.sequence % signedEvery === 0 && row.sequence < size;
+    if (isInterimCheckpointDue)
       yield signedCheckpoint(log, { association, size: row.sequence, root: calculateTreeRoot(treeSoFar) }, signer);
   }
   yield signer ? signedCheckpoint(log, tree, signer) : { is: 'checkpoint', checkpoint: tree };
@@ -126,10 +127,12 @@ export async function shownFigures({
   const books = await accounts.books();
   const closings = await accounts.closedBalances();
   const years = closings.map(({ closed }) => closed);
-  return [
-    ...Object.entries(indicatorFigures).map(([figure, value]) => buildShownFigure(figure, value, sequence)),
-    buildShownFigure('results', listResults(await results.lines({}, { asOf, upTo: sequence })), sequence),
-    buildShownFigure('balances', books.balances, books.sequence),
-    ...closings.slice(-1).map(({ sequence: last }) => buildShownFigure('closedYears', years, last)),
-  ];
+  const figures = Object.entries(indicatorFigures).map(([figure, value]) => buildShownFigure(figure, value, sequence));
+  const allJointActions = {};
+  const resultLines = await results.lines(allJointActions, { asOf, upTo: sequence });
+  figures.push(buildShownFigure('results', listResults(resultLines), sequence));
+  figures.push(buildShownFigure('balances', books.balances, books.sequence));
+  const lastClosing = closings.at(-1);
+  if (lastClosing) figures.push(buildShownFigure('closedYears', years, lastClosing.sequence));
+  return figures;
 }

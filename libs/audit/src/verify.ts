@@ -59,11 +59,11 @@ export class Verification {
   private readonly faults: Finding[] = [];
   private readonly remarks: Finding[] = [];
   /** The sequence number of each association's first changed event. */
-  private readonly changed = new Map<AssociationId, number>();
+  private readonly firstChangedSequences = new Map<AssociationId, number>();
   private readonly otherLogIds = new Set<string>();
   private readonly period = new PeriodCheck();
   private faultsInAll = 0;
-  private figures = 0;
+  private comparedFigureCount = 0;
 
   /**
    * @param kept the checkpoints that somebody kept from earlier days
@@ -89,17 +89,19 @@ export class Verification {
       return;
     }
     const { entry, fault } = input;
+    const wasChanged = fault !== undefined;
     this.roots.add(entry);
     this.count(entry);
     const { association, stream } = entry.place;
     const location = { association, sequence: entry.sequence, stream };
-    if (fault !== undefined) {
+    if (wasChanged) {
       this.addRemark(location, { says: fault });
-      this.changed.set(association, Math.min(entry.sequence, this.changed.get(association) ?? Infinity));
+      const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
+      this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));
       for (const check of this.checks) check.changed?.(entry.place);
     }
     // The content of a changed event can't be trusted, so only the checks of its place in the log run.
-    const checks = fault === undefined ? this.checks : this.checks.filter(({ ofPlace }) => ofPlace);
+    const checks = wasChanged ? this.checks.filter(({ ofPlace }) => ofPlace) : this.checks;
     for (const check of checks) for (const remark of await check(entry)) this.addRemark(location, remark);
   }
 
@@ -108,10 +110,12 @@ export class Verification {
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
     for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
     const { period, remarks: periodRemarks } = this.period.result();
-    // Each of these remarks also has its own location.
-    for (const remark of periodRemarks) this.addRemark(remark, remark);
+    for (const remark of periodRemarks) {
+      const location = pick(remark, ['association', 'sequence', 'stream']);
+      this.addRemark(location, remark);
+    }
     const { faults, faultsInAll, remarks } = this;
-    const figures = this.figures + (period?.figures.length ?? 0);
+    const figures = this.comparedFigureCount + (period?.figures.length ?? 0);
     const associations = [...this.seen].map(([association, seen]) => ({
       association,
       ...seen,
@@ -133,15 +137,18 @@ export class Verification {
 
   /** The number of events that the kept checkpoint confirms. It confirms none if one of them was changed. */
   private confirmed(association: AssociationId): number {
-    const events = this.roots.confirmed.get(association) ?? 0;
-    return events < (this.changed.get(association) ?? Infinity) ? events : 0;
+    const coveredCount = this.roots.confirmed.get(association) ?? 0;
+    const firstChangedSequence = this.firstChangedSequences.get(association) ?? Infinity;
+    const areAllUnchanged = coveredCount < firstChangedSequence;
+    return areAllUnchanged ? coveredCount : 0;
   }
 
   private compareFigure(figure: ShownFigure): void {
     const { association, sequence } = figure;
     const remarks = this.checks.flatMap((check) => check.shown?.(figure) ?? []);
-    // A harmless remark says that the figure could not be compared, so the figure is not counted.
-    if (!remarks.some(({ harmless }) => harmless)) this.figures++;
+    // A harmless remark says that the figure could not be compared.
+    const wasCompared = !remarks.some(({ harmless }) => harmless);
+    if (wasCompared) this.comparedFigureCount++;
     for (const remark of remarks) this.addRemark({ association, sequence }, remark);
   }
 

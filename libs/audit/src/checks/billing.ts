@@ -7,8 +7,7 @@ import type { Invariant } from './check';
  * only rises, so two uses that start at the same reading would pay for the same consumption.
  */
 export function billedOnce(): Invariant<SharedAssetEvent> {
-  // A "use" is the key "<asset's stream> <booking id>". Its "start" is the key "<asset's stream> <first meter
-  // reading>".
+  // A "use" identifies one booking of an asset. Its "start" identifies the meter reading at which it began.
   const bookingIdsByStart = new Map<string, string>();
   const startsByUse = new Map<string, string>();
   return ({ type, stream, data }) => {
@@ -20,13 +19,14 @@ export function billedOnce(): Invariant<SharedAssetEvent> {
     const isBilledTwice = earlierStart !== undefined && replaces === undefined;
     if (earlierStart !== undefined) bookingIdsByStart.delete(earlierStart);
     // A use without a meter or without consumption can't overlap with another one. Its own key serves as its start.
-    const start = interval && interval.from !== interval.to ? `${stream} ${interval.from}` : use;
+    const hasConsumption = interval && interval.from !== interval.to;
+    const start = hasConsumption ? `${stream} ${interval.from}` : use;
     const otherBookingId = bookingIdsByStart.get(start);
     bookingIdsByStart.set(start, bookingId);
     startsByUse.set(use, start);
-    return [
-      ...(isBilledTwice ? [`${bookingId} was billed before`] : []),
-      ...(otherBookingId === undefined ? [] : [`${otherBookingId} was billed from the same meter reading`]),
-    ];
+    const faults: string[] = [];
+    if (isBilledTwice) faults.push(`${bookingId} was billed before`);
+    if (otherBookingId !== undefined) faults.push(`${otherBookingId} was billed from the same meter reading`);
+    return faults;
   };
 }

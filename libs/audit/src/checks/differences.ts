@@ -26,19 +26,26 @@ export function differences(): Invariant {
       if ('rules' in state) smallDifferenceLimits.set(association, state.rules.smallDifferenceLimit?.minor ?? 0);
     }
     const posting = data as Posting;
-    // A posting that `undoes` another one is a reversal, and is not checked.
-    if (type !== 'ItemPosted' || posting.undoes !== undefined) return [];
+    if (type !== 'ItemPosted') return [];
+    const isReversal = posting.undoes !== undefined;
+    if (isReversal) return [];
+    // The id of a difference names its payment. A posting that is no difference is not checked here.
     const paymentId = paymentOfDifference(posting.itemId);
     if (!paymentId) return [];
     const account = after as OpenAccount;
-    const size = Math.abs(posting.amount.minor);
     if (!isSmallDifference(posting)) return exchangeFaults(account, paymentId, posting.amount.minor);
-    if (size > (smallDifferenceLimits.get(association) ?? 0))
-      return [`it lets ${size} go, which is above the association’s limit`];
-    // A bill's `left` is its amount after any reversals.
-    const isSmall = billsPaidBy(account, paymentId).some(({ left: billAmount }) => size * 100 <= billAmount);
-    return isSmall ? [] : [`it lets ${size} go, which is above 1 % of every bill that ${paymentId} paid`];
+    const limit = smallDifferenceLimits.get(association) ?? 0;
+    return smallDifferenceFaults(account, paymentId, Math.abs(posting.amount.minor), limit);
   };
+}
+
+/** Checks a difference that is written off. `size` and `limit` are in minor units, such as cents. */
+function smallDifferenceFaults(account: OpenAccount, paymentId: string, size: number, limit: number): string[] {
+  if (size > limit) return [`it lets ${size} go, which is above the association’s limit`];
+  // A bill's `left` is its amount after any reversals.
+  const billAmounts = billsPaidBy(account, paymentId).map(({ left }) => left);
+  const isWithinOnePercent = billAmounts.some((billAmount) => size * 100 <= billAmount);
+  return isWithinOnePercent ? [] : [`it lets ${size} go, which is above 1 % of every bill that ${paymentId} paid`];
 }
 
 /**
@@ -55,7 +62,8 @@ function billsPaidBy({ items, matches }: OpenAccount, paymentId: string) {
   const matchKeys = items.get(paymentId)?.matchedBy ?? [];
   const matchedItems = matchKeys.map((key) => {
     const { debit, credit } = getOrThrow(matches, key);
-    return getOrThrow(items, debit === paymentId ? credit : debit);
+    const otherItemId = debit === paymentId ? credit : debit;
+    return getOrThrow(items, otherItemId);
   });
   return matchedItems.filter(({ kind }) => kind === 'OBLIGATION');
 }

@@ -14,6 +14,11 @@ import type { Invariant } from './check';
 
 type DataOf<Type extends (BatchEvent | AccountEvent)['type']> = DataOfType<BatchEvent | AccountEvent, Type>;
 
+type ProposedBatch = DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>;
+
+/** Whether the batch charges dues. No other batch has rates. */
+const isDuesRun = (batch: ProposedBatch): batch is DataOf<'DuesProposed'> => 'rates' in batch;
+
 /** A member's dues for a period or, without one, its joining fee. */
 interface Charge {
   readonly itemId: string;
@@ -36,10 +41,11 @@ const plainEntryId = /^entry_[^_]+$/;
  * - No member is charged twice for the dues of a period, or twice for joining.
  */
 export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
-  const proposedBatches = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
+  const proposedBatches = new Map<string, ProposedBatch>();
   const approvedLines = new Map<string, BatchLine>();
   const reversedItemIds = new Set<string>();
   const proposedReplacements = new Map<string, ReadonlyMap<string, BatchLine>>();
+  /** The charges so far, by `chargeKey`. Each member has one key for its dues and one for its joining fee. */
   const charges = new Map<string, readonly Charge[]>();
   const chargeKey = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
 
@@ -48,8 +54,7 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     for (const line of lines) approvedLines.set(line.itemId, line);
     if (!batch) return [];
     if (canonicalJson(batch.lines) !== canonicalJson(lines)) return ['it approves other lines than were proposed'];
-    // Only a run of dues has rates.
-    return 'rates' in batch ? lines.flatMap((line) => recordCharge(event, line, batch)) : [];
+    return isDuesRun(batch) ? lines.flatMap((line) => recordCharge(event, line, batch)) : [];
   }
 
   /** A reversal takes lines of a batch back, and may replace them with corrected lines. Those are checked here. */
@@ -59,12 +64,12 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     const replacementLines = replacementsByItem(data);
     if (replacementLines.size === 0) return [];
     for (const line of replacementLines.values()) approvedLines.set(line.itemId, line);
-    if (proposedReplacements.has(reversalId) && !isEqual(proposedReplacements.get(reversalId), replacementLines))
-      return ['it approves another correction than was proposed'];
+    const proposedLines = proposedReplacements.get(reversalId);
+    const differsFromProposal = proposedLines !== undefined && !isEqual(proposedLines, replacementLines);
+    if (differsFromProposal) return ['it approves another correction than was proposed'];
     const batch = proposedBatches.get(batchId);
-    return batch && 'rates' in batch
-      ? [...replacementLines.values()].flatMap((line) => recordCharge(event, line, batch))
-      : [];
+    if (!batch || !isDuesRun(batch)) return [];
+    return [...replacementLines.values()].flatMap((line) => recordCharge(event, line, batch));
   }
 
   /** Remembers a charge, and reports if the member was charged for the same time before. */
@@ -81,8 +86,11 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   function postingFaults({ itemId, kind, undoes, action, party, amount }: DataOf<'ItemPosted'>): string[] {
     const line = approvedLines.get(itemId);
     if (line) {
-      const isAsApproved = amount.minor === asDebit(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
-      return isAsApproved ? [] : [`${itemId} is not posted as it was approved`];
+      const hasApprovedAmount = amount.minor === asDebit(line);
+      if (!hasApprovedAmount) return [`${itemId} is not posted as it was approved`];
+      // The party of a transfer is not compared.
+      const hasApprovedParty = kind === 'TRANSFER' || party.id === line.party?.id;
+      return hasApprovedParty ? [] : [`${itemId} is not posted as it was approved`];
     }
     const isNewDebt = kind === 'OBLIGATION' && undoes === undefined && plainEntryId.test(itemId);
     const isFromBatch = action && !isJointAction(action) && proposedBatches.has(action.id);

@@ -30,9 +30,12 @@ export function form(): Check {
   return ({ event, body, read: parsed }) => {
     try {
       if (!isCanonical(body, parsed)) return [fault('it is not written in canonical JSON')];
-      const formatError = checkOf(eventForm).Check(parsed) ? undefined : checkOf(eventForm).Errors(parsed).First();
+      const validator = checkOf(eventForm);
+      const formatError = validator.Check(parsed) ? undefined : validator.Errors(parsed).First();
       if (formatError) return [fault(`it does not have the format of an event, at ${formatError.path}`)];
-      const schemaError = event && registry.schemaError(registry.upcast(event));
+      // A hidden event has no content that a schema could test.
+      if (!event) return [];
+      const schemaError = registry.schemaError(registry.upcast(event));
       return schemaError === undefined ? [] : [fault(schemaError)];
     } catch (error) {
       if (error instanceof NotCanonical || error instanceof UnknownEvent) return [fault(error.message)];
@@ -75,5 +78,7 @@ export function ids(): Check {
  * was due. `LogRestored` has no deadline, so its id is derived from the number of the restore.
  */
 function idOfDeadline({ type, stream, occurredAt, data, metadata: { deadline = '' } }: StoredEvent): EventId {
-  return deadlineEventId(stream, deadline, type === LogRestored.type ? JSON.stringify(data['epoch']) : occurredAt);
+  const isRestore = type === LogRestored.type;
+  const occasion = isRestore ? JSON.stringify(data['epoch']) : occurredAt;
+  return deadlineEventId(stream, deadline, occasion);
 }

@@ -47,15 +47,20 @@ function wasDoneByDelegate({ association, recordedAt: now, metadata }: RecordedE
   return isDelegateOfAnother(state as EnterpriseState, { actor: metadata.actor, now });
 }
 
+/** The fields by which a command names an account. A book is a set of accounts, and each consortium has its own. */
+type AccountInput = { readonly book?: string; readonly party?: { readonly id: string }; readonly partyId?: string };
+
 /**
  * Whether the event is about the account that a consortium has in its own book. A registered consortium is an
  * enterprise too, so it can be the party of an account. The id of its book is the consortium's id.
  */
 function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent, history: History): boolean {
   const input = (metadata.lookups?.['input'] ?? data) as JsonObject;
-  const { book, party, partyId = party?.id } = input as { book?: string; party?: { id: string }; partyId?: string };
-  if (book === undefined || partyId === undefined) return false;
-  return (history.at(consortiumStream(association, book)).state as JsonObject)['enterpriseId'] === partyId;
+  // An input names its party either as `partyId` or as `party`.
+  const { book: consortiumId, party, partyId = party?.id } = input as AccountInput;
+  if (consortiumId === undefined || partyId === undefined) return false;
+  const consortium = history.at(consortiumStream(association, consortiumId)).state as JsonObject;
+  return consortium['enterpriseId'] === partyId;
 }
 
 /**
@@ -76,18 +81,25 @@ export function helpedConsortiumFormerly(event: RecordedEvent, history: History)
 
 /** Whether the refusal comes from a right that has been narrowed since. */
 export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
-  const { stream, association, data, recordedAt, metadata } = event;
+  const { stream, metadata } = event;
   if (code === 'OWN_MATTER')
     return metadata.command !== undefined && commandsOnceOpenToOwnMatter.includes(metadata.command);
   // In earlier releases, a person who corrected a round's receipt after an approved invoice could bill the round too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
     return wasRecountedBy(history.at(stream).state, metadata.actor);
-  if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // In earlier releases, the coordinator of one cluster could send commands about the enterprises in that cluster.
+  if (code === 'NOT_PERMITTED' && parseStreamId(stream).category === 'enterprise')
+    return wasDoneByClusterCoordinator(event, history);
+  return false;
+}
+
+/** Whether the actor coordinated the cluster of the enterprise that the event is about, but not the association. */
+function wasDoneByClusterCoordinator(event: RecordedEvent, history: History): boolean {
+  const { stream, association, data, recordedAt, metadata } = event;
+  // If the enterprise is in no cluster yet, the cluster that the event names counts.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
-  const coordinates = (clusterIds: string[]) =>
-    holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, clusterIds);
-  // The actor coordinated this cluster, and not the whole association.
-  return coordinates([clusterId]) && !coordinates([]);
+  const coordinatesCluster = holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, [clusterId]);
+  const coordinatesAssociation = holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt);
+  return coordinatesCluster && !coordinatesAssociation;
 }

@@ -45,7 +45,7 @@ class ExportedAssociation {
    * The times of the first and the last shown event of each group. A group's key has the ids by which a permit can name
    * its events: the id of their stream and the id of their joint action, with a space between them.
    */
-  private readonly shown = new Map<string, readonly [first: Instant, last: Instant]>();
+  private readonly shown = new Map<string, { readonly firstAt: Instant; readonly lastAt: Instant }>();
   /** The time of the last event so far. */
   private end = '' as Instant;
 
@@ -61,8 +61,9 @@ class ExportedAssociation {
     // Earlier releases exported the events about people and enterprises from any time, whatever the permit's period
     // was. So these events say nothing about the permit.
     if (isOfParties(stream)) return;
-    const ids = listPermitIds(event).join(' ');
-    this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
+    const groupKey = listPermitIds(event).join(' ');
+    const firstAt = this.shown.get(groupKey)?.firstAt ?? recordedAt;
+    this.shown.set(groupKey, { firstAt, lastAt: recordedAt });
   }
 
   /**
@@ -70,20 +71,27 @@ class ExportedAssociation {
    * hidden events counts. If no permit fits, every hidden event is reported.
    */
   findWronglyHidden(auditor: string | undefined): Finding[] {
-    const permits = this.permits().filter((permit) =>
+    const fittingPermits = this.listPermitsInForce().filter((permit) =>
       auditor ? permit.personId === auditor : this.coversShown(permit),
     );
-    const coverage = permits.map((permit) => ({
-      permit,
-      // The data of a hidden event is unknown. So an event in an account can't be assigned to a joint action.
-      covered: this.hidden.filter((event) => isShownUnder(permit.scope, { ...event, data: {} })),
-    }));
-    const [narrowestCoverage] = sortBy(coverage, [({ covered }) => covered.length]);
-    const noPermitReason = auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export';
-    const reason = narrowestCoverage ? `the permit of ${narrowestCoverage.permit.personId} covers it` : noPermitReason;
+    const coverages = fittingPermits.map((permit) => ({ permit, coveredEvents: this.listHiddenCoveredBy(permit) }));
+    const [narrowest] = sortBy(coverages, [({ coveredEvents }) => coveredEvents.length]);
+    if (narrowest)
+      return this.reportHidden(narrowest.coveredEvents, `the permit of ${narrowest.permit.personId} covers it`);
+    const reason = auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export';
+    return this.reportHidden(this.hidden, reason);
+  }
+
+  private listHiddenCoveredBy({ scope }: Permit): HiddenEvent[] {
+    // The data of a hidden event is unknown. So an event in an account can't be assigned to a joint action.
+    const unknownData = {};
+    return this.hidden.filter((event) => isShownUnder(scope, { ...event, data: unknownData }));
+  }
+
+  private reportHidden(events: readonly HiddenEvent[], reason: string): Finding[] {
     const says = `it is hidden, but ${reason}`;
     const { association } = this;
-    return (narrowestCoverage?.covered ?? this.hidden).map(({ sequence, stream }) => ({
+    return events.map(({ sequence, stream }) => ({
       association,
       sequence,
       stream,
@@ -99,7 +107,8 @@ class ExportedAssociation {
     }
   }
 
-  private permits(): Permit[] {
+  /** Lists the permits that are in force at the export's last event. A permit is a granted role with a `scope`. */
+  private listPermitsInForce(): Permit[] {
     const state = this.history.at(associationStream(this.association)).state as AssociationState;
     const grants = state.status === 'ACTIVE' ? state.grants : [];
     return grants.filter((grant): grant is Permit => grant.scope !== undefined && isInForce(grant, this.end));
@@ -107,9 +116,12 @@ class ExportedAssociation {
 
   /** Whether the permit allows every event that the export shows. */
   private coversShown({ scope }: Permit): boolean {
+    // A permit that lists no joint actions allows all of them.
     const isPermitted = (id: string) => scope.actions?.includes(id) ?? true;
-    return [...this.shown].every(
-      ([ids, times]) => times.every((time) => isWithin(scope, time)) && ids.split(' ').some(isPermitted),
-    );
+    return [...this.shown].every(([groupKey, { firstAt, lastAt }]) => {
+      const isInPermittedPeriod = isWithin(scope, firstAt) && isWithin(scope, lastAt);
+      const ids = groupKey.split(' ');
+      return isInPermittedPeriod && ids.some(isPermitted);
+    });
   }
 }

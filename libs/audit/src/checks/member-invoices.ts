@@ -4,10 +4,10 @@ import { findMemberInvoice, InvoicesNumbered, invoiceTotal, type InvoicesNumbere
 import type { Money, RecordedEvent, StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
+type MemberInvoice = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
 /** Checks that an invoice's total is the sum of its lines and taxes. In a purchase, it must also be what is charged. */
-function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: RecordedEvent): string[] {
+function sumFaults({ enterpriseId, lines, taxes, total }: MemberInvoice, { type, data }: RecordedEvent): string[] {
   const { minor } = invoiceTotal(lines, taxes, total.currency);
   if (minor !== total.minor) return [`the invoice of ${enterpriseId} states ${total.minor}, and adds up to ${minor}`];
   if (type !== 'MemberCostAllocated') return [];
@@ -20,44 +20,48 @@ function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: 
 
 /**
  * Checks that each invoice adds up, and that each billing is numbered only once. A billing must get the next free
- * numbers of its book, one for each of its invoices.
+ * numbers of its series, one for each of its invoices.
  */
 export function numberedInvoices(): Invariant {
   /** How many invoices each billing has so far, and whether its last one was seen. Hidden billings are missing. */
   const billings = new Map<string, { readonly count: number; readonly isComplete: boolean }>();
   /** The billings that have their numbers. */
   const numberedBillings = new Set<string>();
-  /** The next free number of each book and series. */
+  /** The next free number of each series, by the stream that gives out the numbers and the series' name. */
   const nextNumbers = new Map<`${StreamId} ${string}`, number>();
 
-  const billFaults = (bill: Bill, event: RecordedEvent): string[] => {
-    const key = `${event.association} ${bill.billingId}`;
-    const { count: countBefore = 0, isComplete = false } = billings.get(key) ?? {};
+  const invoiceFaults = (invoice: MemberInvoice, event: RecordedEvent): string[] => {
+    const billingKey = `${event.association} ${invoice.billingId}`;
+    const { count: countBefore = 0, isComplete: wasComplete = false } = billings.get(billingKey) ?? {};
     const count = countBefore + 1;
-    billings.set(key, { count, isComplete: bill.lastOf !== undefined });
-    // The last invoice of a billing states in `lastOf` how many there are, and none may follow it.
-    const isCountRight = !isComplete && (bill.lastOf ?? count) === count;
-    return [...sumFaults(bill, event), ...(isCountRight ? [] : ['its billing states another number of invoices'])];
+    // Only the last invoice of a billing has `lastOf`, which states how many there are. No invoice may follow it.
+    const statedCount = invoice.lastOf;
+    billings.set(billingKey, { count, isComplete: statedCount !== undefined });
+    const statesWrongCount = (statedCount ?? count) !== count;
+    const faults = sumFaults(invoice, event);
+    if (wasComplete || statesWrongCount) faults.push('its billing states another number of invoices');
+    return faults;
   };
 
   const numberFaults = ({ association, stream, data }: RecordedEvent<InvoicesNumberedEvent>): string[] => {
     const { billingId, series = '', first, count } = data;
-    const key = `${association} ${billingId}`;
-    const billing = billings.get(key);
-    const expectedFirstNumber = nextNumbers.get(`${stream} ${series}`) ?? 1;
-    const faults = [
-      first !== expectedFirstNumber && `it begins with number ${first} instead of ${expectedFirstNumber}`,
-      numberedBillings.has(key) && 'its billing has numbers already',
-      billing?.isComplete && billing.count !== count && `it gives ${count} numbers to ${billing.count} invoices`,
-    ];
-    nextNumbers.set(`${stream} ${series}`, first + count);
-    numberedBillings.add(key);
-    return faults.filter((fault) => typeof fault === 'string');
+    const billingKey = `${association} ${billingId}`;
+    const billing = billings.get(billingKey);
+    const seriesKey = `${stream} ${series}` as const;
+    const expectedFirstNumber = nextNumbers.get(seriesKey) ?? 1;
+    const faults: string[] = [];
+    if (first !== expectedFirstNumber) faults.push(`it begins with number ${first} instead of ${expectedFirstNumber}`);
+    if (numberedBillings.has(billingKey)) faults.push('its billing has numbers already');
+    if (billing?.isComplete && billing.count !== count)
+      faults.push(`it gives ${count} numbers to ${billing.count} invoices`);
+    nextNumbers.set(seriesKey, first + count);
+    numberedBillings.add(billingKey);
+    return faults;
   };
 
   return (event) => {
     if (event.type === InvoicesNumbered.type) return numberFaults(event as RecordedEvent<InvoicesNumberedEvent>);
-    const bill = findMemberInvoice(event);
-    return bill ? billFaults(bill, event) : [];
+    const invoice = findMemberInvoice(event);
+    return invoice ? invoiceFaults(invoice, event) : [];
   };
 }

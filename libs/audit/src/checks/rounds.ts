@@ -18,6 +18,15 @@ import { addTo, Decimal, orThrow, parseStreamId, sumDecimalsBy, sumMinor, type R
 import type { Invariant } from './check';
 
 /**
+ * Returns the decimals of an article's unit. An article counts as weighed if its unit has decimals. If an export hides
+ * the price list, any article may be a weighed one.
+ */
+function findUnitDecimals(articles: Articles | undefined, code: string): number {
+  const decimalsIfUnknown = 1;
+  return articles?.get(code)?.unitDecimals ?? decimalsIfUnknown;
+}
+
+/**
  * Checks that no member is allotted more of an article than its basket accepts, and that all shares together don't
  * exceed the order. Weighed goods may arrive 10 % heavier, and a member's share of them may be rounded up.
  */
@@ -26,18 +35,19 @@ function allotmentFaults(
   articles: Articles | undefined,
   { article, of: stage, shares }: RoundData<'ArticleAllotted'>,
 ): string[] {
-  // An article counts as weighed if its unit has decimals. Nothing is weighed yet at the time of the order. If an
-  // export hides the price list, any article may be a weighed one.
-  const unitDecimals = stage === 'ORDER' ? 0 : (articles?.get(article)?.unitDecimals ?? 1);
+  // Nothing is weighed yet at the time of the order.
+  const unitDecimals = stage === 'ORDER' ? 0 : findUnitDecimals(articles, article);
   const calculateMaximum = (quantity = '0') =>
     heaviestFor({ unitDecimals }, quantity).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
   const excessiveShares = shares.filter(({ enterpriseId, quantity }) => {
     const line = baskets.get(enterpriseId)?.lines.find((basketLine) => basketLine.article === article);
     // `most` is the largest quantity that the member accepts to help fill a case.
-    return calculateMaximum(line?.most ?? line?.quantity).lt(quantity);
+    const acceptedQuantity = line?.most ?? line?.quantity;
+    return calculateMaximum(acceptedQuantity).lt(quantity);
   });
   const allottedQuantity = sumDecimalsBy(shares, ({ quantity }) => quantity);
-  const isAboveOrder = calculateMaximum(order?.lines.get(article)?.quantity).lt(allottedQuantity);
+  const orderedQuantity = order?.lines.get(article)?.quantity;
+  const isAboveOrder = calculateMaximum(orderedQuantity).lt(allottedQuantity);
   return [
     ...excessiveShares.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
     ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),
@@ -57,10 +67,13 @@ function billFaults(
   const goods = getOrThrow(round.bills, enterpriseId).lines.filter(({ kind }) => kind === 'GOODS');
   const articles = listedArticles && withExtras(round, listedArticles);
   const wrongLines = goods.filter(({ code, quantity, minor }) => {
+    // A line that names no article must have no quantity either.
     if (code === undefined) return quantity !== undefined;
     if (takenQuantities.get(code) !== quantity) return true;
     const article = articles?.get(code);
-    return article !== undefined && minor > minorAt(listPriceOf(article), orThrow(quantity, 'the billed quantity'));
+    if (article === undefined) return false;
+    const minorAtListPrice = minorAt(listPriceOf(article), orThrow(quantity, 'the billed quantity'));
+    return minor > minorAtListPrice;
   });
   return [
     ...wrongLines.map(
@@ -77,8 +90,8 @@ function billFaults(
 function balanceFaults({ billing, invoices, salesTax }: Round, billedTotal: number): string[] {
   const { sums, borne: borneByAssociation, awaited: awaitedInvoice } = orThrow(billing, 'the billing of the round');
   // The supplier's cost is without the tax that the association recovers. It includes an invoice that is still to come.
-  const supplierCost =
-    sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor) + (awaitedInvoice?.minor ?? 0);
+  const invoicedCost = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
+  const supplierCost = invoicedCost + (awaitedInvoice?.minor ?? 0);
   const taxOwed = salesTax === undefined ? 0 : sums.tax;
   const difference = billedTotal + borneByAssociation.minor - supplierCost - sums.fee - taxOwed;
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
@@ -90,17 +103,19 @@ export function billedAsOrdered(): Invariant {
   const articlesByPriceList = new Map<string, Articles>();
   /** The totals of all members' documents, by the stream of their round. */
   const totalsByRound = new Map<string, number>();
-  return (anyEvent, after) => {
+  return (anyEvent, stateAfter) => {
     const event = anyEvent as RecordedEvent<RoundEvent>;
-    const round = after as Round;
+    const round = stateAfter as Round;
     const { stream, association } = event;
-    if (anyEvent.type === 'ArticlesListed')
-      articlesByPriceList.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
-    if (event.type === 'ArticleAllotted')
-      return allotmentFaults(round, articlesByPriceList.get(`${association} ${round.priceListId}`), event.data);
+    const findListedArticles = () => articlesByPriceList.get(`${association} ${round.priceListId}`);
+    if (anyEvent.type === 'ArticlesListed') {
+      const priceListId = parseStreamId(stream).id;
+      articlesByPriceList.set(`${association} ${priceListId}`, (stateAfter as SupplierPriceList).articles);
+    }
+    if (event.type === 'ArticleAllotted') return allotmentFaults(round, findListedArticles(), event.data);
     if (event.type === 'RoundBillingFinished') return balanceFaults(round, totalsByRound.get(stream) ?? 0);
     if (event.type !== 'RoundMemberBilled') return [];
     addTo(totalsByRound, stream, event.data.memberInvoice.total.minor);
-    return billFaults(round, articlesByPriceList.get(`${association} ${round.priceListId}`), event.data);
+    return billFaults(round, findListedArticles(), event.data);
   };
 }

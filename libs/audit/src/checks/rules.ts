@@ -40,6 +40,8 @@ const refusalsForLackOfRights = new Set(
   'NOT_PERMITTED NO_MANDATE EVIDENCE_NEEDED CDA_IS_IMPARTIAL SAME_PERSON OWN_MATTER TAKES_PART'.split(' '),
 );
 
+const isForLackOfRights = ({ code }: Refusal): boolean => refusalsForLackOfRights.has(code);
+
 /**
  * Checks that everybody was allowed to do what they did, by the rules of the command at that time; that each event is
  * possible after those before it; and that money adds up.
@@ -61,35 +63,32 @@ export function rules(hasServerFigures: boolean): Check {
     // promotion from the waiting list.
     const cause = identifyCause(event);
     const isFirstOfItsCause = cause === undefined || lastCauses.get(place.stream) !== cause;
-    if (!mayPrecedeEntry(event)) lastCauses.set(place.stream, cause);
+    if (!mayPrecedeMainEvent(event)) lastCauses.set(place.stream, cause);
     const remarks: Remark[] = [];
     try {
       const currentEvent = history.upcast(event);
-      const orderFaults = relianceFaults(currentEvent, history);
-      const rightsRemarks = isFirstOfItsCause ? await authorityRemarks(currentEvent, history) : [];
+      const orderFaults = readOrderFaults(currentEvent, history);
+      const rightsRemarks = isFirstOfItsCause ? await replayRights(currentEvent, history) : [];
       remarks.push(...orderFaults, ...rightsRemarks);
       remarks.push(...lenderRecordRemarks(currentEvent, history));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());
-        associationFigures.take(
-          currentEvent,
-          translateToStoredFacts(before, currentEvent, after),
-          translateToResultFacts(before, currentEvent, after),
-        );
+        const indicatorFacts = translateToStoredFacts(before, currentEvent, after);
+        const resultFacts = translateToResultFacts(before, currentEvent, after);
+        associationFigures.take(currentEvent, indicatorFacts, resultFacts);
       }
-      for (const [ruleText, findFaults] of allInvariants)
-        remarks.push(
-          ...findFaults(currentEvent as never, after as never).map((violation) =>
-            fault(`${violation}, but ${ruleText}`),
-          ),
-        );
+      for (const [ruleText, findViolations] of allInvariants) {
+        const violations = findViolations(currentEvent as never, after as never);
+        remarks.push(...violations.map((violation) => fault(`${violation}, but ${ruleText}`)));
+      }
     } catch (error) {
       history.hide(place.stream);
       remarks.push(fault(`it is impossible after the events before it: ${(error as Error).message}`));
     }
     return remarks;
   };
+  // The verification calls `changed` for an event that was tampered with, and `shown` for a figure of the server.
   check.changed = ({ stream, association }) => {
     history.hide(stream);
     associationsWithChangedEvents.add(association);
@@ -112,27 +111,29 @@ function compareWithLog(shownFigure: ShownFigure, figures: Figures | undefined, 
   if (history.isHidden(stream)) return [];
   const { rules: associationRules } = history.at(stream).state as Partial<ActiveAssociation>;
   const figuresFromLog: Record<string, unknown> | undefined = associationRules && figures?.all(associationRules);
-  const expectedDigest = hashFigure(toHashedForm(figure, figuresFromLog?.[figure] ?? null));
+  const valueFromLog = figuresFromLog?.[figure] ?? null;
+  const expectedDigest = hashFigure(toHashedForm(figure, valueFromLog));
   return digest === expectedDigest ? [] : [fault(`the server showed ${figure} that do not follow from the log`)];
 }
 
 /** Checks that every revision which the event's command read comes before the event in the log. */
-function relianceFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {
+function readOrderFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {
   return metadata.authority.flatMap(({ stream, revision }) => {
     // Only events of the same association are checked in the order in which they were recorded.
-    if (history.isHidden(stream) || !stream.includes(`-${association}.`)) return [];
+    const isOfSameAssociation = stream.includes(`-${association}.`);
+    if (history.isHidden(stream) || !isOfSameAssociation) return [];
     const latestRevision = history.at(stream).revision;
     return revision > latestRevision ? [fault(`it relies on event ${revision} of ${stream}, which comes later`)] : [];
   });
 }
 
 /** Applies the rules of the command again to the state of the log at that time. */
-async function authorityRemarks(event: RecordedEvent, history: History): Promise<Remark[]> {
+async function replayRights(event: RecordedEvent, history: History): Promise<Remark[]> {
   const { actor, authority: streamsRead } = event.metadata;
   const obstacle = whyUncheckable(event, history);
   if (obstacle) return [fault(`nobody can check whether ${actor} was allowed to do this: ${obstacle}`)];
   const refusal = await replayRules(event, history);
-  if (!refusal || !refusalsForLackOfRights.has(refusal.code)) return [];
+  if (refusal === undefined || !isForLackOfRights(refusal)) return [];
   if (wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
     return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
   // The right may have been taken away while the command was being decided.
@@ -151,7 +152,7 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
 async function lackedOnlyRoleOfHelper(event: RecordedEvent, history: History): Promise<boolean> {
   if (!helpedConsortiumFormerly(event, history)) return false;
   const refusal = await replayRules(event, history, withoutRoles);
-  return !refusal || !refusalsForLackOfRights.has(refusal.code);
+  return refusal === undefined || !isForLackOfRights(refusal);
 }
 
 /** Returns the command with rules that never refuse for lack of a role. */
@@ -168,8 +169,12 @@ const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition =>
  * member signed, and that entry then waits for confirmation. A later command first turns down the waiting entries that
  * it replaces (`WordTurnedDown`). Only the main event after these has the later command's own signed paper.
  */
-const mayPrecedeEntry = ({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean =>
-  type === 'WordTurnedDown' && commands.get(metadata.command ?? '')?.input.properties['evidence'] !== undefined;
+function mayPrecedeMainEvent({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean {
+  if (type !== 'WordTurnedDown') return false;
+  const definition = commands.get(metadata.command ?? '');
+  const acceptsSignedPaper = definition?.input.properties['evidence'] !== undefined;
+  return acceptsSignedPaper;
+}
 
 /** The command or the deadline that an event follows from. Undefined if there is neither. */
 function identifyCause({ metadata: { actor, commandId, deadline } }: StoredEvent): string | undefined {
@@ -181,8 +186,8 @@ function identifyCause({ metadata: { actor, commandId, deadline } }: StoredEvent
 /** Why no rule can show that an event was allowed; undefined if one can. */
 function whyUncheckable(event: RecordedEvent, history: History): string | undefined {
   const { actor, command, commandId } = event.metadata;
-  if (!commandId && actor === systemActor)
-    return history.isDue(event) ? undefined : 'it names no command, and no deadline that was due';
+  const isAutomatic = !commandId && actor === systemActor;
+  if (isAutomatic) return history.isDue(event) ? undefined : 'it names no command, and no deadline that was due';
   if (!commandId || !command) return 'it names no command';
   return commands.has(command) ? undefined : `this build does not know the command ${command}`;
 }
@@ -194,10 +199,10 @@ async function replayRules(
   adjustRules = (definition: AnyCommandDefinition) => definition,
 ): Promise<Refusal | undefined> {
   const { metadata, stream, association, recordedAt: now, occurredAt } = event;
-  const { command: type, commandId: id, refusal } = metadata;
+  const { command: type, commandId: id, refusal: recordedRefusal } = metadata;
   const definition = commands.get(type ?? '');
   // Nobody needed a right for what follows from a deadline, or from a refused command.
-  if (!definition || !id || refusal) return undefined;
+  if (!definition || !id || recordedRefusal) return undefined;
   const command = {
     ...metadata,
     type: definition.type,
@@ -209,9 +214,8 @@ async function replayRules(
   } as Command;
   try {
     const { state } = history.at(stream);
-    return await foreseenRefusal(adjustRules(definition), command, state, async (otherStream) =>
-      history.at(otherStream),
-    );
+    const loadStream = async (otherStream: StreamId) => history.at(otherStream);
+    return await foreseenRefusal(adjustRules(definition), command, state, loadStream);
   } catch {
     // The rule needs hidden events, or input that the event does not contain.
     return undefined;
@@ -219,12 +223,15 @@ async function replayRules(
 }
 
 /**
- * Returns the `book` for a command's input if the stream belongs to a consortium's joint action. The rules need it to
- * know that the consortium's officers decide. Not every event names the book, but the id of its stream contains it.
+ * Returns the `book` for a command's input if the stream belongs to a consortium's joint action. A book is a set of
+ * accounts, and each consortium has its own. The rules need it to know that the consortium's officers decide. Not every
+ * event names the book, but the id of its stream contains it.
  */
 function bookOfStream(stream: StreamId): { readonly book?: string } {
   const { category, id } = parseStreamId(stream);
-  return category === 'consortium' || bookOf(id) === associationBook ? {} : { book: bookOf(id) };
+  if (category === 'consortium') return {};
+  const book = bookOf(id);
+  return book === associationBook ? {} : { book };
 }
 
 /**
@@ -232,16 +239,15 @@ function bookOfStream(stream: StreamId): { readonly book?: string } {
  * event, and `evidence` in the input.
  */
 function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
-  if (mayPrecedeEntry({ type, metadata })) return { ...data, evidence: {} };
+  if (mayPrecedeMainEvent({ type, metadata })) return { ...data, evidence: {} };
   // If a member's delegate stood in for an officer, the event's metadata has the command's input.
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
-  // A proposed correction has its input in `said`. Other corrections have the input's `id` as `subjectId` or
-  // `personId`.
-  if (metadata.command === 'CorrectEntry')
-    return (
-      (data['said'] as JsonObject | undefined) ??
-      ifSet({ id: data['subjectId'] ?? data['personId'], partId: data['partId'] })
-    );
+  if (metadata.command === 'CorrectEntry') {
+    // Only a proposed correction has its whole input, in the field `said`.
+    const proposedInput = data['said'] as JsonObject | undefined;
+    const correctedId = data['subjectId'] ?? data['personId'];
+    return proposedInput ?? ifSet({ id: correctedId, partId: data['partId'] });
+  }
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

@@ -38,5 +38,8 @@ export function shares(): Invariant<BulkPurchaseEvent> {
 }
 
 /** Whether the amount differs from the exact share by less than one minor unit. */
-const isExact = ({ weight, totalWeight, lineAmount, amount }: AllocatedLine): boolean =>
-  new Decimal(lineAmount.minor).times(weight).div(totalWeight).minus(amount.minor).abs().lt(1);
+function isExact({ weight, totalWeight, lineAmount, amount }: AllocatedLine): boolean {
+  const exactShare = new Decimal(lineAmount.minor).times(weight).div(totalWeight);
+  const difference = exactShare.minus(amount.minor).abs();
+  return difference.lt(1);
+}

@@ -19,18 +19,18 @@ export const votesOnce = checkEachVote(({ electorate, present, votesFor, votesAg
 });
 
 /** Checks that enough votes were present for a decision that passed. */
-export const isQuorate = checkEachVote(({ outcome, present, electorate, quorum }) =>
-  outcome === 'PASSED' && compareWithRule(present, electorate, quorum) < 0
-    ? [`it passed with ${present} of ${electorate} votes present, and the quorum is ${quorum.value}`]
-    : [],
-);
+export const isQuorate = checkEachVote(({ outcome, present, electorate, quorum }) => {
+  if (outcome !== 'PASSED') return [];
+  const isBelowQuorum = compareWithRule(present, electorate, quorum) < 0;
+  if (!isBelowQuorum) return [];
+  return [`it passed with ${present} of ${electorate} votes present, and the quorum is ${quorum.value}`];
+});
 
-/**
- * Checks that all guarantees together stay within the limit of the statutes. `leverageRefusal` tests the consortium's
- * guarantees plus a further amount. That amount is 0 here, since the state after the event has the new guarantee
- * already.
- */
-export const isCovered: Invariant = ({ type }, after) => {
-  const refusal = type === 'GuaranteeIssued' ? leverageRefusal(after as Consortium, 0) : undefined;
+/** Checks that all guarantees together stay within the limit of the statutes. */
+export const isCovered: Invariant = ({ type }, consortiumAfter) => {
+  if (type !== 'GuaranteeIssued') return [];
+  // The consortium has the new guarantee already, so nothing is added to its guarantees for the test.
+  const furtherAmount = 0;
+  const refusal = leverageRefusal(consortiumAfter as Consortium, furtherAmount);
   return refusal ? [refusal.message] : [];
 };

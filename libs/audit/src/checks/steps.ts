@@ -45,7 +45,7 @@ export const anotherPerson = (): Invariant => {
   const checkSteps = checkStepPairs(allProposals.byTwoPeople, (firstActor, actor, firstType) =>
     firstActor === actor ? didBoth(actor, firstType) : undefined,
   );
-  const checkProposals = byAnotherPerson();
+  const checkProposals = approvedByAnotherPerson();
   return (event, stateAfter) => {
     const stepFaults = checkSteps(event, stateAfter);
     // This command carries out a step that another person proposed. The event's actor is only the approver, who may
@@ -56,45 +56,56 @@ export const anotherPerson = (): Invariant => {
 };
 
 /** Remembers who opened each proposal until it ends, and reports if the same person approves it. */
-function byAnotherPerson(): Invariant {
+function approvedByAnotherPerson(): Invariant {
   const openers = new Map<string, { readonly type: string; readonly actor: string }>();
   return (event) => {
     const { type, association, metadata } = event;
     const { actor } = metadata;
-    const faults = approvedProposals(event)
-      .map((id) => openers.get(`${association} ${id}`))
-      .flatMap((opener) => (opener?.actor === actor ? didBoth(actor, opener.type) : []));
-    for (const id of endedProposals(event)) openers.delete(`${association} ${id}`);
+    const proposalKey = (proposalId: string): string => `${association} ${proposalId}`;
+    const faults: string[] = [];
+    for (const proposalId of listApprovedProposals(event)) {
+      const opener = openers.get(proposalKey(proposalId));
+      if (opener?.actor === actor) faults.push(didBoth(actor, opener.type));
+    }
+    for (const proposalId of listEndedProposals(event)) openers.delete(proposalKey(proposalId));
     const openedProposal = lookUp(allProposals.opened, event);
     if (openedProposal) {
-      const proposalId = signedLists(event)?.[0] ?? openedProposal.id;
-      openers.set(`${association} ${proposalId}`, { type, actor: openedProposal.proposedById ?? actor });
+      const [networkChangeId] = listNetworkChangeIds(event) ?? [];
+      const proposerId = openedProposal.proposedById ?? actor;
+      openers.set(proposalKey(networkChangeId ?? openedProposal.id), { type, actor: proposerId });
     }
     return faults;
   };
 }
 
 /** What the event approves: the id of a proposal, or `{ partly: id }` if more people have to approve it. */
-const listApprovals = (event: RecordedEvent) =>
-  [lookUp(allProposals.approved, event) ?? [], confirmedPaperCommandId(event) ?? []].flat();
+function listApprovals(event: RecordedEvent) {
+  // Each of the two is one approval or a list of them.
+  const approvalsOfProposals = lookUp(allProposals.approved, event) ?? [];
+  const approvalsOfSignedPapers = confirmedPaperCommandId(event) ?? [];
+  return [approvalsOfProposals, approvalsOfSignedPapers].flat();
+}
 
-/** The proposals that this event approves, alone or as one of several people who have to. */
-const approvedProposals = (event: RecordedEvent): readonly string[] =>
-  signedLists(event) ??
-  listApprovals(event).map((approval) => (typeof approval === 'string' ? approval : approval.partly));
+/** Lists the ids of the proposals that this event approves, alone or as one of several people who have to. */
+function listApprovedProposals(event: RecordedEvent): readonly string[] {
+  const networkChangeIds = listNetworkChangeIds(event);
+  if (networkChangeIds) return networkChangeIds;
+  return listApprovals(event).map((approval) => (typeof approval === 'string' ? approval : approval.partly));
+}
 
 /**
- * Returns keys that stand in for the proposal's id in an event of a network, or undefined for any other event.
+ * Returns ids that stand in for the proposal's id in an event of a network, or undefined for any other event.
  * Enterprises can join or leave a network by signed lists. These changes are one proposal, but different people may
- * have recorded them. So each enterprise has a key of its own, and a confirmation has only the keys of what it
+ * have recorded them. So each enterprise's change has an id of its own, and a confirmation has only the ids of what it
  * confirms.
  */
-function signedLists(event: RecordedEvent): readonly string[] | undefined {
+function listNetworkChangeIds(event: RecordedEvent): readonly string[] | undefined {
   const { type, data } = event as RecordedEvent<NetworkEvent>;
   if (type === 'NetworkJoined' || type === 'NetworkLeft') return [`${data.networkId} ${data.enterpriseId}`];
   if (type !== 'NetworkConfirmed') return undefined;
   const { networkId, enterpriseIds, leadership } = data;
-  return [...enterpriseIds.map((id) => `${networkId} ${id}`), ...(leadership ? [leadership.electionId] : [])];
+  const changeIds = enterpriseIds.map((enterpriseId) => `${networkId} ${enterpriseId}`);
+  return leadership ? [...changeIds, leadership.electionId] : changeIds;
 }
 
 /**
@@ -102,10 +113,12 @@ function signedLists(event: RecordedEvent): readonly string[] | undefined {
  * event can name such a proposal again. For example, the confirmation of a network's new members names its leader's
  * election.
  */
-const endedProposals = (event: RecordedEvent): readonly string[] =>
-  [signedLists(event) ?? listApprovals(event), lookUp(allProposals.lapsed, event) ?? []]
-    .flat()
-    .filter((approval): approval is string => typeof approval === 'string');
+function listEndedProposals(event: RecordedEvent): readonly string[] {
+  const approvals = listNetworkChangeIds(event) ?? listApprovals(event);
+  const lapsedIds = lookUp(allProposals.lapsed, event) ?? [];
+  // A partial approval is an object and no id, and does not end its proposal.
+  return [approvals, lapsedIds].flat().filter((ending): ending is string => typeof ending === 'string');
+}
 
 /** Checks that the first step of each pair was taken before the second. */
 export const inOrder = (): Invariant =>

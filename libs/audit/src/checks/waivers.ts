@@ -22,7 +22,7 @@ interface EventDataWithWaiver {
   readonly estimatedCost?: Money;
 }
 
-const noEvents: Revision = { revision: -1, state: { status: 'ABSENT' } };
+const emptyAccount: Revision = { revision: -1, state: { status: 'ABSENT' } };
 
 /**
  * A waiver spares a member with a good record from paying ahead. This computes each waiver again, from the revision of
@@ -30,27 +30,30 @@ const noEvents: Revision = { revision: -1, state: { status: 'ABSENT' } };
  */
 export function waivedByRecord(): Invariant {
   const revisionsByAccount = new Map<StreamId, readonly Revision[]>();
-  const rules = new Map<string, AssociationRules>();
-  return (event, after) => {
+  const rulesByVersion = new Map<string, AssociationRules>();
+  return (event, stateAfter) => {
     const { stream, revision, association } = event;
     const { category, id } = parseStreamId(stream);
     if (category === 'account') {
-      const revisions = [...(revisionsByAccount.get(stream) ?? [noEvents]), { revision, state: after as AccountState }];
+      const earlierRevisions = revisionsByAccount.get(stream) ?? [emptyAccount];
+      const revisions = [...earlierRevisions, { revision, state: stateAfter as AccountState }];
       revisionsByAccount.set(stream, revisions.slice(-revisionsKept));
     }
     if (category === 'association') {
-      const { rules: currentRules } = after as ActiveAssociation;
-      rules.set(`${association} ${currentRules.version}`, currentRules);
+      const { rules: currentRules } = stateAfter as ActiveAssociation;
+      rulesByVersion.set(`${association} ${currentRules.version}`, currentRules);
     }
     const { enterpriseId, waiver } = event.data as unknown as EventDataWithWaiver;
     if (!waiver) return [];
-    const recentRevisions = revisionsByAccount.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
+    // A member has an account with the association, and one with each consortium. `bookOf` tells which is meant.
+    const memberAccountStream = accountStream(association, enterpriseId, bookOf(id));
+    const recentRevisions = revisionsByAccount.get(memberAccountStream) ?? [emptyAccount];
     const latestRevision = orThrow(recentRevisions.at(-1), 'the latest revision of the account').revision;
     const isAccountHidden = waiver.accountRevision > latestRevision;
     const isOtherFormula = waiver.formulaVersion !== reliability.formulaVersion;
     if (isAccountHidden || isOtherFormula) return [];
     const account = recentRevisions.find((recentRevision) => recentRevision.revision === waiver.accountRevision);
-    const usedRules = rules.get(`${association} ${waiver.rulesVersion}`);
+    const usedRules = rulesByVersion.get(`${association} ${waiver.rulesVersion}`);
     if (!account || !usedRules) return ['its waiver relies on an account or on rules that were not in force'];
     return waiverFaults(event, waiver, account, usedRules);
   };

@@ -9,11 +9,11 @@ type Year = DataOfType<YearEvent, 'YearClosed'>;
  * statements are numbered from 1. Only the latest closed year may be reopened.
  */
 export function yearsInOrder(): Invariant<YearEvent> {
-  // `everClosed` has every closing of a book. `closed` lacks those that were reopened.
-  const books = new Map<StreamId, { readonly everClosed: Year[]; readonly closed: Year[] }>();
+  // `everClosed` has every closing in a stream. `closed` lacks those that were reopened.
+  const closingsByStream = new Map<StreamId, { readonly everClosed: Year[]; readonly closed: Year[] }>();
   return ({ type, data, stream, recordedAt }) => {
     if (type !== 'YearClosed' && type !== 'YearReopened') return [];
-    const { everClosed, closed } = getOrAdd(books, stream, () => ({ everClosed: [], closed: [] }));
+    const { everClosed, closed } = getOrAdd(closingsByStream, stream, () => ({ everClosed: [], closed: [] }));
     if (type === 'YearReopened') {
       const latestClosed = closed.pop();
       return latestClosed?.yearEndsAt === data.yearEndsAt
@@ -24,13 +24,13 @@ export function yearsInOrder(): Invariant<YearEvent> {
     // A year gets a new statement each time that it is closed again.
     const expectedNumber = everClosed.filter((year) => year.yearStartsAt === yearStartsAt).length + 1;
     const expectedStart = closed.at(-1)?.yearEndsAt ?? yearStartsAt;
-    const faults = [
-      expectedStart !== yearStartsAt && 'its year does not follow the latest closed one',
-      yearEndsAt > recordedAt && 'its year has not ended',
-      statementNumber !== expectedNumber && `its statement has number ${statementNumber} instead of ${expectedNumber}`,
-    ];
+    const faults: string[] = [];
+    if (expectedStart !== yearStartsAt) faults.push('its year does not follow the latest closed one');
+    if (yearEndsAt > recordedAt) faults.push('its year has not ended');
+    if (statementNumber !== expectedNumber)
+      faults.push(`its statement has number ${statementNumber} instead of ${expectedNumber}`);
     everClosed.push(data);
     closed.push(data);
-    return faults.filter((fault) => typeof fault === 'string');
+    return faults;
   };
 }

@@ -1,5 +1,6 @@
 // Writes and reads exports of a log. An export has one JSON object on each line, in the format of CloudEvents. A line
 // is an event, a signed checkpoint, the key of an encrypted name, or the hash of a figure that the server showed.
+// An event's `leaf` is its hash in the log's hash tree. A checkpoint states the root of that tree.
 import { ifSet, platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
 import { damageMessage, parseLogEntry, type Entry } from '../entry';
@@ -74,10 +75,12 @@ function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): str
     time: event?.occurredAt ?? place.recordedAt,
     leaf: leaf.toString('base64url'),
   };
-  return `${JSON.stringify(attributes).slice(0, -1)},"data":${body}}`;
+  const jsonWithoutClosingBrace = JSON.stringify(attributes).slice(0, -1);
+  return `${jsonWithoutClosingBrace},"data":${body}}`;
 }
 
-type Place = Pick<Finding, 'association' | 'sequence'>;
+/** The position of an event in its association's log. */
+type Position = Pick<Finding, 'association' | 'sequence'>;
 
 interface ParsedLine {
   readonly id: string;
@@ -93,29 +96,29 @@ interface ParsedLine {
 
 /** Reads an export line by line. An unreadable line is reported, and reading goes on. */
 export async function* readExport(lines: AsyncIterable<string> | Iterable<string>): AsyncGenerator<AuditInput> {
-  let lastPlace: Place = { association: platform, sequence: 0 };
+  let lastPosition: Position = { association: platform, sequence: 0 };
   let previousEvent: StoredEvent | undefined;
-  const ids = new ExportedIds();
+  const logIds = new ExportedIds();
   for await (const line of lines) {
     try {
       const parsed = JSON.parse(line) as ParsedLine;
       const log = parseSource(parsed.source);
       const auditInput =
         parsed.type === openedNameType
-          ? readName(parsed, previousEvent, lastPlace)
-          : readParsed(line, parsed, log, lastPlace, ids);
+          ? readName(parsed, previousEvent, lastPosition)
+          : readParsed(line, parsed, log, lastPosition, logIds);
       if (auditInput.is === 'event') {
-        lastPlace = { association: auditInput.entry.place.association, sequence: auditInput.entry.sequence };
+        lastPosition = { association: auditInput.entry.place.association, sequence: auditInput.entry.sequence };
         previousEvent = auditInput.entry.event;
       }
       if (auditInput.is === 'checkpoint') {
-        const logIdFault = ids.noteCheckpoint(log.logId);
+        const logIdFault = logIds.noteCheckpoint(log.logId);
         if (logIdFault) yield { is: 'unreadable', ...logIdFault };
       }
       yield auditInput;
     } catch (error) {
-      lastPlace = { ...lastPlace, sequence: lastPlace.sequence + 1 };
-      yield { is: 'unreadable', ...lastPlace, says: damageMessage(error) };
+      lastPosition = { ...lastPosition, sequence: lastPosition.sequence + 1 };
+      yield { is: 'unreadable', ...lastPosition, says: damageMessage(error) };
     }
   }
 }
@@ -131,7 +134,10 @@ function parseSource(source: string): Log {
 }
 
 /** Reads a line with the hash of a figure. Its id is "<figure>/<number of the last event>". */
-function readShownFigure({ id, data, value, formula: namedFormula }: ParsedLine, { association }: Place): AuditInput {
+function readShownFigure(
+  { id, data, value, formula: namedFormula }: ParsedLine,
+  { association }: Position,
+): AuditInput {
   const [figure = '', lastSequence] = id.split('/');
   const formula = namedFormula === undefined ? (unnamedFormulas[figure] ?? 0) : namedFormula;
   return {
@@ -146,9 +152,11 @@ function readShownFigure({ id, data, value, formula: namedFormula }: ParsedLine,
 }
 
 /** Reads a line with a key, and decrypts the name in `event`, which is the last event before that line. */
-function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, place: Place): AuditInput {
+function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, place: Position): AuditInput {
   try {
-    return openName(event?.eventId === id ? event : undefined, keyFrom(data['/name']));
+    // `openName` throws if it gets no event, or if the key is wrong.
+    const namedEvent = event?.eventId === id ? event : undefined;
+    return openName(namedEvent, keyFrom(data['/name']));
   } catch {
     return { is: 'unreadable', ...place, says: 'the name beside it is not the one that is sealed in it' };
   }
@@ -158,7 +166,7 @@ function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, plac
  * Reads the line of a checkpoint, a figure or an event. To find tampering, a checkpoint or an event is written again,
  * and the result is compared with the line.
  */
-function readParsed(line: string, parsed: ParsedLine, log: Log, place: Place, ids: ExportedIds): AuditInput {
+function readParsed(line: string, parsed: ParsedLine, log: Log, place: Position, logIds: ExportedIds): AuditInput {
   const { sequence, type, leaf, data } = parsed;
   if (type === checkpointType) {
     const auditInput = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
@@ -170,9 +178,11 @@ function readParsed(line: string, parsed: ParsedLine, log: Log, place: Place, id
   const dataKey = '"data":';
   const body = line.slice(line.indexOf(dataKey) + dataKey.length, -1);
   const entry = parseLogEntry(Number(sequence), body, data);
-  const logId = ids.noteEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
-  if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };
-  if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: changedAttributesMessage };
+  const logId = logIds.noteEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
+  const isLineUnchanged = line === eventLine({ ...log, logId }, entry);
+  if (isLineUnchanged) return { is: 'event', entry };
+  const isBodyUnchanged = leaf === entry.leaf.toString('base64url');
+  if (isBodyUnchanged) return { is: 'event', entry, fault: changedAttributesMessage };
   // With the recorded leaf, the checkpoints still show whether the other events are unchanged.
   const entryWithRecordedLeaf = { ...entry, leaf: Buffer.from(leaf, 'base64url') };
   return { is: 'event', entry: entryWithRecordedLeaf, fault: 'its content was changed: it has another hash' };

@@ -62,7 +62,7 @@ type NumberedEvent = { readonly sequence: number; readonly event: RecordedEvent 
 /** Computes the savings and other figures of one enterprise from the events themselves. */
 export class Explained {
   /** The enterprise's savings so far. */
-  private state: SavingsState = savings.initial;
+  private savingsState: SavingsState = savings.initial;
   private asOf = instant(0);
   /** The number of hidden events of the association. Their effect on a figure is unknown. */
   hidden = 0;
@@ -75,7 +75,7 @@ export class Explained {
   /** For each fact that changed a saving, the sequence number of its event. */
   private readonly sequenceByFact = new Map<string, number>();
   /** Computes figures from the facts about this enterprise alone, and the balances of all accounts. */
-  private readonly figuresOfAll = new Figures();
+  private readonly computedFigures = new Figures();
   /** The events from which each figure follows. */
   private readonly eventsByFigure = new Map<AskedFigure, NumberedEvent[]>();
   /** Under a permit for a period, the figures are those of that period. */
@@ -88,32 +88,31 @@ export class Explained {
     private readonly describe: (event: RecordedEvent) => string,
   ) {}
 
-  take(evidence: AuditInput): void {
-    this.names.take(evidence);
-    if (evidence.is === 'opened' && evidence.name === this.enterprise) {
-      const { enterpriseId, supplierId } = evidence.event.data;
+  /** Takes the next item of a log or an export. The caller passes all of them, and then reads the figures. */
+  take(input: AuditInput): void {
+    this.names.take(input);
+    // An "opened" input is a decrypted name.
+    if (input.is === 'opened' && input.name === this.enterprise) {
+      const { enterpriseId, supplierId } = input.event.data;
       const id = (enterpriseId ?? supplierId) as string | undefined;
       if (id !== undefined) this.namesakes.push(id);
     }
-    const countedInPeriod = this.period.take(evidence);
+    const countedInPeriod = this.period.take(input);
     // An export for a period hides the earlier events. One of its lines has the streams' states at the period's start.
-    if (evidence.is === 'shown' && evidence.figure === periodFigure) this.history.carryOver(this.period.openingStates);
-    if (evidence.is !== 'event') return;
-    this.takeEvent(evidence.entry);
+    if (input.is === 'shown' && input.figure === periodFigure) this.history.carryOver(this.period.openingStates);
+    if (input.is !== 'event') return;
+    this.takeEvent(input.entry);
     if (!countedInPeriod) return;
-    const step = { sequence: evidence.entry.sequence, event: countedInPeriod.event };
+    const step = { sequence: input.entry.sequence, event: countedInPeriod.event };
     for (const name of this.figuresChangedBy(countedInPeriod)) getOrAdd(this.eventsInPeriod, name, () => []).push(step);
   }
 
   /** The figures of the enterprise in the period of a permit; undefined if the export has no opening values. */
   get ofPeriod(): RecomputedPeriod | undefined {
     const { period } = this.period.result();
-    return (
-      period && {
-        ...period,
-        figures: period.figures.filter(({ of: subject }) => subject !== null && this.isAsked(subject)),
-      }
-    );
+    if (!period) return undefined;
+    const ownFigures = period.figures.filter(({ of: subject }) => subject !== null && this.isAsked(subject));
+    return { ...period, figures: ownFigures };
   }
 
   /** The events of that period which a figure follows from. */
@@ -129,11 +128,11 @@ export class Explained {
   }
 
   get figures(): readonly SavingsFigure[] {
-    return savings.view(this.state, this.asOf);
+    return savings.view(this.savingsState, this.asOf);
   }
 
   get savings(): ExplainedSaving[] {
-    return Object.values(this.state).map((line) => {
+    return Object.values(this.savingsState).map((line) => {
       const lastSequence = orThrow(this.sequenceByFact.get(line.factId), 'the event of a saving');
       const steps = (this.eventsByAction.get(line.action.id) ?? []).filter(({ sequence }) => sequence <= lastSequence);
       return { ...line, steps: steps.map((step) => this.describeStep(step)) };
@@ -146,7 +145,8 @@ export class Explained {
     if (!steps) return undefined;
     const { association } = orThrow(steps[0], 'the first event of a figure').event;
     const { rules } = this.history.at(associationStream(association)).state as ActiveAssociation;
-    const { participation, reliability, balances } = this.figuresOfAll.all(rules);
+    const { participation, reliability, balances } = this.computedFigures.all(rules);
+    // Only the facts about this enterprise were added, so it is the first one in each list.
     const values = {
       participation: participation.members[0],
       reliability: reliability[0],
@@ -167,27 +167,32 @@ export class Explained {
     const currentEvent = this.history.upcast(event);
     this.asOf = latest(this.asOf, event.recordedAt);
     const { before, after } = this.history.add(currentEvent);
-    const facts = translateToStoredFacts(before, currentEvent, after).filter(
-      (fact) => 'enterprise' in fact && this.isAsked(fact.enterprise),
-    );
-    this.figuresOfAll.take(currentEvent, facts);
-    for (const name of ['participation', 'reliability'] as const)
-      if (facts.some(({ fact }) => factsByFigure[name].includes(fact)))
-        this.addToFigure(name, { sequence, event: currentEvent });
-    if (postedLines(currentEvent).some(({ account }) => this.isAskedAccount(account)))
-      this.addToFigure('balance', { sequence, event: currentEvent });
-    for (const fact of facts) {
+    const allFacts = translateToStoredFacts(before, currentEvent, after);
+    const ownFacts = allFacts.filter((fact) => 'enterprise' in fact && this.isAsked(fact.enterprise));
+    this.computedFigures.take(currentEvent, ownFacts);
+
+    const numberedEvent = { sequence, event: currentEvent };
+    for (const name of ['participation', 'reliability'] as const) {
+      const changesFigure = ownFacts.some(({ fact: factType }) => factsByFigure[name].includes(factType));
+      if (changesFigure) this.addToFigure(name, numberedEvent);
+    }
+    const changesBalance = postedLines(currentEvent).some(({ account }) => this.isAskedAccount(account));
+    if (changesBalance) this.addToFigure('balance', numberedEvent);
+
+    for (const fact of ownFacts) {
       if (fact.fact !== 'saving') continue;
-      this.state = savings.evolve(this.state, fact);
+      this.savingsState = savings.evolve(this.savingsState, fact);
       this.sequenceByFact.set(fact.id, sequence);
     }
-    const { enterpriseId } = currentEvent.data;
-    // Of automatic consequences, only those for this enterprise are listed.
-    const isListed =
-      enterpriseId === undefined ? currentEvent.metadata.actor !== systemActor : this.isAsked(enterpriseId);
-    if (!isListed) return;
-    const { id } = parseStreamId(place.stream);
-    getOrAdd(this.eventsByAction, id, () => []).push({ sequence, event: currentEvent });
+    if (!this.isListedAsStep(currentEvent)) return;
+    const actionId = parseStreamId(place.stream).id;
+    getOrAdd(this.eventsByAction, actionId, () => []).push(numberedEvent);
+  }
+
+  /** An event about an enterprise is listed if it is about this one. Any other is listed unless it is automatic. */
+  private isListedAsStep({ data: { enterpriseId }, metadata }: RecordedEvent): boolean {
+    if (enterpriseId !== undefined) return this.isAsked(enterpriseId);
+    return metadata.actor !== systemActor;
   }
 
   private addToFigure(name: AskedFigure, step: NumberedEvent): void {
@@ -232,7 +237,13 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
   // `covered` is the value of the goods whose price of buying alone is known. `alone` is what they would have cost
   // alone.
   const { alone, covered, goods, saving } = sums;
-  const savingLine = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
+  const freightAndFee = alone - covered - saving;
+  const savingLine = [
+    `SAVING: ${amount(alone)} alone`,
+    `less ${amount(covered)} of goods for ${amount(goods)}`,
+    `less their part of freight and fee, ${amount(freightAndFee)}`,
+    `so ${amount(saving)}`,
+  ].join(', ');
   const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
     if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
     const label = kind === 'GOODS' ? code : `${kind} ${code}`;

@@ -28,8 +28,10 @@ interface CarriedStream {
  * Returns the id of a commitment's subject, which is the unit that is carried over as a whole. The subject is the joint
  * action. A debt outside of joint actions, such as an instalment of a loan, is its own subject.
  */
-const identifySubject = (action: ActionRef, obligation: string): string =>
-  kindOfAction(action) ? action.id : obligation;
+function identifySubject(action: ActionRef, obligationId: string): string {
+  const isJointAction = Boolean(kindOfAction(action));
+  return isJointAction ? action.id : obligationId;
+}
 
 export class CarryOver {
   /** The balances before the period, by the full names of their accounts. */
@@ -44,14 +46,15 @@ export class CarryOver {
    * The ids of the subjects and of the parts whose commitments are changed by the period's events. A part is one
    * enterprise's share in a joint action, such as one booking.
    */
-  private readonly changed = new Set<string>();
+  private readonly changedSubjectsAndParts = new Set<string>();
 
   constructor(private readonly start: Opening['start']) {}
 
   /** Takes one event. The caller passes all events in order, from the log's first one to the period's last one. */
   take(entry: Required<Entry>): void {
     const countedEvent = countEvent(entry, this.history);
-    if (isWithin(ifSet({ start: this.start }), entry.place.recordedAt)) this.takeOfPeriod(countedEvent);
+    const isOfPeriod = isWithin(ifSet({ start: this.start }), entry.place.recordedAt);
+    if (isOfPeriod) this.takeOfPeriod(countedEvent);
     else this.takeEarlier(countedEvent);
   }
 
@@ -60,7 +63,8 @@ export class CarryOver {
     const facts = [...this.earlierFacts.values()];
     const hasChanged = ({ action }: ResultFact) => this.changedResults.has(action.id);
     const unchangedFacts = facts.filter((fact) => !hasChanged(fact));
-    const unchangedObligations = folds.reliability.merge(Object.values(this.selectObligations({ areCarried: false })));
+    const uncarriedByPart = this.selectObligations({ areCarried: false });
+    const unchangedObligations = folds.reliability.merge(Object.values(uncarriedByPart));
     // What no event of the period changes is handed over as finished lines.
     const lines = resultLines(unchangedFacts, unchangedObligations, times.asOf)
       .filter((line) => isInPeriod(line, times))
@@ -81,13 +85,18 @@ export class CarryOver {
   private takeOfPeriod({ event, before, facts, results }: Counted): void {
     const obligations = facts.filter((fact) => 'obligation' in fact);
     for (const { action } of results) this.changedResults.add(action.id);
-    for (const fact of obligations) this.changed.add(identifySubject(fact.action, fact.obligation)).add(idOfPart(fact));
+    for (const fact of obligations) {
+      this.changedSubjectsAndParts.add(identifySubject(fact.action, fact.obligation));
+      this.changedSubjectsAndParts.add(idOfPart(fact));
+    }
+    // Only the streams that results follow from get an opening state.
     if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
     const createCarried = (): CarriedStream => ({ revision: event.revision - 1, state: before, named: new Set() });
     const { named: namedIds } = getOrAdd(this.streams, event.stream, createCarried);
     if (!event.stream.startsWith('account-')) return;
     // Every word in the event's data is taken for an id, so that no item that it names is missed.
-    for (const id of JSON.stringify(event.data).match(/[\w-]+/g) ?? []) namedIds.add(id);
+    const words = JSON.stringify(event.data).match(/[\w-]+/g) ?? [];
+    for (const word of words) namedIds.add(word);
     for (const { obligation } of obligations) namedIds.add(obligation);
   }
 
@@ -97,13 +106,15 @@ export class CarryOver {
    */
   private selectObligations({ areCarried }: { readonly areCarried: boolean }): Record<string, ReliabilityState> {
     const selectedByPart: Record<string, ReliabilityState> = {};
-    for (const [part, state] of this.earlierObligations.parts) {
-      for (const [enterprise, obligations] of Object.entries(state)) {
-        const entries = Object.entries(obligations);
-        const isPartStillRunning =
-          this.changed.has(part) || entries.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
+    // A period without a start begins before any date.
+    const periodStart = this.start ?? '';
+    for (const [part, obligationsByEnterprise] of this.earlierObligations.parts) {
+      for (const [enterprise, obligationsById] of Object.entries(obligationsByEnterprise)) {
+        const entries = Object.entries(obligationsById);
+        const isAnyDueFromStart = entries.some(([, { dueAt }]) => dueAt >= periodStart);
+        const isPartStillRunning = this.changedSubjectsAndParts.has(part) || isAnyDueFromStart;
         const isCarried = ([id, { action }]: [string, Obligation]) =>
-          isPartStillRunning && this.changed.has(identifySubject(action, id));
+          isPartStillRunning && this.changedSubjectsAndParts.has(identifySubject(action, id));
         const selectedEntries = entries.filter((entry) => isCarried(entry) === areCarried);
         if (selectedEntries.length > 0) selectedByPart[part] = { [enterprise]: Object.fromEntries(selectedEntries) };
       }

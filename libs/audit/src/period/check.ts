@@ -33,32 +33,33 @@ interface OpenedPeriod extends ShownPeriod {
 /** Follows an export and recomputes its period. It does nothing until it meets the line with the opening values. */
 export class PeriodCheck {
   /** The period and its replay. It is undefined until the line with the opening values was read. */
-  private begun: OpenedPeriod | undefined;
+  private period: OpenedPeriod | undefined;
   private readonly remarks: (Finding & Remark)[] = [];
   /** The number of the last event that counted. The server's figures include the events up to `opening.sequence`. */
   private lastSequence = 0;
   /** The number of the period's events that came after the server had read its figures. */
-  private leftOut = 0;
+  private leftOutCount = 0;
 
   /** The states of the joint actions and accounts at the start of the period. */
   get openingStates(): readonly StreamState[] {
-    return this.begun ? openedStates(this.begun.opening) : [];
+    return this.period ? openedStates(this.period.opening) : [];
   }
 
   /** @returns what the input adds to the figures, if it is an event that counts */
   take(input: AuditInput): Counted | undefined {
     if (input.is === 'shown' && input.figure === periodFigure) this.begin(input);
-    if (input.is !== 'event' || input.entry.place.association !== this.begun?.association) return undefined;
-    return this.takeEntry(input.entry, this.begun);
+    if (input.is !== 'event' || !this.period) return undefined;
+    if (input.entry.place.association !== this.period.association) return undefined;
+    return this.takeEntry(input.entry, this.period);
   }
 
   /** `period` is absent without opening values. If the events end early, it has the figures of that moment. */
   result(): { readonly period?: RecomputedPeriod; readonly remarks: readonly (Finding & Remark)[] } {
-    if (!this.begun) return { remarks: this.remarks };
-    const location = { association: this.begun.association, sequence: this.lastSequence };
+    if (!this.period) return { remarks: this.remarks };
+    const location = { association: this.period.association, sequence: this.lastSequence };
     try {
-      const period = this.compare(this.begun);
-      const remarks = [...this.remarksOnOpening(this.begun), ...reportDifferences(period)];
+      const period = this.compare(this.period);
+      const remarks = [...this.remarksOnOpening(this.period), ...reportDifferences(period)];
       return { period, remarks: [...this.remarks, ...remarks.map((remark) => ({ ...location, ...remark }))] };
     } catch (error) {
       return { remarks: [...this.remarks, { ...location, ...unreadableFault(error) }] };
@@ -70,10 +71,13 @@ export class PeriodCheck {
     const add = (remark: Remark) => this.remarks.push({ association, sequence, ...remark });
     if (!isUnchanged(line))
       add(fault('the opening values or the server’s figures were changed: they have another hash'));
-    if (this.begun) return void add(fault('the export has opening values twice'));
+    if (this.period) {
+      add(fault('the export has opening values twice'));
+      return;
+    }
     try {
       const shown = readPeriod(line);
-      if (shown) this.begun = { ...shown, association, replay: new PeriodReplay(shown.opening) };
+      if (shown) this.period = { ...shown, association, replay: new PeriodReplay(shown.opening) };
       else add(harmless(`version ${formula} of the formula of a period was used, which this build can’t compare`));
       this.lastSequence = sequence;
     } catch (error) {
@@ -83,21 +87,25 @@ export class PeriodCheck {
 
   private takeEntry(entry: Entry, { association, opening, replay }: OpenedPeriod): Counted | undefined {
     const { sequence, place } = entry;
-    const add = (says: string) => void this.remarks.push({ association, sequence, stream: place.stream, says });
+    const addFault = (says: string) => this.remarks.push({ association, sequence, stream: place.stream, says });
     const isOfPeriod = isWithin(ifSet({ start: opening.start, end: opening.end }), place.recordedAt);
     // The export must show exactly the events of the period. Events about people and their rights are exempt from this.
     const isLimitedByPeriod = !isOfParties(place.stream);
-    if (isLimitedByPeriod && isOfPeriod !== isShown(entry))
-      return add('the opening values are for another period than the export');
-    if (sequence > opening.sequence) {
-      if (isLimitedByPeriod && isOfPeriod) this.leftOut++;
-    } else {
-      this.lastSequence = sequence;
+    const isWronglyShownOrHidden = isLimitedByPeriod && isOfPeriod !== isShown(entry);
+    if (isWronglyShownOrHidden) {
+      addFault('the opening values are for another period than the export');
+      return undefined;
     }
+    const isAfterServerFigures = sequence > opening.sequence;
+    if (!isAfterServerFigures) this.lastSequence = sequence;
+    else if (isLimitedByPeriod && isOfPeriod) this.leftOutCount++;
+    const isReplayed = sequence <= opening.sequence && isShown(entry);
+    if (!isReplayed) return undefined;
     try {
-      return sequence <= opening.sequence && isShown(entry) ? replay.take(entry) : undefined;
+      return replay.take(entry);
     } catch (error) {
-      return add(`it contradicts the opening values: ${(error as Error).message}`);
+      addFault(`it contradicts the opening values: ${(error as Error).message}`);
+      return undefined;
     }
   }
 
@@ -106,15 +114,21 @@ export class PeriodCheck {
     // The server's figures can only be compared if the export has all events that they include.
     const isComplete = this.lastSequence === opening.sequence;
     const asOf = isComplete ? opening.asOf : replay.now;
-    const figures = compareFigures(replay.figures(asOf), isComplete ? shown : null, opening);
+    const comparableServerFigures = isComplete ? shown : null;
+    const figures = compareFigures(replay.figures(asOf), comparableServerFigures, opening);
     return { start, end, asOf, sequence: this.lastSequence, currency, figures, given: countOpeningValues(opening) };
   }
 
   private *remarksOnOpening({ opening: { balances, asOf, end, sequence }, replay }: OpenedPeriod): Generator<Remark> {
     if (!areBalanced(balances)) yield fault('the opening balances don’t add up');
-    if (asOf < replay.now || (end !== null && asOf >= end) || sequence > this.lastSequence)
+    // `asOf` and `sequence` are the time and the last event of the server's figures.
+    const isBeforeLastEvent = asOf < replay.now;
+    const isAfterPeriod = end !== null && asOf >= end;
+    const includesMissingEvents = sequence > this.lastSequence;
+    if (isBeforeLastEvent || isAfterPeriod || includesMissingEvents)
       yield fault('the server’s figures are for a moment that does not fit the events');
-    if (this.leftOut > 0) yield harmless(`the figures of the period leave out its ${this.leftOut} later events`);
+    if (this.leftOutCount > 0)
+      yield harmless(`the figures of the period leave out its ${this.leftOutCount} later events`);
   }
 }
 
@@ -125,11 +139,10 @@ export class PeriodCheck {
 function areBalanced(balances: Opening['balances']): boolean {
   const sumMatching = (keys: RegExp) =>
     sum(Object.entries(balances).map(([key, minor]) => (keys.test(key) ? minor : 0)));
-  return (
-    sumMatching(/^[A-Z]/) === 0 &&
-    sumMatching(/^enterprise_/) === sumMatching(/^MEMBERS$/) &&
-    sumMatching(/^supplier_/) === sumMatching(/^SUPPLIERS$/)
-  );
+  const doGroupsAddUp = sumMatching(/^[A-Z]/) === 0;
+  const doMembersAddUp = sumMatching(/^enterprise_/) === sumMatching(/^MEMBERS$/);
+  const doSuppliersAddUp = sumMatching(/^supplier_/) === sumMatching(/^SUPPLIERS$/);
+  return doGroupsAddUp && doMembersAddUp && doSuppliersAddUp;
 }
 
 const unreadableFault = (error: unknown): Remark =>
@@ -150,10 +163,14 @@ function countOpeningValues({ balances, facts, streams, obligations, lines }: Op
   const runningActionIds = streams
     .filter(({ stream }) => !stream.startsWith('account-'))
     .map(({ stream }) => stream.split('.')[1]);
-  const carriedCommitmentIds = Object.values(obligations).flatMap((part) => Object.values(part).flatMap(Object.keys));
+  const actionIdsOfFacts = facts.map(({ action }) => action.id);
+  // The commitments are nested by part of a joint action, then by enterprise, and then by their own id.
+  const commitmentTables = Object.values(obligations).flatMap((byEnterprise) => Object.values(byEnterprise));
+  const carriedCommitmentIds = commitmentTables.flatMap((byId) => Object.keys(byId));
+  const finishedCommitmentCount = sum(lines.map(({ amounts }) => amounts.due ?? 0));
   return {
     balances: Object.keys(balances).length,
-    actions: new Set([...runningActionIds, ...facts.map(({ action }) => action.id)]).size,
-    commitments: carriedCommitmentIds.length + sum(lines.map(({ amounts }) => amounts.due ?? 0)),
+    actions: new Set([...runningActionIds, ...actionIdsOfFacts]).size,
+    commitments: carriedCommitmentIds.length + finishedCommitmentCount,
   };
 }

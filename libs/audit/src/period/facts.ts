@@ -33,10 +33,13 @@ const isCounted = (fact: Fact): fact is FactOfMember =>
 export function countEvent(entry: Required<Entry>, history: History): Counted {
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
+  const emptyState = {};
   if (category === 'dispute')
-    return { event, facts: translateToStoredFacts({}, event, {}).filter(isCounted), results: [] };
-  if (category === 'consortium') return { event, facts: [], results: translateToResultFacts({}, event, {}) };
-  if (category !== 'enterprise' && !carriedCategories.has(category)) return { event, facts: [], results: [] };
+    return { event, facts: translateToStoredFacts(emptyState, event, emptyState).filter(isCounted), results: [] };
+  if (category === 'consortium')
+    return { event, facts: [], results: translateToResultFacts(emptyState, event, emptyState) };
+  const affectsFigures = category === 'enterprise' || carriedCategories.has(category);
+  if (!affectsFigures) return { event, facts: [], results: [] };
   history.admit(entry);
   const { before, after } = history.add(event);
   const results = translateToResultFacts(before, event, after).filter(({ action }) => action.kind !== duesKind);

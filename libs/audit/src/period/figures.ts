@@ -65,11 +65,14 @@ function listMemberFigures(memberId: string, lines: readonly ResultLine[], curre
 
 export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'currency'>): PeriodFigures {
   const lines = sources.lines.filter((line) => isInPeriod(line, period));
-  // One millisecond is added, so that a membership that begins exactly at `asOf` counts.
-  const members = membersBefore(sources.memberships, later(period.asOf, 1));
+  // A membership that begins exactly at `asOf` counts too.
+  const oneMillisecondLater = later(period.asOf, 1);
+  const members = membersBefore(sources.memberships, oneMillisecondLater);
   const { saved, membersSaved, participants, actions, kept } = addUpResults(lines, period.currency, members);
   // The association's own lines have no enterprise.
-  const linesByMember = [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].filter(([id]) => id !== '');
+  const noEnterprise = '';
+  const linesByEnterprise = groupBy(lines, ({ enterprise }) => enterprise ?? noEnterprise);
+  const linesByMember = [...linesByEnterprise].filter(([id]) => id !== noEnterprise);
   const memberFigures = linesByMember.flatMap(([id, memberLines]) =>
     listMemberFigures(id, memberLines, period.currency),
   );
@@ -92,7 +95,8 @@ export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'c
  */
 export function compareFigures(recomputed: PeriodFigures, shown: PeriodFigures | null, opening: Opening) {
   const keysWithOpeningBalance = Object.keys(opening.balances).map((account) => `balance ${account}`);
-  const figures = union(Object.keys({ ...recomputed, ...shown }), keysWithOpeningBalance).map((key): ComparedFigure => {
+  const allKeys = union(Object.keys({ ...recomputed, ...shown }), keysWithOpeningBalance);
+  const figures = allKeys.map((key): ComparedFigure => {
     const [figure, of = null] = key.split(' ') as [FigureName, string?];
     return {
       figure,

@@ -28,7 +28,8 @@ export class PeriodReplay {
   /** Adds an event, and returns what it means for the figures. @throws if the event contradicts the opening values */
   take(entry: Required<Entry>): Counted {
     this.now = latest(this.now, entry.place.recordedAt);
-    for (const { account, minor } of postedLines(this.history.upcast(entry.event)))
+    const currentEvent = this.history.upcast(entry.event);
+    for (const { account, minor } of postedLines(currentEvent))
       for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
     const countedEvent = countEvent(entry, this.history);
     this.results.push(...countedEvent.results);
@@ -42,8 +43,9 @@ export class PeriodReplay {
 
   /** @param asOf the time at which commitments are judged */
   figures(asOf: Instant): PeriodFigures {
-    // If the export ends early, `asOf` is before the server's moment. The opening's later lines then don't count yet.
-    const openingLines = this.opening.lines.filter(({ at }) => asOf === this.opening.asOf || at <= asOf);
+    // If the export ends early, `asOf` is before the server's moment. The opening's later results then don't count yet.
+    const isServersMoment = asOf === this.opening.asOf;
+    const openingLines = this.opening.lines.filter(({ at }) => isServersMoment || at <= asOf);
     const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf)];
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
     return periodFigures(sources, { ...this.opening, asOf });
@@ -59,7 +61,10 @@ function requireRecordedBills({ event, after }: Counted): void {
   if (type !== 'ItemPosted') return;
   for (const { itemId, action, open } of data.standing) {
     const item = (after as OpenAccount).items.get(itemId);
-    if (item && entersResults({ ...item, ...(action && { action }) }) && item.open !== open)
+    if (!item) continue;
+    const itemWithAction = action ? { ...item, action } : item;
+    const countsForResults = entersResults(itemWithAction);
+    if (countsForResults && item.open !== open)
       throw new RangeError(`it leaves ${open} minor units of ${itemId} open, and they leave ${item.open}`);
   }
 }

@@ -59,7 +59,10 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
   const progress = { sequence: 0, asOf: instant(0), currency: '' as Currency };
   for await (const entry of entriesUpTo(indicatorTime.sequence, source, pause)) {
     const { sequence, place } = entry;
-    if (end && place.recordedAt >= end) return { carryOver, ...progress, asOf: later(end, -1) };
+    if (end && place.recordedAt >= end) {
+      const lastMomentOfPeriod = later(end, -1);
+      return { carryOver, ...progress, asOf: lastMomentOfPeriod };
+    }
     if (!isShown(entry)) break;
     const isMissingFromBooks = sequence > books.sequence && postedLines(entry.event).length > 0;
     if (isMissingFromBooks) break;
@@ -76,20 +79,20 @@ async function readPeriodLine(source: PeriodSource, period: Period, pause?: Paus
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause);
   const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
   const { balances: balancesBeforePeriod } = carryOver;
-  // `balancesOfYear` merges all income and expenses in its first argument into one account for earlier results.
-  const opening = {
-    ...times,
-    balances: groupBalances(balancesOfYear(balancesBeforePeriod, balancesBeforePeriod)),
-    ...carryOver.values(times),
-  };
+  /** Groups balances as a statement does. The income and expenses from before the period become one sum. */
+  const toStatement = (balances: ReadonlyMap<string, number>) =>
+    groupBalances(balancesOfYear(balancesBeforePeriod, balances));
+  const opening = { ...times, balances: toStatement(balancesBeforePeriod), ...carryOver.values(times) };
   const books = await source.accounts.books({ upTo: sequence });
   const closingBalances = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
+  const allJointActions = {};
   const shownByServer = {
-    balances: groupBalances(balancesOfYear(balancesBeforePeriod, closingBalances)),
-    lines: await source.results.lines({}, { asOf, upTo: sequence }),
+    balances: toStatement(closingBalances),
+    lines: await source.results.lines(allJointActions, { asOf, upTo: sequence }),
     memberships: await source.indicators.memberships(sequence),
   };
-  return { sequence, line: periodLine(source.association, { opening, figures: periodFigures(shownByServer, times) }) };
+  const figures = periodFigures(shownByServer, times);
+  return { sequence, line: periodLine(source.association, { opening, figures }) };
 }
 
 /**

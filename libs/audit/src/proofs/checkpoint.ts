@@ -1,4 +1,5 @@
-// Checkpoints: what a log has signed, and what somebody kept of it.
+// Signs and reads checkpoints. A checkpoint is a fingerprint of a log's events up to some point. Somebody who keeps one
+// can later show that those events were not changed. A "note" is a text with its signature.
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { NamedError, type AssociationId } from '@jointly/kernel';
 import { isSignedBy, openNote, signNote, textOfNote, UntrustedNote, type NoteKey } from './note';
@@ -36,8 +37,10 @@ export const checkpointKey = (logId: string, privateKey: KeyObject): NoteKey => 
 export const keyUnderId = (logId: string, { publicKey }: NoteKey): NoteKey => ({ name: logName(logId), publicKey });
 
 /** Whether the key, or a checkpoint that was kept, names another id than this one. */
-export const hasOtherId = (logId: string, key: NoteKey, kept: readonly Pick<Kept, 'checkpoint'>[] = []): boolean =>
-  logName(logId) !== key.name || kept.some(({ checkpoint }) => checkpoint && checkpoint.logId !== logId);
+export function hasOtherId(logId: string, key: NoteKey, kept: readonly Pick<Kept, 'checkpoint'>[] = []): boolean {
+  const keyHasOtherId = logName(logId) !== key.name;
+  return keyHasOtherId || kept.some(({ checkpoint }) => checkpoint && checkpoint.logId !== logId);
+}
 
 /** What a checkpoint counts: the events of one association, in one epoch of one log. */
 export type Origin = Pick<Checkpoint, 'logId' | 'association' | 'epoch'>;
@@ -82,8 +85,13 @@ const plainId = /^[\w-]{1,64}$/;
  * safe to accept, since the signature covers the id.
  */
 function requireSignature(note: string, logId: string, key: NoteKey): void {
-  if (!hasOtherId(logId, key)) openNote(note, key);
-  else if (!plainId.test(logId) || !isSignedBy(note, keyUnderId(logId, key)))
+  if (!hasOtherId(logId, key)) {
+    // This throws unless the key signed the note.
+    openNote(note, key);
+    return;
+  }
+  const isSignedUnderOtherId = plainId.test(logId) && isSignedBy(note, keyUnderId(logId, key));
+  if (!isSignedUnderOtherId)
     throw new UntrustedNote(
       key,
       'It names a log with another id. A log keeps its key when it is moved, so a move does not explain this.',

@@ -27,7 +27,7 @@ export class InvalidNoteKey extends NamedError {
 }
 
 /** The signature type of Ed25519 in https://c2sp.org/signed-note. */
-const ed25519 = Buffer.of(0x01);
+const ed25519TypeByte = Buffer.of(0x01);
 
 const rawKey = (key: KeyObject): Buffer =>
   Buffer.from(orThrow(key.export({ format: 'jwk' }).x, 'the public key'), 'base64url');
@@ -36,7 +36,12 @@ const rawKey = (key: KeyObject): Buffer =>
 const keyIdBytes = 4;
 
 const keyId = ({ name, publicKey }: NoteKey): Buffer =>
-  createHash('sha256').update(`${name}\n`).update(ed25519).update(rawKey(publicKey)).digest().subarray(0, keyIdBytes);
+  createHash('sha256')
+    .update(`${name}\n`)
+    .update(ed25519TypeByte)
+    .update(rawKey(publicKey))
+    .digest()
+    .subarray(0, keyIdBytes);
 
 /** Makes a signed note of C2SP: the text, which ends with a line end, followed by the signature. */
 export function signNote(text: string, name: string, privateKey: KeyObject): string {
@@ -55,9 +60,11 @@ export function isSignedBy(note: string, key: NoteKey): boolean {
   for (const [, name, base64] of note.slice(text.length).matchAll(/^— (\S+) (\S+)$/gm)) {
     if (name !== key.name || base64 === undefined) continue;
     const signature = Buffer.from(base64, 'base64');
-    // A signature in another base64 spelling of the same bytes is refused.
-    if (signature.toString('base64') !== base64) continue;
-    if (!signature.subarray(0, keyIdBytes).equals(keyId(key))) continue;
+    // Several base64 texts can decode to the same bytes. Only the standard one is accepted.
+    const isStandardBase64 = signature.toString('base64') === base64;
+    if (!isStandardBase64) continue;
+    const namesThisKey = signature.subarray(0, keyIdBytes).equals(keyId(key));
+    if (!namesThisKey) continue;
     if (verify(null, Buffer.from(text), key.publicKey, signature.subarray(keyIdBytes))) return true;
   }
   return false;
@@ -74,14 +81,17 @@ export const isSameKey = (first: NoteKey, second: NoteKey): boolean =>
   rawKey(first.publicKey).equals(rawKey(second.publicKey));
 
 /** A key as one word, in the form that verifiers of C2SP accept: `<name>+<id>+<key>`. */
-export const formatNoteKey = (key: NoteKey): string =>
-  [key.name, keyId(key).toString('hex'), Buffer.concat([ed25519, rawKey(key.publicKey)]).toString('base64')].join('+');
+export function formatNoteKey(key: NoteKey): string {
+  const typeAndKey = Buffer.concat([ed25519TypeByte, rawKey(key.publicKey)]);
+  return `${key.name}+${keyId(key).toString('hex')}+${typeAndKey.toString('base64')}`;
+}
 
 /** @throws InvalidNoteKey */
 export function parseNoteKey(text: string): NoteKey {
-  const [, name, key64] = /^([^\s+]+)\+[0-9a-f]{8}\+([A-Za-z0-9+/]{44})$/.exec(text.trim()) ?? [];
-  if (!name || !key64) throw new InvalidNoteKey(text);
-  const x = Buffer.from(key64, 'base64').subarray(1).toString('base64url');
+  const [, name, keyInBase64] = /^([^\s+]+)\+[0-9a-f]{8}\+([A-Za-z0-9+/]{44})$/.exec(text.trim()) ?? [];
+  if (!name || !keyInBase64) throw new InvalidNoteKey(text);
+  // The first byte is the signature type. The key's bytes follow, and the JWK format calls them `x`.
+  const x = Buffer.from(keyInBase64, 'base64').subarray(ed25519TypeByte.length).toString('base64url');
   const key = { name, publicKey: createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' }) };
   if (formatNoteKey(key) !== text.trim()) throw new InvalidNoteKey(text);
   return key;

@@ -19,13 +19,13 @@ const base64 = (root: Uint8Array): string => Buffer.from(root).toString('base64'
 export class Roots {
   private readonly trees = new Map<AssociationId, Frontier>();
   /** The size of the last checkpoint that each tree was compared with, whether or not the roots were the same. */
-  private readonly compared = new Map<AssociationId, number>();
+  private readonly comparedSizes = new Map<AssociationId, number>();
   /** The associations whose tree differs from a checkpoint. It then differs from all later ones, too. */
   private readonly changed = new Set<AssociationId>();
   /** The kept checkpoints that have not matched yet. */
   private readonly unmatched: Set<Kept>;
   /** The sequence number of each association's first event after a restore from a backup. */
-  private readonly restored = new Map<AssociationId, number>();
+  private readonly firstRestores = new Map<AssociationId, number>();
   /** For each association, the number of events in the latest kept checkpoint that matched. */
   readonly confirmed = new Map<AssociationId, number>();
 
@@ -34,7 +34,8 @@ export class Roots {
   }
 
   add({ leaf, event, sequence, place: { association } }: Entry): void {
-    if (event?.type === LogRestored.type && !this.restored.has(association)) this.restored.set(association, sequence);
+    if (event?.type === LogRestored.type && !this.firstRestores.has(association))
+      this.firstRestores.set(association, sequence);
     const tree = withLeaf(this.trees.get(association) ?? emptyFrontier, leaf);
     this.trees.set(association, tree);
     for (const kept of this.unmatched) {
@@ -56,11 +57,14 @@ export class Roots {
    */
   contradiction({ association, size, root }: Claim): { readonly from: number; readonly says: string } | undefined {
     const tree = this.trees.get(association) ?? emptyFrontier;
-    const from = (this.compared.get(association) ?? 0) + 1;
+    const from = (this.comparedSizes.get(association) ?? 0) + 1;
     if (tree.size !== size)
       return { from: tree.size, says: `there are ${tree.size} events here, and ${size} in the checkpoint` };
-    this.compared.set(association, size);
-    if (this.changed.has(association) || base64(calculateTreeRoot(tree)) === base64(root)) return undefined;
+    this.comparedSizes.set(association, size);
+    const isReportedAlready = this.changed.has(association);
+    if (isReportedAlready) return undefined;
+    const hasSameRoot = base64(calculateTreeRoot(tree)) === base64(root);
+    if (hasSameRoot) return undefined;
     this.changed.add(association);
     const says = `one of the events ${from} to ${size} was changed after the checkpoint was made, so later checkpoints can’t be compared`;
     return { from, says };
@@ -69,7 +73,11 @@ export class Roots {
   /** The first event of each association that no checkpoint covers. */
   unsigned(): { readonly association: AssociationId; readonly sequence: number }[] {
     return [...this.trees]
-      .map(([association, { size }]) => ({ association, size, sequence: (this.compared.get(association) ?? 0) + 1 }))
+      .map(([association, { size }]) => ({
+        association,
+        size,
+        sequence: (this.comparedSizes.get(association) ?? 0) + 1,
+      }))
       .filter(({ size, sequence }) => sequence <= size);
   }
 
@@ -88,7 +96,7 @@ export class Roots {
 
   /** Returns a sentence about a restore from a backup, if that restore may have lost events of this checkpoint. */
   private restoreNote(kept: Kept): string {
-    const restore = [...this.restored].find(
+    const restore = [...this.firstRestores].find(
       ([association, restoredAt]) => isAbout(kept, association) && restoredAt <= kept.size,
     );
     if (!restore) return '';
