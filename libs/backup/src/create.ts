@@ -50,9 +50,11 @@ export async function createBackup(options: BackupRequest): Promise<MadeBackup> 
     const { name, ...backup } = await writeBackup(options, identity, place);
     // `shown` is a place's path or address. A backup to another place than the daily one does not count as the day's.
     const isPlaceOfDailyBackups = options.backupTo !== undefined && openPlace(options.backupTo).shown === place.shown;
-    if (isPlaceOfDailyBackups || !options.backupTo) recordSuccess(options, name, backup);
+    const hasDailyBackups = Boolean(options.backupTo);
+    if (isPlaceOfDailyBackups || !hasDailyBackups) recordSuccess(options, name, backup);
     if (!isPlaceOfDailyBackups) return { ...backup, removed: [] };
-    return { ...backup, ...(await removeOldBackups(options, identity, place, name)) };
+    const removal = await removeOldBackups(options, identity, place, name);
+    return { ...backup, ...removal };
   } finally {
     lock.close();
   }
@@ -116,12 +118,12 @@ async function removeOldBackups(options: BackupRequest, { logId }: LogIdentity, 
     const names = (await listStoredBackups(place)).map(({ name }) => name);
     const ownNames = names.filter((name) => isBackupOf(logId, name)).toReversed();
     // A backup with a later date than the newest one was made while the clock was ahead. It counts as the oldest.
-    const newestFirst = [
-      ...ownNames.filter((name) => name < newestName),
-      ...ownNames.filter((name) => name > newestName),
-    ];
+    const earlierNames = ownNames.filter((name) => name < newestName);
+    const postdatedNames = ownNames.filter((name) => name > newestName);
+    const othersNewestFirst = [...earlierNames, ...postdatedNames];
     // The newest backup is not in this list, and counts as one of those that are kept.
-    const expiredNames = newestFirst.slice(options.backupKeep - 1).filter((name) => name !== lastComplete);
+    const keptOthersCount = options.backupKeep - 1;
+    const expiredNames = othersNewestFirst.slice(keptOthersCount).filter((name) => name !== lastComplete);
     for (const name of expiredNames) {
       await place.remove(name);
       removed.push(name);

@@ -46,16 +46,16 @@ export class DailyBackup {
   private retryAt = 0;
 
   constructor(
-    private readonly order: Omit<BackupRequest, 'to'>,
+    private readonly settings: Omit<BackupRequest, 'to'>,
     private readonly log: Pick<Logger, 'info' | 'warn' | 'error'>,
   ) {}
 
   get state(): BackupState {
-    return backupState(this.order, new Date(), this.readCurrentRecord());
+    return backupState(this.settings, new Date(), this.readCurrentRecord());
   }
 
   start(): void {
-    if (this.order.backupTo) this.running = this.run();
+    if (this.settings.backupTo) this.running = this.run();
   }
 
   async stop(): Promise<void> {
@@ -65,15 +65,17 @@ export class DailyBackup {
 
   /** Makes a backup if one is due. After a failure, the next one is due a while later, or after a restart. */
   async check(now = new Date()): Promise<void> {
-    const { backupTo: to } = this.order;
-    if (!to || this.isPausing(now) || !isDue(this.readCurrentRecord(), hashBackupTarget(this.order), now)) return;
-    if (!hasAssociation(this.order.dataDir)) return;
-    if (!this.readCurrentRecord().firstDueAt) this.note({ firstDueAt: now.toISOString() });
+    const { backupTo: to } = this.settings;
+    if (!to || this.isPausing(now)) return;
+    if (!isDue(this.readCurrentRecord(), hashBackupTarget(this.settings), now)) return;
+    if (!hasAssociation(this.settings.dataDir)) return;
+    if (!this.readCurrentRecord().firstDueAt) this.updateRecord({ firstDueAt: now.toISOString() });
     const { signal } = this.stopping;
-    const outcome = await backUpInOwnProcess({ ...this.order, to }, signal);
+    const outcome = await backUpInOwnProcess({ ...this.settings, to }, signal);
     if (signal.aborted) return;
     // There is a pause after a success too, since the disk may have failed to record the success.
-    this.retryAt = Math.max(now.getTime(), Date.now()) + (outcome.is === 'busy' ? retryWhenBusyMs : retryAfterMs);
+    const pauseMs = outcome.is === 'busy' ? retryWhenBusyMs : retryAfterMs;
+    this.retryAt = Math.max(now.getTime(), Date.now()) + pauseMs;
     this.report(outcome);
   }
 
@@ -87,18 +89,21 @@ export class DailyBackup {
 
   /** Reads the stored record, and adds the unrecorded change. An unrecorded failure is dropped after a good backup. */
   private readCurrentRecord(): BackupRecord {
-    const storedRecord = readRecord(this.order.dataDir);
+    const storedRecord = readRecord(this.settings.dataDir);
     const { failure } = this.unrecorded;
-    if (failure && storedRecord.lastGoodAt && storedRecord.lastGoodAt > failure.at) this.unrecorded = {};
+    const hasSucceededSince = failure && storedRecord.lastGoodAt && storedRecord.lastGoodAt > failure.at;
+    if (hasSucceededSince) this.unrecorded = {};
     return { ...storedRecord, ...this.unrecorded };
   }
 
-  private note(change: BackupRecord): void {
-    this.unrecorded = changeRecord(this.order.dataDir, change) ? {} : change;
+  private updateRecord(change: BackupRecord): void {
+    const wasWritten = changeRecord(this.settings.dataDir, change);
+    this.unrecorded = wasWritten ? {} : change;
   }
 
   private async run(): Promise<void> {
     const { signal } = this.stopping;
+    /** Resolves with true after the wait, or with false as soon as `stop` is called. */
     const waitUnlessStopped = (): Promise<boolean> => sleep(checkEveryMs, true, { signal }).catch(() => false);
     while (await waitUnlessStopped())
       await this.check().catch((error: Error) => {
@@ -109,7 +114,7 @@ export class DailyBackup {
 
   private report(outcome: Outcome): void {
     if (outcome.is === 'failed') {
-      this.note({ failure: { at: new Date().toISOString(), cause: outcome.cause } });
+      this.updateRecord({ failure: { at: new Date().toISOString(), cause: outcome.cause } });
       this.log.error({ cause: outcome.cause }, 'the backup failed; it is tried again in 15 minutes');
     }
     if (outcome.is !== 'made') return;
@@ -135,7 +140,7 @@ function hasAssociation(dataDir: string): boolean {
 }
 
 /** Makes a backup in a child process. The options have secrets, so they are sent as a message and not as arguments. */
-function backUpInOwnProcess(order: BackupRequest, signal: AbortSignal): Promise<Outcome> {
+function backUpInOwnProcess(request: BackupRequest, signal: AbortSignal): Promise<Outcome> {
   const child = fork(join(__dirname, 'daily.worker.js'), { execArgv: ['--max-old-space-size=256'], signal });
   const killTimer = setTimeout(() => child.kill('SIGKILL'), longestMs).unref();
   child.once('close', () => clearTimeout(killTimer));
@@ -151,6 +156,6 @@ function backUpInOwnProcess(order: BackupRequest, signal: AbortSignal): Promise<
       const cause = `Its process ended with ${endedBy ?? code}. Check the memory and the disks.`;
       resolve(outcome ?? { is: 'failed', cause });
     });
-    child.send(order);
+    child.send(request);
   });
 }

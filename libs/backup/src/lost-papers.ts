@@ -73,15 +73,19 @@ function findReferences(value: JsonValue): { readonly uri: JsonValue; readonly s
   return uri && typeof sha256 === 'string' ? [{ uri, sha256 }] : Object.values(value).flatMap(findReferences);
 }
 
-/** Decrypts a paper's address. The result is empty if its owner was erased, and undefined if its key is missing. */
+/** Stands for the address of a paper whose owner was erased. Such a paper is not looked for. */
+const noAddress = '';
+
+/** Decrypts a paper's address. The result is undefined if the key for it is missing. */
 function openAddress(uri: JsonValue, event: StoredEvent, keys: Keys | undefined): string | undefined {
-  if (!isSealed(uri)) return typeof uri === 'string' ? uri : '';
+  if (!isSealed(uri)) return typeof uri === 'string' ? uri : noAddress;
   if (!keys) return undefined;
   let isKeyLost = false;
-  const sealer = createSealer(keys.store, keys.secrets, () => {
+  const onLostKey = (): void => {
     isKeyLost = true;
-  });
+  };
+  const sealer = createSealer(keys.store, keys.secrets, onLostKey);
   const address = sealer.open(uri, event);
   if (isKeyLost) return undefined;
-  return typeof address === 'string' ? address : '';
+  return typeof address === 'string' ? address : noAddress;
 }

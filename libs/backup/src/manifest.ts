@@ -28,7 +28,8 @@ export function readManifest(text: string | undefined, ownVersion: string): Mani
   if (!text) throw new BackupFailed('This file was not made by `jointly backup create`. Name another one.');
   const manifest = JSON.parse(text) as Manifest;
   const { format, version } = manifest;
-  if (format > backupFormat || version.localeCompare(ownVersion, 'en', { numeric: true }) > 0)
+  const isLaterVersion = () => version.localeCompare(ownVersion, 'en', { numeric: true }) > 0;
+  if (format > backupFormat || isLaterVersion())
     throw new BackupFailed(
       `Jointly ${version} made this backup, and this is ${ownVersion}. Install that version first.`,
     );

@@ -69,7 +69,10 @@ function moveAll(moves: readonly { readonly from: string; readonly to: string }[
 export function giveToOwner(directory: string, name: string): void {
   const { uid, gid } = statSync(directory);
   const path = join(directory, name);
-  if (process.getuid?.() !== 0 || uid === 0 || !existsSync(path)) return;
+  const rootUid = 0;
+  const runsAsRoot = process.getuid?.() === rootUid;
+  if (!runsAsRoot || uid === rootUid || !existsSync(path)) return;
   const containedFiles = statSync(path).isDirectory() ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [];
-  for (const file of ['', ...containedFiles]) lchownSync(join(path, file), uid, gid);
+  lchownSync(path, uid, gid);
+  for (const file of containedFiles) lchownSync(join(path, file), uid, gid);
 }

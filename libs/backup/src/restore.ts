@@ -68,22 +68,24 @@ async function restoreThrough(work: string, backup: BackupToOpen, options: Resto
   const { dataDir, papersDir, masterKey } = options;
   const arePapersElsewhere = papersDir !== undefined && resolve(papersDir) !== resolve(dataDir);
   const paperStore = arePapersElsewhere ? await openSharedFiles({ dataDir, papersDir }) : undefined;
-  // `ownFolders` are the log and the keys. `sharedKinds` are papers, bids and sign-in files, which may have their own
-  // store.
-  const openedBackup = await unpack(backup, work, paperStore ? ownFolders : [...ownFolders, ...sharedKinds]);
+  // `ownFolders` include the log and the keys. `sharedKinds` are papers, bids and sign-in files, which may have their
+  // own store.
+  const foldersToUnpack = paperStore ? ownFolders : [...ownFolders, ...sharedKinds];
+  const openedBackup = await unpack(backup, work, foldersToUnpack);
   await beginEpoch(work);
   // This records the last backup that had all papers. The server never deletes that backup, since it may have the only
   // copy of a lost paper.
-  changeRecord(work, {
-    lastComplete: openedBackup.lostPapers.length > 0 ? openedBackup.manifest.lastComplete : backup.name,
-  });
+  const hasAllPapers = openedBackup.lostPapers.length === 0;
+  changeRecord(work, { lastComplete: hasAllPapers ? backup.name : openedBackup.manifest.lastComplete });
   if (masterKey) adoptMasterKey(join(work, 'keys'), Buffer.from(masterKey, 'base64'));
   await options.prepare(work);
   if (paperStore && papersDir) {
     await writingTo(papersDir, () => addSharedFiles(backup, paperStore.filesOf));
-    if (!isBucket(papersDir) && existsSync(papersDir)) for (const kind of sharedKinds) giveToOwner(papersDir, kind);
+    const isLocalFolder = !isBucket(papersDir) && existsSync(papersDir);
+    if (isLocalFolder) for (const kind of sharedKinds) giveToOwner(papersDir, kind);
   }
-  return { ...openedBackup, setAside: putInPlace(work, dataDir) };
+  const folderWithOldData = putInPlace(work, dataDir);
+  return { ...openedBackup, setAside: folderWithOldData };
 }
 
 /**
@@ -114,6 +116,7 @@ function adoptMasterKey(directory: string, masterKey: Buffer): void {
  * Only a damaged paper is replaced. After a failure, the added files are removed.
  */
 async function addSharedFiles({ place, name: file, secret }: BackupToOpen, filesOf: FilesOf): Promise<void> {
+  /** For the path of each added file, the function that removes the file again. */
   const removalsOfAdded = new Map<string, () => Promise<void>>();
   try {
     await readArchive(place.read(file), secret, async (path, content) => {
@@ -125,8 +128,8 @@ async function addSharedFiles({ place, name: file, secret }: BackupToOpen, files
       const existingBytes = await files.read(name);
       if (!existingBytes) removalsOfAdded.set(path, () => files.remove(name));
       // A bid can be in the backup twice. Its later entry replaces the one that was just added.
-      const mustWrite =
-        removalsOfAdded.has(path) || (existingBytes && (await repairsPaper(path, existingBytes, bytes)));
+      const isAddedByRestore = removalsOfAdded.has(path);
+      const mustWrite = isAddedByRestore || (existingBytes && (await repairsPaper(path, existingBytes, bytes)));
       if (mustWrite) await files.write(name, bytes);
     });
   } catch (error) {

@@ -70,7 +70,8 @@ export function backupState(
 ): BackupState {
   const { lastGoodAt, firstDueAt, failure, missingPapers = 0 } = record;
   // A time in the future comes from a wrong clock. `Math.abs` keeps such a backup from counting as fresh for long.
-  const ageMs = Math.abs(now.getTime() - Date.parse(lastGoodAt ?? firstDueAt ?? now.toISOString()));
+  const waitingSince = lastGoodAt ?? firstDueAt ?? now.toISOString();
+  const ageMs = Math.abs(now.getTime() - Date.parse(waitingSince));
   const details = { lastGoodAt, missingPapers, isOverdue: Boolean(settings.backupTo) && ageMs > overdueAfterMs };
   if (!settings.backupTo) return { status: 'not set up', ...details };
   if (failure) return { status: 'failed', cause: failure.cause, ...details };

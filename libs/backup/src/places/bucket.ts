@@ -21,11 +21,15 @@ async function* inParts(bytes: Bytes): AsyncIterable<Buffer> {
   for await (const chunk of bytes) {
     let copiedBytes = 0;
     while (copiedBytes < chunk.length) {
-      const piece = chunk.subarray(copiedBytes, copiedBytes + partBytes - filledBytes);
+      const freeBytes = partBytes - filledBytes;
+      const piece = chunk.subarray(copiedBytes, copiedBytes + freeBytes);
       part.set(piece, filledBytes);
       copiedBytes += piece.length;
-      filledBytes = (filledBytes + piece.length) % partBytes;
-      if (filledBytes === 0) yield part;
+      filledBytes += piece.length;
+      if (filledBytes === partBytes) {
+        yield part;
+        filledBytes = 0;
+      }
     }
   }
   if (filledBytes > 0) yield part.subarray(0, filledBytes);
@@ -59,15 +63,17 @@ export class BackupBucket implements Place {
   }
 
   async write(name: string, bytes: Bytes): Promise<number> {
-    const startedUpload = readXml((await this.ask('POST', `${name}?uploads=`)).bytes).InitiateMultipartUploadResult;
-    const upload = `${name}?${encodeBucketQuery({ uploadId: startedUpload?.UploadId ?? '' })}`;
+    // A "multipart upload" of S3 is started, gets its parts one by one, and is then completed or deleted.
+    const startAnswer = await this.ask('POST', `${name}?uploads=`);
+    const uploadId = readXml(startAnswer.bytes).InitiateMultipartUploadResult?.UploadId ?? '';
+    const uploadPath = `${name}?${encodeBucketQuery({ uploadId })}`;
     try {
-      const size = await this.sendParts(upload, bytes);
+      const size = await this.sendParts(uploadPath, bytes);
       // The store may answer 200 and fail all the same.
       if ((await this.sizeOf(name)) !== size) throw this.failure('it did not keep the whole file');
       return size;
     } catch (error) {
-      await this.ask('DELETE', upload).catch(() => undefined);
+      await this.ask('DELETE', uploadPath).catch(() => undefined);
       throw error;
     }
   }
@@ -87,20 +93,21 @@ export class BackupBucket implements Place {
     }
   }
 
-  private async sendParts(upload: string, bytes: Bytes): Promise<number> {
+  private async sendParts(uploadPath: string, bytes: Bytes): Promise<number> {
     const parts: string[] = [];
     let size = 0;
     for await (const body of inParts(bytes)) {
       const number = parts.length + 1;
       const headers = { 'content-md5': hash('md5', body, 'base64') };
-      const etag = (await this.ask('PUT', `${upload}&partNumber=${number}`, { body, headers })).headers.get('etag');
+      const answer = await this.ask('PUT', `${uploadPath}&partNumber=${number}`, { body, headers });
+      const etag = answer.headers.get('etag');
       parts.push(`<Part><PartNumber>${number}</PartNumber><ETag>${etag}</ETag></Part>`);
       size += body.length;
     }
     const body = Buffer.from(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`);
     // The client repeats a request whose answer was lost. The upload is then complete already, and the store answers
     // 404.
-    await this.ask('POST', upload, { body, expected: [404] });
+    await this.ask('POST', uploadPath, { body, expected: [404] });
     return size;
   }
 

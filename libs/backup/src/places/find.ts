@@ -1,4 +1,4 @@
-// Turns what the operator has written into a place, or into one backup.
+// Turns what the operator has written into a place, or into one backup. A place is a folder or a bucket with backups.
 import { statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { attempt } from 'es-toolkit';
@@ -42,8 +42,8 @@ export const openPlace = (place: string, dataDir?: string): Place =>
  * @throws BackupFailed
  */
 export async function findBackup(text: string, backupTo: string | undefined): Promise<FoundBackup> {
-  if (/secret.key/i.test(text) && !isAddress(text))
-    throw new BackupFailed('Name the backup here. The command asks for the secret.');
+  const looksLikeSecret = /secret.key/i.test(text) && !isAddress(text);
+  if (looksLikeSecret) throw new BackupFailed('Name the backup here. The command asks for the secret.');
   // `jointly backup list` prints addresses without the key (`shown`). Such an address is looked up in `backupTo` below.
   const isInDailyBucket = backupTo !== undefined && isAddress(text) && text.startsWith(openPlace(backupTo).shown);
   if (isAddress(text) && !isInDailyBucket) return findInBucket(parseBucketAddress(text));
