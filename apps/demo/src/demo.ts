@@ -53,7 +53,9 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-demo-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
   // The key store is created before the server starts, since the server would create it with a random secret.
-  openKeys(join(directory, 'keys'), undefined, logSecret).store.close();
+  const noGivenMasterKey = undefined;
+  const keys = openKeys(join(directory, 'keys'), noGivenMasterKey, logSecret);
+  keys.store.close();
   const server = await startServer({
     JOINTLY_DATA_DIR: directory,
     JOINTLY_PORT: String(port ?? (await choosePort(4000))),
@@ -65,7 +67,7 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
     // Web pages usually run at these addresses while they are being developed.
     JOINTLY_CORS_ORIGINS: 'http://localhost:5173,http://localhost:3000',
   });
-  stopWith(server);
+  stopOnSignals(server);
   try {
     const played = await playAllStories(server.url, directory, json ? silent : terminalProgress());
     const startPage = await serveStartPage(played);
@@ -104,8 +106,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
   const auditor = await inviteAuditor(cast, clock, createActor);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
 
-  // `eventually` asks again as long as the answer is undefined. Its text is the error if it gives up.
-  await eventually('the read models do not catch up', async () => (await isCaughtUp(url)) || undefined);
+  await waitForReadModels(url);
   return {
     url,
     directory,
@@ -124,6 +125,12 @@ async function playAllStories(url: string, directory: string, progress: Progress
   };
 }
 
-function stopWith(server: ServerProcess): void {
+function waitForReadModels(url: string): Promise<true> {
+  const failureReason = 'the read models do not catch up';
+  const askAgain = undefined;
+  return eventually(failureReason, async () => ((await isCaughtUp(url)) ? true : askAgain));
+}
+
+function stopOnSignals(server: ServerProcess): void {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => server.stop());
 }

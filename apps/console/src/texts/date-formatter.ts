@@ -149,9 +149,9 @@ export class DateFormatter {
    */
   moment(text: string, edge: string): string | Unclear {
     const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);
+    const needsNoParsing = isIso || edge === 'at';
     // `day` is the usual reading of the text. The other two are its readings with the month or the year first.
-    const { day, monthFirst, yearFirst } =
-      isIso || edge === 'at' ? { day: text } : (writtenDay(text, this.language) ?? {});
+    const { day, monthFirst, yearFirst } = needsNoParsing ? { day: text } : (writtenDay(text, this.language) ?? {});
     // A typed day such as 03/04 can have a second reading. The person is then asked which one is meant.
     const otherDay = monthFirst ?? yearFirst;
     if (day && otherDay)
@@ -161,7 +161,9 @@ export class DateFormatter {
         other: this.day(this.noonOf(otherDay)),
       });
     try {
-      const moment = Temporal.PlainDateTime.from(day ?? monthFirst ?? text).add({ days: edge === 'end' ? 1 : 0 });
+      const isoText = day ?? monthFirst ?? text;
+      const daysToAdd = edge === 'end' ? 1 : 0;
+      const moment = Temporal.PlainDateTime.from(isoText).add({ days: daysToAdd });
       return moment.toZonedDateTime(this.timeZone).toInstant().toString();
     } catch {
       return unclear('NOT_A_DAY', { typed: text });
@@ -172,6 +174,8 @@ export class DateFormatter {
     const { timeZone } = this;
     const text = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone, ...options }).format(new Date(at));
     // French has an ordinal number for the first day of a month only, which the standard formats leave out.
-    return options.month && /^fr\b/.test(this.language) ? text.replace(/\b1 (?=\p{L})/u, '1er ') : text;
+    const isFrench = /^fr\b/.test(this.language);
+    const oneBeforeMonthName = /\b1 (?=\p{L})/u;
+    return options.month && isFrench ? text.replace(oneBeforeMonthName, '1er ') : text;
   }
 }

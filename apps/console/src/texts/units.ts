@@ -26,17 +26,22 @@ const unitsByLanguage = once(() => new Map(languageTags().map((tag) => [tag, loa
  * Merges the units of all languages. If several languages have a word, the reader's language wins, or else the first.
  */
 const unitsFor = memoize((locale: string): ReadonlyMap<string, Inflect> => {
-  const languages = [unitsByLanguage().get(translatorFor(locale).language), ...unitsByLanguage().values()];
+  const unitsOfReader = unitsByLanguage().get(translatorFor(locale).language);
+  const unitsByPreference = [unitsOfReader, ...unitsByLanguage().values()];
   // Later entries of a map replace earlier ones, so the preferred language comes last.
-  return new Map(languages.toReversed().flatMap((units) => [...(units ?? [])]));
+  return new Map(unitsByPreference.toReversed().flatMap((units) => [...(units ?? [])]));
 });
 
 /** The form of a known word that goes with this number, in the language and the letter case in which it was typed. */
 function inflect(count: number, word: string, locale: string): string | undefined {
   const lowerCase = word.toLowerCase();
-  const form = unitsFor(locale).get(lowerCase)?.(count);
+  const writeUnit = unitsFor(locale).get(lowerCase);
+  const form = writeUnit?.(count);
   if (!form || word === lowerCase) return form;
-  return word === word.toUpperCase() ? form.toUpperCase() : word.charAt(0) + form.slice(1);
+  const isAllCapitals = word === word.toUpperCase();
+  if (isAllCapitals) return form.toUpperCase();
+  const typedInitial = word.charAt(0);
+  return typedInitial + form.slice(1);
 }
 
 /** Matches the word that is counted: "bag" in "bag of 25 kg" and in "paper bag", "sac" in "sac de jute". */

@@ -71,11 +71,13 @@ async function settle(
 ): Promise<void> {
   const items = await eventually('not everybody is charged for the fair', async () => {
     const openItems = await readOpenItems(cast);
-    const itemsOfParties = openItems.filter(
-      ({ party, open }) => party && partyIds.includes(party.id) && (!amount || open.amount === amount),
-    );
+    const itemsOfParties = openItems
+      .filter(({ party }) => party && partyIds.includes(party.id))
+      .filter(({ open: unpaid }) => !amount || unpaid.amount === amount);
     const chargedParties = new Set(itemsOfParties.map(({ party }) => party?.id));
-    return chargedParties.size === partyIds.length ? itemsOfParties : undefined;
+    const isEverybodyCharged = chargedParties.size === partyIds.length;
+    // `eventually` asks again as long as the answer is undefined.
+    return isEverybodyCharged ? itemsOfParties : undefined;
   });
   const payments = items.map(({ party, inFavourOf, open }) => {
     const { id } = orThrow(party, 'the party of an open item');

@@ -43,9 +43,12 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
   }
   clock.at(clock.in(6), () => placeOrder(cast, roundId));
   clock.at(clock.in(11), async () => {
-    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighFilterCloth(orderedLines)]);
+    const invoiceNumber = `AP-${4100 + 37 * index}`;
+    const linesWithOtherQuantity = [weighFilterCloth(orderedLines)];
+    await receiveAndBill(cast, roundId, packagingSupplier, invoiceNumber, linesWithOtherQuantity);
     // The reading of the open items waits until the members' bills add up to the supplier's invoice.
-    schedulePayments(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isFullyBilled));
+    const unpaidBills = await readOpenItems(cast, { actionId: roundId }, isFullyBilled);
+    schedulePayments(cast, clock, title, unpaidBills);
   });
 }
 

@@ -32,8 +32,10 @@ export async function serveStartPage(played: Played): Promise<string> {
  */
 async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
   const [, action, subject] = path.split('/');
+  // A sight is an example that the start page links to. Like a visitor, it has in `by` the person to sign in as.
   const sight = action === 'see' ? listSights(played).find(({ name }) => name === subject) : undefined;
-  const person = sight?.by ?? listVisitors(played).find(({ by }) => by.subject === subject)?.by;
+  const visitor = sight ?? listVisitors(played).find(({ by }) => by.subject === subject);
+  const person = visitor?.by;
   if (!person) response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(startPage(played));
   else if (action === 'code') response.end(await requestOwnSignInCode(person));
   else await signIn(played.url, person, sight?.path ?? '', response);

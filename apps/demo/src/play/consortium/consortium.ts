@@ -62,7 +62,8 @@ export async function callAndOpenMeeting(
   const { cast, clock, consortiumId } = play;
   // The statutes require 14 days' notice.
   const startsAt = clock.in(15);
-  const endsAt = later(startsAt, days(1) / 12);
+  const twoHours = days(1) / 12;
+  const endsAt = later(startsAt, twoHours);
   await cast.by.coordinator.do('callMeeting', { consortiumId, title, startsAt, endsAt, agenda, ...otherFields });
   await clock.passTo(startsAt);
   const { meetings } = await cast.by.coordinator.read<{ meetings: Nodes<{ items: WithId[] }> }>(agendaQuery, {
