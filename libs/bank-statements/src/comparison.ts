@@ -1,4 +1,5 @@
-// Compares a bank's list with the book: which rows are recorded already, and what explains a difference.
+// Compares a bank's list with the association's bookkeeping ("the book"), so that a treasurer sees which payments are
+// recorded already, and why the two balances differ. The list has "rows", and the book has "entries".
 import { sumMinor } from '@jointly/kernel';
 import { partition, uniq } from 'es-toolkit';
 import type { BankRow } from './list';
@@ -35,36 +36,48 @@ export interface BookedMovement extends Movement {
  * @param booked at least the entries from a week before the list's first day on
  * @param difference the list's closing balance less the book's; undefined if the list has none
  */
-export function compare<Row extends Movement, Line extends BookedMovement>(
+export function compare<Row extends Movement, Entry extends BookedMovement>(
   listRows: readonly Row[],
-  booked: readonly Line[],
+  booked: readonly Entry[],
   { firstDay, lastDay }: { readonly firstDay: string; readonly lastDay: string },
   difference: number | undefined,
 ) {
   const opening = booked.find(({ isOpening }) => isOpening);
   const isAfterOpening = ({ day }: Movement) => day > (opening?.day ?? '');
   const [rows, rowsInOpeningBalance] = partition(listRows, isAfterOpening);
-  // An entry from a list of other days, or with a transaction number, may record another payment of the same amount.
-  // So it is marked `isExact`, and is paired only with a row that has its day and its words.
-  const isOfOtherRow = ({ isFromList, day, reference }: Line) =>
-    isFromList && (day < firstDay || day > lastDay || transactionNumbers(reference).length > 0);
-  const lines = booked.filter(isAfterOpening).map((line) => (isOfOtherRow(line) ? { ...line, isExact: true } : line));
-  const [linesBeforeList, linesWithinList] = partition(lines, ({ day }) => day < firstDay);
-  const pairs = findPairs(rows, linesWithinList);
-  const pairedLines = new Set(pairs.values());
-  const onlyInBook = linesWithinList.filter((line) => line.isCounted && !pairedLines.has(line));
-  const findUncountedRows = () => rows.filter((row) => !pairs.get(row)?.isCounted);
-  const calculateUnexplained = () =>
-    difference === undefined ? undefined : difference - sumMinor(findUncountedRows()) + sumMinor(onlyInBook);
-  // A payment that was entered just before the list, such as a cheque, may have reached the bank within the list. So
-  // the remaining rows are also paired with earlier entries. If the list has no balance to check that, an entry from a
-  // whole week before is taken for a weekly payment, and is not paired. If the balances agree already, only entries
-  // outside the book's balance are tried.
-  const maxDaysApart = difference === undefined ? daysApart - 1 : daysApart;
-  const earlierCandidates =
-    calculateUnexplained() === 0 ? linesBeforeList.filter(({ isCounted }) => !isCounted) : linesBeforeList;
-  const unpairedRows = rows.filter((row) => !pairs.has(row));
-  for (const [row, line] of findPairs(unpairedRows, earlierCandidates, maxDaysApart)) pairs.set(row, line);
-  if (opening) for (const row of rowsInOpeningBalance) pairs.set(row, opening);
-  return { recorded: pairs, onlyInList: findUncountedRows(), onlyInBook, earlier: calculateUnexplained() };
+  const entries = booked
+    .filter(isAfterOpening)
+    .map((entry) => (mayRecordOtherPayment(entry, firstDay, lastDay) ? { ...entry, isExact: true } : entry));
+  const [entriesBeforeList, entriesWithinList] = partition(entries, ({ day }) => day < firstDay);
+
+  // First, the rows are paired with the entries from the list's first day on.
+  const entryByRow = findPairs(rows, entriesWithinList);
+  const pairedEntries = new Set(entryByRow.values());
+  const onlyInBook = entriesWithinList.filter((entry) => entry.isCounted && !pairedEntries.has(entry));
+
+  // These two are functions, since their results change when more rows are paired.
+  const findUncountedRows = () => rows.filter((row) => !entryByRow.get(row)?.isCounted);
+  const calculateUnexplained = () => {
+    if (difference === undefined) return undefined;
+    return difference - sumMinor(findUncountedRows()) + sumMinor(onlyInBook);
+  };
+
+  // Then the remaining rows are paired with earlier entries, since a cheque can take days to reach the bank.
+  const unpairedRows = rows.filter((row) => !entryByRow.has(row));
+  const doBalancesAgree = calculateUnexplained() === 0;
+  const earlierEntries = doBalancesAgree ? entriesBeforeList.filter(({ isCounted }) => !isCounted) : entriesBeforeList;
+  // Without a balance to check it by, an entry from a whole week before is taken for another, weekly payment.
+  const hasClosingBalance = difference !== undefined;
+  const maxDaysApart = hasClosingBalance ? daysApart : daysApart - 1;
+  for (const [row, entry] of findPairs(unpairedRows, earlierEntries, maxDaysApart)) entryByRow.set(row, entry);
+
+  if (opening) for (const row of rowsInOpeningBalance) entryByRow.set(row, opening);
+  return { recorded: entryByRow, onlyInList: findUncountedRows(), onlyInBook, earlier: calculateUnexplained() };
+}
+
+/** Whether an imported entry may record another payment of the same amount. It then needs an exact match. */
+function mayRecordOtherPayment(entry: BookedMovement, firstDay: string, lastDay: string): boolean {
+  if (!entry.isFromList) return false;
+  const isOutsideList = entry.day < firstDay || entry.day > lastDay;
+  return isOutsideList || transactionNumbers(entry.reference).length > 0;
 }

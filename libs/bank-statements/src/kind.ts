@@ -50,8 +50,9 @@ export const withFeeRows = (rows: readonly ListRow<Booking>[]): ListRow<BankRow>
 /** Returns the payment and its fee as rows of their own. A row with an amount of 0 is left out. */
 function splitOffFee(booking: Booking): BankRow[] {
   const { amount = '0', name = '' } = booking.fee ?? {};
+  const isFeeGivenBack = amount.startsWith('-');
   const payment = omit(booking, ['fee', 'closing']);
-  const direction = amount.startsWith('-') ? 'IN' : 'OUT';
+  const direction = isFeeGivenBack ? 'IN' : 'OUT';
   const fee = { amount: amount.replace('-', ''), direction, text: `${name}: ${payment.text}`, isFee: true } as const;
   return [payment, { ...payment, ...fee }].filter((row) => Number(row.amount) > 0);
 }

@@ -56,7 +56,8 @@ export interface BankSummary {
 
 /** Picks the latest balance in a file. It picks none if the balances are of several accounts or currencies. */
 export function pickClosingBalance(balances: readonly ClosingBalance[]): BankSummary {
-  if (new Set(balances.map(({ account, currency }) => `${account} ${currency}`)).size !== 1) return {};
+  const accountKeys = new Set(balances.map(({ account, currency }) => `${account} ${currency}`));
+  if (accountKeys.size !== 1) return {};
   return { closing: balances.reduce((latest, balance) => (balance.day >= latest.day ? balance : latest)) };
 }
 

@@ -26,7 +26,8 @@ function readStandard(text: string): UncheckedList | undefined {
   const start = text.slice(0, 4_000);
   if (/<([\w-]+:)?BkToCstmr/.test(start)) return readCamt(requireEnd(/<\/([\w-]+:)?BkToCstmr/, text));
   if (/<OFX>/i.test(start)) return readOfx(requireEnd(/<\/OFX>/i, text));
-  return /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text) ? readMt940(text) : undefined;
+  const isMt940 = /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text);
+  return isMt940 ? readMt940(text) : undefined;
 }
 
 /** Returns the text if it has its closing tag, and throws otherwise. A download that broke off would lack bookings. */

@@ -48,9 +48,11 @@ export function readMessages(text: string, books: Books, report: Report): Unchec
 
   // Messages have no title whose dates could help, and no headings that show their language.
   const days = messages.map(({ day }) => day);
-  const readDay = dayReader(days, '', report);
+  const noTitle = '';
+  const noLanguage = undefined;
+  const readDay = dayReader(days, noTitle, report);
   const figures = messages.flatMap(({ amount, fees }) => [amount, ...fees]);
-  const readFigure = figureReader(figures, books.decimals, undefined, report);
+  const readFigure = figureReader(figures, books.decimals, noLanguage, report);
   const rows = parts.map((part, index): PlacedRow => {
     const message = messageByPart[index];
     if (!message) return { ...noBooking, ...part };
@@ -81,10 +83,12 @@ const isHeadingRow = (line: string): boolean =>
  * if several lines of a paragraph are whole messages.
  */
 function splitMessages(text: string, books: Books): string[] {
-  const parts = text.split(/\r?\n\s*\n/);
-  return parts.flatMap((part) => {
-    const lines = part.split(/\r?\n/);
-    return parts.length === 1 || lines.filter((line) => parseMessage(line, books)?.day).length > 1 ? lines : part;
+  const paragraphs = text.split(/\r?\n\s*\n/);
+  const isWholeMessage = (line: string) => Boolean(parseMessage(line, books)?.day);
+  return paragraphs.flatMap((paragraph) => {
+    const lines = paragraph.split(/\r?\n/);
+    const hasMessagePerLine = paragraphs.length === 1 || lines.filter(isWholeMessage).length > 1;
+    return hasMessagePerLine ? lines : [paragraph];
   });
 }
 
@@ -97,9 +101,11 @@ function parseMessage(text: string, { currency }: Books): Message | undefined {
   // A message is short. The limit keeps the search in a long text fast.
   const figures = [...text.slice(0, 1_000).matchAll(figurePattern)];
   const [amount, ...laterAmounts] = figures.filter((match) => isAmountOfMoney(match, text, currency));
-  const fees = laterAmounts.filter(({ index }) => beforeFee.test(text.slice(0, index).slice(-60))).map(([fee]) => fee);
+  const followsFeeWord = ({ index }: RegExpExecArray) => beforeFee.test(text.slice(0, index).slice(-60));
+  const fees = laterAmounts.filter(followsFeeWord).map(([fee]) => fee);
   const day = dayText.exec(text)?.[0] ?? readDayInTransactionNumber(text);
-  return direction && amount && { text, direction, amount: amount[0], fees, day };
+  if (!direction || !amount) return undefined;
+  return { text, direction, amount: amount[0], fees, day };
 }
 
 /** Whether a figure in a text stands beside the name or sign of the currency, or after "fee:". */

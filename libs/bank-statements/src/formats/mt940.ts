@@ -33,8 +33,8 @@ export function readMt940(text: string): UncheckedList {
   const rows: PlacedRow[] = [];
   for (const [index, { tag, value, line }] of fields.entries()) {
     if (tag !== '61') continue;
-    const next = fields[index + 1];
-    const description = next?.tag === '86' ? readDescription(withinMessage(next.value, fields[index + 2]?.tag)) : '';
+    const [next, afterNext] = fields.slice(index + 1, index + 3);
+    const description = next?.tag === '86' ? readDescription(withinMessage(next.value, afterNext?.tag)) : '';
     const row = readBooking(value, description || readFurtherLines(value), currency);
     rows.push(row ? { ...row, row: line } : { ...noBooking, text: `${value} ${description}`, row: line });
   }
@@ -66,8 +66,10 @@ function withinMessage(field: string, nextTag = ''): string {
 
 /** Reads the lines below a booking: its further details, and a bank's own field NS without its line numbers. */
 function readFurtherLines(field: string): string {
-  const [details = '', ...numberedLines] = withinMessage(field).replace(/.*/, '').split('\n:NS:');
-  return `${details} ${numberedLines.join('\n').replace(/^\d\d/gm, '')}`.replace(/\s+/g, ' ').trim();
+  const belowFirstLine = withinMessage(field).replace(/.*/, '');
+  const [details = '', ...numberedLines] = belowFirstLine.split('\n:NS:');
+  const withoutLineNumbers = numberedLines.join('\n').replace(/^\d\d/gm, '');
+  return `${details} ${withoutLineNumbers}`.replace(/\s+/g, ' ').trim();
 }
 
 /** Reads the closing balances, which are the fields 62F. The field 25 before each one names its account. */
@@ -86,12 +88,16 @@ function readClosingBalances(fields: readonly Field[]): ClosingBalance[] {
 function readBooking(field: string, text: string, currency: string | undefined): BankRow | undefined {
   const match = bookingPattern.exec(field);
   if (!match) return undefined;
-  const [line, year, month, bookingDay, side, whole, cents, bankReference] = match;
-  const day = bookingDay ?? line.slice(2, 6);
-  // The value date and the booking date may be in different years.
-  const yearDifference = Math.round((Number(month) - Number(day.slice(0, 2))) / 12);
+  const [line, valueYear, valueMonth, bookingMonthAndDay, side, whole, cents, bankReference] = match;
+  const valueMonthAndDay = line.slice(2, 6);
+  const monthAndDay = bookingMonthAndDay ?? valueMonthAndDay;
+  const month = monthAndDay.slice(0, 2);
+  const day = monthAndDay.slice(2);
+  // The booking date has no year. Around New Year, its year can be one more or less than that of the value date.
+  const yearDifference = Math.round((Number(valueMonth) - Number(month)) / 12);
+  const year = 2000 + Number(valueYear) + yearDifference;
   return {
-    day: `${2000 + Number(year) + yearDifference}-${day.slice(0, 2)}-${day.slice(2)}`,
+    day: `${year}-${month}-${day}`,
     amount: `${Number(whole)}${cents ? `.${cents}` : ''}`,
     ...(currency && { currency }),
     // RC takes back money that came in, and RD money that went out.
@@ -103,11 +109,17 @@ function readBooking(field: string, text: string, currency: string | undefined):
 
 const fullPartLength = 27;
 
+/** Matches the numbers of the parts that have the type, the purpose or the other party. */
+const usefulPartNumber = /^(00|2\d|3[23]|6[0-3])$/;
+
 /** Joins the parts of a description such as "?00Transfer?20Dues". Undefined if it has no such parts. */
 function joinNumberedParts(description: string): string | undefined {
   const texts: string[] = [];
-  for (const [, number = '', part = ''] of description.matchAll(/\?(\d\d)([^?]*)/g))
-    if (/^(00|2\d|3[23]|6[0-3])$/.test(number)) texts.push(part.length === fullPartLength ? part : `${part} `);
+  for (const [, number = '', part = ''] of description.matchAll(/\?(\d\d)([^?]*)/g)) {
+    if (!usefulPartNumber.test(number)) continue;
+    const continuesInNextPart = part.length === fullPartLength;
+    texts.push(continuesInNextPart ? part : `${part} `);
+  }
   return texts.length > 0 ? texts.join('') : undefined;
 }
 

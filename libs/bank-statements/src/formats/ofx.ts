@@ -1,14 +1,23 @@
 import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedList } from '../list';
 import { elementsNamed, parsedXml, textAt, type Element } from './xml';
 
-/** Reads both versions of OFX. In version 1, fields have no closing tags. */
+/** Turns OFX into XML. It drops the header, and adds the closing tags that fields lack in version 1. */
+function toXml(text: string): string {
+  const body = text.slice(text.search(/<OFX>/i));
+  return body.replace(/<([\w.]+)>([^<]*)(<\/\1>)?/g, (field, tag: string, value: string, closingTag?: string) => {
+    const lacksClosingTag = value.trim() !== '' && !closingTag;
+    return lacksClosingTag ? `<${tag}>${value.trim()}</${tag}>` : field;
+  });
+}
+
+/**
+ * Reads a bank's list in either version of OFX (Open Financial Exchange). The standard abbreviates its names: `STMTRS`
+ * is the statement of an account, `CCSTMTRS` that of a credit card, `STMTTRN` a booking, `CURDEF` the statement's
+ * currency, and `LEDGERBAL` its closing balance.
+ */
 export function readOfx(text: string): UncheckedList {
-  const withClosingTags = text
-    .slice(text.search(/<OFX>/i))
-    .replace(/<([\w.]+)>([^<]*)(<\/\1>)?/g, (field, tag: string, value: string, closing?: string) =>
-      value.trim() && !closing ? `<${tag}>${value.trim()}</${tag}>` : field,
-    );
-  const statements = ['STMTRS', 'CCSTMTRS'].flatMap((name) => elementsNamed(parsedXml(withClosingTags), name));
+  const xml = toXml(text);
+  const statements = ['STMTRS', 'CCSTMTRS'].flatMap((name) => elementsNamed(parsedXml(xml), name));
   const rows = statements.flatMap((statement) =>
     elementsNamed(statement, 'STMTTRN').map((booking) => readBooking(booking, textAt(statement, 'CURDEF'))),
   );

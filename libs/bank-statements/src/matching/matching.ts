@@ -1,4 +1,6 @@
-// Suggests what each payment on a bank's list is for.
+// Suggests what each payment on a bank's list is for, so that a treasurer need not look up the bills. An "open item" is
+// an amount that a member or a supplier (a "party") still owes or is owed. `OpenItems` keeps track of what is left of
+// each item, since every sure match uses some of it up.
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/domain';
 import { groupBy, idsOf, orThrow } from '@jointly/kernel';
@@ -26,14 +28,14 @@ const maxItems = 4;
  */
 export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded: (index: number) => boolean): Match[] {
   const openItems = new OpenItems(known.items);
-  const byReference = billMatcher(known.bills, openItems);
+  const matchByReference = billMatcher(known.bills, openItems);
   const matchByName = nameMatcher(known, openItems);
   const firstMatches = rows.map((row, index): Match | undefined => {
     // `currency` is set only for a foreign currency. Such a row fits no item, as items are in the books' currency.
     if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
     if (isRecorded(index)) return { certainty: 'ENTERED', itemIds: [] };
     // A fee has the text of its payment, but the party in that text did not pay or receive it.
-    return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : byReference(row);
+    return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : matchByReference(row);
   });
   return rows.map((row, index) => firstMatches[index] ?? matchByName(row));
 }
@@ -50,25 +52,25 @@ export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
 function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRow) => Match | undefined {
   const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
   return (row) => {
-    const namedBills =
-      row.direction === 'IN' ? referencesIn(row).flatMap((reference) => byReference.get(reference) ?? []) : [];
-    const [bill, secondBill] = namedBills;
+    if (row.direction !== 'IN') return undefined;
+    const namedBills = referencesIn(row).flatMap((reference) => byReference.get(reference) ?? []);
+    const [bill] = namedBills;
     if (!bill) return undefined;
     const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
-    const isSure = !secondBill && Number(row.amount) <= openItems.leftOf(bill.id);
-    // If the named bills are paid already, the row may be for another open item of these parties.
     const partyItems = openItems.of(partyIds, 'IN');
     const unpaidNamedItems = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
-    const mayPaySeveral = !isSure && partyIds.length === 1 && unpaidNamedItems.length >= namedBills.length;
-    // `addingUpTo` returns the very list that it was given if all of its items add up to the row.
-    const isPaidInFull = (items: readonly OpenItem[]) => openItems.addingUpTo(row, items) === items;
-    const paidTogether = mayPaySeveral && [unpaidNamedItems, partyItems].find(isPaidInFull);
-    if (paidTogether) return settleSeveral(paidTogether, openItems);
-    return applySuggestion(
-      row,
-      { isSure, items: unpaidNamedItems.length > 0 ? unpaidNamedItems : partyItems, partyIds },
-      openItems,
-    );
+    const isSure = namedBills.length === 1 && Number(row.amount) <= openItems.leftOf(bill.id);
+
+    const areAllNamedBillsUnpaid = unpaidNamedItems.length >= namedBills.length;
+    const mayPaySeveral = !isSure && partyIds.length === 1 && areAllNamedBillsUnpaid;
+    if (mayPaySeveral) {
+      if (openItems.allAddUpTo(row, unpaidNamedItems)) return settleSeveral(unpaidNamedItems, openItems);
+      if (openItems.allAddUpTo(row, partyItems)) return settleSeveral(partyItems, openItems);
+    }
+
+    // If the named bills are paid already, the row may be for another open item of these parties.
+    const items = unpaidNamedItems.length > 0 ? unpaidNamedItems : partyItems;
+    return applySuggestion(row, { isSure, items, partyIds }, openItems);
   };
 }
 
@@ -85,8 +87,10 @@ function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Matc
     const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
     const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;
     const mayPaySeveral = partyIds.length === 1 && namedItemsOfSameAmount.length === 0;
-    const paidTogether = mayPaySeveral && openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
-    if (paidTogether) return settleSeveral(paidTogether, openItems);
+    if (mayPaySeveral) {
+      const itemsPaidTogether = openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
+      if (itemsPaidTogether) return settleSeveral(itemsPaidTogether, openItems);
+    }
     if (namedItemsOfSameAmount.length > 0)
       return applySuggestion(row, { isSure, items: namedItemsOfSameAmount, partyIds }, openItems);
     // The person chooses among the items of the named parties, or else among all items with this amount.

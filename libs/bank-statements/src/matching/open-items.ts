@@ -1,4 +1,5 @@
-// Finds open items for the rows of a bank's list.
+// Finds the open items that a row of a bank's list may pay. An open item is an amount that a member or a supplier (a
+// "party") still owes or is owed.
 import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { OpenItem } from './known-data';
@@ -11,6 +12,19 @@ const mostItemsInPayment = 50;
 
 /** The most items whose combinations are tried. With more items, some combination fits almost any amount. */
 const mostItemsCombined = 6;
+
+/** Sums of floating-point numbers are not exact. Amounts that differ by less than this count as equal. */
+const roundingTolerance = 0.0005;
+
+/** Lists all subsets of the items, including the empty one. */
+function listCombinations(items: readonly OpenItem[]): OpenItem[][] {
+  const combinations: OpenItem[][] = [[]];
+  for (const item of items) {
+    const withItem = combinations.map((combination) => [...combination, item]);
+    combinations.push(...withItem);
+  }
+  return combinations;
+}
 
 /** The open items, without the amounts that earlier rows of the list pay. */
 export class OpenItems {
@@ -37,22 +51,27 @@ export class OpenItems {
     return itemsOfParties.filter((item) => item.direction === direction && this.leftOf(item.id) > 0);
   }
 
+  /** Whether the payment settles all of these items together. There have to be at least two. */
+  allAddUpTo(payment: Paid, items: readonly OpenItem[]): boolean {
+    if (items.length < 2 || items.length > mostItemsInPayment) return false;
+    return this.isSumOf(payment, items);
+  }
+
   /**
-   * Finds two or more of these items whose open amounts add up to the payment. If all items do, it returns `items`
-   * itself. Otherwise it returns the only combination that fits, or undefined if none or several fit.
+   * Finds two or more of these items whose open amounts add up to the payment. If all items do, it returns them all.
+   * Otherwise it returns the only combination that fits, or undefined if none or several fit.
    */
-  addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
-    const addsUp = (chosen: readonly OpenItem[]): boolean =>
-      Math.abs(sumBy(chosen, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
-    if (items.length < 2 || items.length > mostItemsInPayment) return undefined;
-    if (addsUp(items)) return items;
+  addingUpTo(payment: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
+    if (this.allAddUpTo(payment, items)) return items;
     if (items.length > mostItemsCombined) return undefined;
-    // Each bit of a choice stands for one item.
-    const choices = Array.from({ length: 2 ** items.length }, (_, bits) =>
-      items.filter((_item, index) => bits & (2 ** index)),
-    );
-    const [firstFit, secondFit] = choices.filter(addsUp);
-    return firstFit && firstFit.length > 1 && !secondFit ? firstFit : undefined;
+    const fittingCombinations = listCombinations(items).filter((combination) => this.isSumOf(payment, combination));
+    if (fittingCombinations.length !== 1) return undefined;
+    return fittingCombinations.find((combination) => combination.length >= 2);
+  }
+
+  private isSumOf({ amount }: Paid, items: readonly OpenItem[]): boolean {
+    const openTotal = sumBy(items, ({ id }) => this.leftOf(id));
+    return Math.abs(openTotal - Number(amount)) < roundingTolerance;
   }
 
   /** The amount of an item that is still open. */

@@ -1,5 +1,5 @@
-// Pairs the rows of a bank's list with the entries that record them. The preview and the comparison both use these
-// pairs.
+// Pairs the rows of a bank's list with the entries that record them in the association's bookkeeping ("the book"). A
+// row that has an entry need not be entered again.
 import { groupBy, sortBy } from 'es-toolkit';
 import { significantWords } from './parties-named';
 
@@ -45,22 +45,36 @@ function describe<Original extends Movement>(original: Original): Described<Orig
   return { ...original, original, words, text: words.join(''), numbers, dayNumber: Date.parse(original.day) / dayMs };
 }
 
-/** Whether an entry of the book (`line`) can be the record of a row with the same amount. */
-type Fit = (row: Described, line: Described) => boolean;
+/** Whether an entry of the book can be the record of a row with the same amount. */
+type Fit = (row: Described, entry: Described) => boolean;
 
-const isSameParty: Fit = (row, line) => line.partyIds[0] !== undefined && row.partyIds.includes(line.partyIds[0]);
-const isNoOtherParty: Fit = (row, line) => !row.partyIds[0] || !line.partyIds[0] || isSameParty(row, line);
-const hasSameReference: Fit = (row, line) =>
-  row.text === line.text || row.numbers.some((number) => line.numbers.includes(number));
-const hasWordsOfEntry: Fit = (row, { words }) => words.length > 0 && words.every((word) => row.words.includes(word));
+const hasParty = ({ partyIds }: Described): boolean => Boolean(partyIds[0]);
+
+function isSameParty(row: Described, entry: Described): boolean {
+  const [entryPartyId] = entry.partyIds;
+  return entryPartyId !== undefined && row.partyIds.includes(entryPartyId);
+}
+
+const isNoOtherParty: Fit = (row, entry) => !hasParty(row) || !hasParty(entry) || isSameParty(row, entry);
+
+function hasSameDayAndReference(row: Described, entry: Described): boolean {
+  if (row.day !== entry.day) return false;
+  return row.text === entry.text || row.numbers.some((number) => entry.numbers.includes(number));
+}
+
+function hasWordsOfEntry(row: Described, entry: Described): boolean {
+  if (entry.isExact && row.day !== entry.day) return false;
+  const hasAllWords = entry.words.length > 0 && entry.words.every((word) => row.words.includes(word));
+  return hasAllWords && isNoOtherParty(row, entry);
+}
 
 /** The reasons to pair equal amounts, the strongest first. Many members pay the same dues, so the party comes early. */
 const fits: readonly Fit[] = [
-  (row, line) => row.day === line.day && hasSameReference(row, line),
-  (row, line) => (row.day === line.day || !line.isExact) && hasWordsOfEntry(row, line) && isNoOtherParty(row, line),
-  (row, line) => !line.isExact && isSameParty(row, line),
-  (row, line) => !line.isExact && !row.partyIds[0],
-  (row, line) => !line.isExact && isNoOtherParty(row, line),
+  hasSameDayAndReference,
+  hasWordsOfEntry,
+  (row, entry) => !entry.isExact && isSameParty(row, entry),
+  (row, entry) => !entry.isExact && !hasParty(row),
+  (row, entry) => !entry.isExact && isNoOtherParty(row, entry),
 ];
 
 /**
@@ -68,15 +82,16 @@ const fits: readonly Fit[] = [
  * payments. Two ways of pairing are tried, and the one with more pairs wins.
  * @param maxDaysApart the most days between a row and its entry
  */
-export function findPairs<Line extends Movement>(
+export function findPairs<Entry extends Movement>(
   rows: readonly Movement[],
-  lines: readonly Line[],
+  bookEntries: readonly Entry[],
   maxDaysApart = daysApart,
 ) {
-  const entries = lines.map(describe);
-  const amounts = new Set(lines.map(({ minor }) => minor));
+  const entries = bookEntries.map(describe);
+  const amounts = new Set(bookEntries.map(({ minor }) => minor));
   // Rows with an amount that no entry has are dropped first. Each remaining row is looked up as many as 150 times.
-  const describedRows = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
+  const pairableRows = rows.filter(({ minor }) => amounts.has(minor));
+  const describedRows = sortBy(pairableRows.map(describe), ['day']);
   // The days from a row to its entry, such as -7 to 7.
   const offsets = Array.from({ length: 2 * maxDaysApart + 1 }, (_, index) => index - maxDaysApart);
   const roundsByDistance = offsets
@@ -85,7 +100,8 @@ export function findPairs<Line extends Movement>(
   const pairsByNearestDay = pairInRounds(describedRows, entries, roundsByDistance);
   // If equal payments were all entered some days late, the entry nearest to a row records the payment before that row.
   // So the second way gives each row the earliest entry that fits.
-  const pairsByEarliestDay = pairInRounds(describedRows, entries, [offsets]);
+  const oneRoundForAllDays = [offsets];
+  const pairsByEarliestDay = pairInRounds(describedRows, entries, oneRoundForAllDays);
   return pairsByEarliestDay.size > pairsByNearestDay.size ? pairsByEarliestDay : pairsByNearestDay;
 }
 
@@ -93,13 +109,13 @@ export function findPairs<Line extends Movement>(
  * Tries each reason to pair in turn. In each round, every row that has no entry yet takes the first free one that fits.
  * @param rounds for each round, the days from a row to those on which its entry is looked for
  */
-function pairInRounds<Line extends Movement>(
+function pairInRounds<Entry extends Movement>(
   rows: readonly Described[],
-  entries: readonly Described<Line>[],
+  entries: readonly Described<Entry>[],
   rounds: readonly (readonly number[])[],
-): Map<Movement, Line> {
+): Map<Movement, Entry> {
   const freeEntries = groupBy(entries, ({ dayNumber, minor }) => `${dayNumber} ${minor}`);
-  const pairs = new Map<Movement, Line>();
+  const pairs = new Map<Movement, Entry>();
 
   function pairRow(row: Described, fit: Fit, offsets: readonly number[]): void {
     for (const offset of offsets) {

@@ -1,4 +1,4 @@
-// Finds the parties that the text of a payment names.
+// Finds the members and suppliers ("parties") that the text of a payment names, so that their bills can be suggested.
 import { uniq } from 'es-toolkit';
 import { getOrAdd, groupBy, idsOf, orThrow } from '@jointly/kernel';
 import { isMonthName, wordsOf } from '@jointly/tables';
@@ -34,11 +34,12 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
   const byWord = groupBy(keyWords, ({ word }) => word);
   return (text) => {
     const textWords = new Set(significantWords(text));
-    const candidates = new Set([...textWords].flatMap((word) => byWord.get(word)?.map(({ party }) => party) ?? []));
+    const keyWordsInText = [...textWords].flatMap((word) => byWord.get(word) ?? []);
+    const candidates = new Set(keyWordsInText.map(({ party }) => party));
     const isFullyNamed = ({ words }: PartyWords): boolean => words.every((word) => textWords.has(word));
-    const namedParties = [...candidates].filter(
-      (party) => isFullyNamed(party) || party.words.some((word) => isUnique(word) && textWords.has(word)),
-    );
+    const isNamedByUniqueWord = ({ words }: PartyWords): boolean =>
+      words.some((word) => isUnique(word) && textWords.has(word));
+    const namedParties = [...candidates].filter((party) => isFullyNamed(party) || isNamedByUniqueWord(party));
     // A party that is named in full takes precedence over others that share a word with it.
     const fullyNamedParties = namedParties.filter(isFullyNamed);
     return uniq(idsOf(fullyNamedParties.length > 0 ? fullyNamedParties : namedParties));
@@ -66,8 +67,10 @@ function partyFinderByPayer(payments: readonly Payment[]): (text: string) => str
   const paymentsByPayer = groupBy(payments, ({ reference }) => extractPayer(reference));
   return (text) => {
     const payer = extractPayer(text);
-    const ids = new Set(payer === '' ? [] : paymentsByPayer.get(payer)?.map(({ partyId }) => partyId));
-    return ids.size === 1 ? [...ids][0] : undefined;
+    if (payer === '') return undefined;
+    const earlierPayments = paymentsByPayer.get(payer) ?? [];
+    const partyIds = uniq(earlierPayments.map(({ partyId }) => partyId));
+    return partyIds.length === 1 ? partyIds[0] : undefined;
   };
 }
 

@@ -65,10 +65,14 @@ export function findBreaks<Line extends Step>(steps: readonly Line[]): Line[] {
   const balances = new Set<number | undefined>([NaN, ...steps.map(({ balance }) => balance)]);
   const breaksByOrder = listPossibleOrders(steps).map((ordered) => {
     const stretches = splitAtBalances(ordered);
-    const unconnectedStretches = stretches.filter((stretch) => !balances.has(stretch.to - sumChanges(stretch.steps)));
+    const unconnectedStretches = stretches.filter((stretch) => {
+      const impliedBalanceBefore = stretch.to - sumChanges(stretch.steps);
+      return !balances.has(impliedBalanceBefore);
+    });
     // Without an opening balance, the first payment has no balance to follow from. That is no break.
     const lacksOpeningBalance = Boolean(sumChanges(stretches[0]?.steps ?? []));
-    return unconnectedStretches.slice(lacksOpeningBalance ? 1 : 0).map(({ lastStep }) => lastStep);
+    const brokenStretches = lacksOpeningBalance ? unconnectedStretches.slice(1) : unconnectedStretches;
+    return brokenStretches.map(({ lastStep }) => lastStep);
   });
   return breaksByOrder.reduce((fewest, breaks) => (breaks.length < fewest.length ? breaks : fewest));
 }
@@ -97,9 +101,8 @@ function deduceSigns({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign]
   const isOut = (combination: number, index: number): boolean => (combination & (2 ** index)) > 0;
   const sumPaidOut = (combination: number) =>
     sumBy(unsignedSteps, ({ amount }, index) => (isOut(combination, index) ? amount : 0));
-  const fitting = [...Array(2 ** unsignedSteps.length).keys()].filter(
-    (combination) => sumPaidOut(combination) === paidOut,
-  );
+  const combinations = Array.from({ length: 2 ** unsignedSteps.length }, (_, combination) => combination);
+  const fitting = combinations.filter((combination) => sumPaidOut(combination) === paidOut);
   if (fitting.length === 0) return undefined;
   const signs: [Step, Sign][] = [];
   for (const [index, step] of unsignedSteps.entries()) {
@@ -113,10 +116,12 @@ function deduceSigns({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign]
 export function findLastBalance(steps: readonly Step[]): number | undefined {
   const withBalance = steps.filter(({ balance }) => balance !== undefined);
   // A single balance in a line by itself can be the opening or the closing one.
-  if (withBalance.length < 2 && !withBalance[0]?.amount) return undefined;
+  const isFirstBesidePayment = Boolean(withBalance[0]?.amount);
+  if (withBalance.length < 2 && !isFirstBesidePayment) return undefined;
   const balances = listPossibleOrders(steps).flatMap((ordered) => followToEnd(ordered) ?? []);
   const [balance] = balances;
-  return new Set(balances).size === 1 && !Number.isNaN(balance) ? balance : undefined;
+  const doOrdersAgree = new Set(balances).size === 1;
+  return doOrdersAgree && !Number.isNaN(balance) ? balance : undefined;
 }
 
 /** Calculates the balance after steps in this order. Undefined if a balance does not follow from the one before. */

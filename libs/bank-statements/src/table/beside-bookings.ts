@@ -26,10 +26,11 @@ export const isTotal = (text: string): boolean =>
  * Whether a row without an amount can be ignored, because it is a balance, a total or empty. Every other row without an
  * amount is reported to the person.
  */
-export const isIgnorable = (day: string | undefined, text: string, balanceCell: Cell): boolean =>
-  text === ''
-    ? day === undefined || balanceCell !== ''
-    : /\b(balance|solde|saldo|kontostand|total\w*)\b/.test(wordsOf(text));
+export function isIgnorable(day: string | undefined, text: string, balanceCell: Cell): boolean {
+  if (text !== '') return /\b(balance|solde|saldo|kontostand|total\w*)\b/.test(wordsOf(text));
+  const showsBalance = balanceCell !== '';
+  return day === undefined || showsBalance;
+}
 
 /** Whether a status says that the payment was not carried out, or not yet. */
 export const isNotCompleted = (status: string): boolean =>
@@ -44,5 +45,10 @@ export const isCompleted = (status: string): boolean =>
   );
 
 /** Whether a text is nothing but a status. */
-export const isStatus = (text: string): boolean =>
-  !directionInCell(text) && (isCompleted(text) || (isNotCompleted(text) && wordsOf(text).split(' ').length < 3));
+export function isStatus(text: string): boolean {
+  // A word such as "Received" gives the direction of the payment.
+  if (directionInCell(text)) return false;
+  if (isCompleted(text)) return true;
+  // `isNotCompleted` looks mostly at the beginning of a text, so a long text may be something else.
+  return isNotCompleted(text) && wordsOf(text).split(' ').length < 3;
+}

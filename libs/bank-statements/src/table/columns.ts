@@ -30,12 +30,12 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
     dayColumns,
   );
   const moneyColumns = findMoneyColumns(sample, amountColumns, books);
+  const remainingColumns = difference(sample.columns, [...dayColumns, ...Object.values(moneyColumns).flat()]);
+  const hasInAndOutColumns = moneyColumns.in !== undefined;
   const columns = {
     ...moneyColumns,
     day: findDayColumns(sample, dayColumns),
-    side: moneyColumns.in
-      ? []
-      : findSide(sample, difference(sample.columns, [...dayColumns, ...Object.values(moneyColumns).flat()])),
+    side: hasInAndOutColumns ? [] : findSide(sample, remainingColumns),
     currency: findCurrencyColumn(sample),
     status: findStatus(sample),
   };
@@ -45,14 +45,20 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
   return { ...columns, ...findTextColumns(sample, amountColumns, difference(sample.columns, usedColumns)) };
 }
 
+/** A column counts as one of statuses or of directions if this share of its filled cells are such. */
+const requiredShare = 0.6;
+
 /**
  * Finds the columns with the status of a payment. Columns whose cells are known statuses are preferred, since a column
  * "State" can also hold a part of an address.
  */
 function findStatus(sample: Sample): number[] {
-  const withStatuses = (columns: readonly number[]) => sample.columnsWith((cell) => isStatus(`${cell}`), columns, 0.6);
+  const withStatuses = (columns: readonly number[]) =>
+    sample.columnsWith((cell) => isStatus(`${cell}`), columns, requiredShare);
   const headed = sample.headed('status');
-  return [withStatuses(headed), headed, withStatuses(sample.unknown)].find(({ length }) => length > 0) ?? [];
+  const headedWithStatuses = withStatuses(headed);
+  if (headedWithStatuses.length > 0) return headedWithStatuses;
+  return headed.length > 0 ? headed : withStatuses(sample.unknown);
 }
 
 /**
@@ -62,18 +68,22 @@ function findStatus(sample: Sample): number[] {
 function findSide(sample: Sample, freeColumns: readonly number[]): number[] {
   const headed = sample.headed('side');
   const columns = difference(freeColumns, sample.headed('other', 'status'));
-  const markedColumns = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, 0.6);
+  const markedColumns = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, requiredShare);
   const candidates = uniq([...intersection(headed, columns), ...markedColumns]);
   const readDirections = (column: number) => sample.lines.flatMap((line) => directionInSide(line.text(column)) ?? []);
   // A column with both directions says more than one with the same word in each row.
   const score = (column: number) => new Set(readDirections(column)).size * 1_000 + readDirections(column).length;
   const best = maxBy(candidates, score);
-  // Matches two marks of one or two characters each, such as "I O".
-  const hasTwoShortMarks = (column: number) =>
-    /^\S\S? \S\S?$/.test(findPair(sample.lines.map((line) => line.text(column))).join(' '));
-  const withUnknownMarks = intersection([...headed, ...sample.unknown], columns).find(hasTwoShortMarks);
-  const side = best !== undefined && score(best) > 0 ? best : withUnknownMarks;
-  return side === undefined ? [] : [side];
+  if (best !== undefined && score(best) > 0) return [best];
+  const possibleColumns = intersection([...headed, ...sample.unknown], columns);
+  const columnWithUnknownMarks = possibleColumns.find((column) => hasTwoShortMarks(sample, column));
+  return columnWithUnknownMarks === undefined ? [] : [columnWithUnknownMarks];
+}
+
+/** Whether most cells of a column have one of two marks of one or two characters, such as "I" and "O". */
+function hasTwoShortMarks(sample: Sample, column: number): boolean {
+  const twoUsualTexts = findPair(sample.lines.map((line) => line.text(column)));
+  return /^\S\S? \S\S?$/.test(twoUsualTexts.join(' '));
 }
 
 /**

@@ -13,8 +13,12 @@ const signs: Readonly<Record<string, string>> = {
 };
 
 /** The currency that a text names by its code or its sign. */
-export const findCurrency = (text: string): string | undefined =>
-  text.match(/\b[A-Z]{3}\b/g)?.find((code) => codes.has(code)) ?? signs[/\p{Sc}/u.exec(text)?.[0] ?? ''];
+export function findCurrency(text: string): string | undefined {
+  const code = text.match(/\b[A-Z]{3}\b/g)?.find((word) => codes.has(word));
+  if (code) return code;
+  const sign = /\p{Sc}/u.exec(text)?.[0] ?? '';
+  return signs[sign];
+}
 
 /** Finds the currency in the title of a list. Only a code that follows a word for "currency" counts. */
 export const findCurrencyInTitle = (title: string): string | undefined =>

@@ -17,7 +17,11 @@ export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
  * @returns whether the list is signed. A list with separate columns for money in and out counts as signed.
  */
 export function setWrittenSigns(payments: readonly Payment[], table: BankTable): boolean {
-  if (table.columns.in ?? table.columns.out) return setSignsByColumn(payments);
+  const hasInAndOutColumns = table.columns.in !== undefined || table.columns.out !== undefined;
+  if (hasInAndOutColumns) {
+    setSignsByColumn(payments);
+    return true;
+  }
   const readSide = sideReader(payments, table);
   const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
   const outWithoutMinus = payments.filter((payment, index) => !hasMinus(payment) && marks[index] === 'OUT');
@@ -40,7 +44,7 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
 }
 
 /** Sets the signs in a table with one column for money in and one for money out. */
-function setSignsByColumn(payments: readonly Payment[]): true {
+function setSignsByColumn(payments: readonly Payment[]): void {
   const hasMoneyOutWithoutMinus = payments.some(({ written }) => written.column === 'out' && written.minor > 0);
   for (const payment of payments) {
     const { column, mark } = payment.written;
@@ -52,10 +56,12 @@ function setSignsByColumn(payments: readonly Payment[]): true {
     if (isMarked) payment.sign = signs[mark];
     else payment.sign = cameIn ? 1 : -1;
   }
-  return true;
 }
 
+/** The most marks that a person is asked to choose from. */
 const mostMarks = 6;
+
+const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
 
 /**
  * Returns a function that reads the direction from a cell of the column `side`. If the column has unknown marks and
@@ -63,14 +69,20 @@ const mostMarks = 6;
  * `report.require` returns the answer, and throws while there is none.
  */
 function sideReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
-  const texts = payments.map(({ line }) => line.text('side').slice(0, 30).trim());
+  const texts = payments.map(({ line }) => toMark(line.text('side')));
   const twoUsualMarks = findPair(texts);
   const distinctMarks = sortByFrequency(texts.filter(Boolean));
   const isSideChosenByPerson =
     [...table.chosen.values()].includes('side') && distinctMarks.length > 1 && distinctMarks.length <= mostMarks;
   const usualMarks = twoUsualMarks.length === 0 && isSideChosenByPerson ? distinctMarks : twoUsualMarks;
-  if (usualMarks.every(directionInSide) || payments.some(hasMinus) || table.columns.balance) return directionInSide;
-  const marks = distinctMarks.slice(0, mostMarks);
+  const areMarksKnown = usualMarks.every((mark) => directionInSide(mark) !== undefined);
+  const hasOtherClues = payments.some(hasMinus) || table.columns.balance !== undefined;
+  if (areMarksKnown || hasOtherClues) return directionInSide;
+  return askAboutMarks(distinctMarks.slice(0, mostMarks), table);
+}
+
+/** Asks what the marks mean, and returns a function that reads a cell by the answers. */
+function askAboutMarks(marks: readonly string[], table: BankTable): (text: string) => Direction | undefined {
   const moneyIn = table.report.require('MONEY_IN', [...marks, 'BOTH'], { text: marks.join(', ') });
   if (moneyIn === 'BOTH') return () => 'IN';
   const otherMarks = marks.filter((mark) => mark !== moneyIn);
@@ -78,12 +90,19 @@ function sideReader(payments: readonly Payment[], table: BankTable): (text: stri
     otherMarks.length > 1
       ? table.report.require('MONEY_OUT', [...otherMarks, 'NONE'], { text: otherMarks.join(', ') })
       : otherMarks[0];
-  const directions = new Map<string | undefined, Direction>().set(moneyIn, 'IN').set(moneyOut, 'OUT');
-  return (text) => directions.get(text.slice(0, 30).trim());
+  return (text) => {
+    const mark = toMark(text);
+    if (mark === moneyOut) return 'OUT';
+    return mark === moneyIn ? 'IN' : undefined;
+  };
 }
 
-const sortByFrequency = (texts: readonly string[]): string[] =>
-  sortBy([...groupBy(texts, (text) => text)], [([, { length }]) => -length]).map(([text]) => text);
+/** Lists each text once, the most frequent first. */
+function sortByFrequency(texts: readonly string[]): string[] {
+  const occurrencesByText = [...groupBy(texts, (text) => text)];
+  const mostFrequentFirst = sortBy(occurrencesByText, [([, occurrences]) => -occurrences.length]);
+  return mostFrequentFirst.map(([text]) => text);
+}
 
 /**
  * Sets the signs that are still missing, as far as anything shows them. The running balances decide first. In a signed
@@ -92,7 +111,8 @@ const sortByFrequency = (texts: readonly string[]): string[] =>
  */
 export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): void {
   const payments = entries.filter(isPayment);
-  const signsByBalance = isSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
+  const doWrittenSignsFitBalances = isSigned && findBreaks(entries).length === 0;
+  const signsByBalance = doWrittenSignsFitBalances ? undefined : findSigns(entries);
   const showsMoneyOut = [...(signsByBalance?.values() ?? [])].includes(-1);
   const defaultSign: Sign | undefined = isSigned && !showsMoneyOut ? 1 : undefined;
   for (const payment of payments.filter(({ sign }) => !sign)) {
@@ -108,8 +128,11 @@ export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): voi
  * no balance before it that could show its direction.
  */
 function guessSignBeforeFirstBalance(payments: readonly Payment[]): void {
-  const [payment, another] = payments.filter(({ sign }) => sign !== 1);
-  if (!payment || payment.sign || another || !payment.line.table.columns.balance) return;
+  const paymentsNotKnownAsIncoming = payments.filter(({ sign }) => sign !== 1);
+  const [payment] = paymentsNotKnownAsIncoming;
+  if (!payment || paymentsNotKnownAsIncoming.length > 1) return;
+  const hasBalanceColumn = payment.line.table.columns.balance !== undefined;
+  if (payment.sign !== undefined || !hasBalanceColumn) return;
   payment.sign = 1;
   // The guess is certain only if the account began at zero.
   if (payment.balance !== payment.amount - payment.charged) payment.doubts.push('DIRECTION');

@@ -34,6 +34,7 @@ export function setFees(table: BankTable, entriesByCurrency: readonly (readonly 
   if (!example) return;
   const paymentsWithFeeRow = findPaymentsWithFeeRow(payments);
   const impliedReading = readingByHeadings(paymentsWithFee);
+  // A program that imports the list (`isUnattended`) is not asked if the balances show the answer.
   const isClear = books.isUnattended && paymentsWithFeeRow.size === 0 && showsFeesLeaving(entriesByCurrency);
   const proposedReading = impliedReading ?? (isClear ? 'BESIDE_AMOUNT' : undefined);
   const reading = table.report.require('FEES', readings, describeExample(example, books), proposedReading);
@@ -52,14 +53,19 @@ export function setFees(table: BankTable, entriesByCurrency: readonly (readonly 
  */
 function readFees(payments: readonly Payment[]): void {
   const signs = payments.map(({ written }) => Math.sign(written.fee));
-  const usualSign = signs.filter((sign) => sign > 0).length > signs.filter((sign) => sign < 0).length ? 1 : -1;
+  const positiveCount = signs.filter((sign) => sign > 0).length;
+  const negativeCount = signs.filter((sign) => sign < 0).length;
+  const usualSign = positiveCount > negativeCount ? 1 : -1;
   for (const payment of payments) {
     const { fee, net } = payment.written;
     const gross = payment.amount * (payment.sign ?? 1);
     const explainsNet = (signedFee: number) => net !== undefined && Math.abs(gross - signedFee) === Math.abs(net);
-    const feeByNetAmount = [fee * usualSign, -fee * usualSign].find(explainsNet);
-    payment.fee = feeByNetAmount ?? fee * usualSign;
-    if (feeByNetAmount === undefined && (net !== undefined || payment.fee < 0)) payment.doubts.push('FEE');
+    const feeByUsualSign = fee * usualSign;
+    const feeByNetAmount = [feeByUsualSign, -feeByUsualSign].find(explainsNet);
+    payment.fee = feeByNetAmount ?? feeByUsualSign;
+    const contradictsNetAmount = net !== undefined && feeByNetAmount === undefined;
+    const isUnconfirmedRefund = net === undefined && payment.fee < 0;
+    if (contradictsNetAmount || isUnconfirmedRefund) payment.doubts.push('FEE');
   }
 }
 
@@ -80,9 +86,12 @@ function showsFeesLeaving(entriesByCurrency: readonly (readonly Entry[])[]): boo
   const countMisfits = (chargedOf: (entry: Entry) => number) =>
     sumBy(entriesByCurrency, (entries) => {
       const steps = entries.map((entry) => ({ ...entry, charged: chargedOf(entry) }));
-      return findSigns(steps) ? 0 : findBreaks(steps).length;
+      const fitsBalances = findSigns(steps) !== undefined;
+      return fitsBalances ? 0 : findBreaks(steps).length;
     });
-  return countMisfits(({ fee }) => fee) === 0 && countMisfits(() => 0) > 0;
+  const wholeFee = ({ fee }: Entry) => fee;
+  const noFee = () => 0;
+  return countMisfits(wholeFee) === 0 && countMisfits(noFee) > 0;
 }
 
 /**
@@ -96,7 +105,8 @@ function findPaymentsWithFeeRow(payments: readonly Payment[]): Set<Payment> {
   const singlePayments = paymentsWithFee.map((payment) => [payment]);
   const byDay = groupBy(paymentsWithFee, ({ written }) => written.day).values();
   const groups = [...singlePayments, ...byDay, paymentsWithFee];
-  return new Set(groups.filter((group) => outgoingAmounts.has(sumBy(group, ({ fee }) => fee))).flat());
+  const hasFeeRow = (group: readonly Payment[]) => outgoingAmounts.has(sumBy(group, ({ fee }) => fee));
+  return new Set(groups.filter(hasFeeRow).flat());
 }
 
 /** Builds the example that the question shows. `gross` is what the payment would be if its fee were in the amount. */

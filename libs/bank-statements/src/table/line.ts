@@ -58,27 +58,49 @@ export const joinTextCells = (line: BankLine): string =>
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
   const day = format.readDay(line.cell('day'));
   const text = joinTextCells(line);
-  // With a day, "Total Repairs" is a payer.
-  const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
-  // Among "Credit" and "Debit", "Memo" marks a row that moves no money.
-  if (isSum || /^memo$/i.test(line.text('side')) || isBalance(text || line.text('day')))
-    return { remark: 'NO_PAYMENT' };
+  if (movesNoMoney(line, day, text)) return { remark: 'NO_PAYMENT' };
+
   const amounts = readAmounts(line, format);
   if ('remark' in amounts) return amounts;
-  if (amounts.minor === 0 && amounts.fee === 0) {
-    const isZero = day && amounts.column === 'amount' && !amounts.net && !isBlank(line.cell('amount'));
-    if (isZero || isIgnorable(day, text, line.cell('balance'))) return { remark: 'NO_PAYMENT' };
-    return day || line.text('day') ? { remark: 'NO_AMOUNT', at: amounts.column } : { remark: 'MORE_TEXT' };
-  }
+  if (amounts.minor === 0 && amounts.fee === 0) return explainMissingAmount(line, day, text, amounts);
   if (isBlank(line.cell(amounts.column))) return { remark: 'NO_AMOUNT', at: amounts.column };
+
   const status = line.text('status');
   if (isNotCompleted(status)) return { remark: 'NOT_COMPLETED', at: 'status' };
   if (!day) return { remark: 'NO_DAY', at: 'day' };
-  const answer = status === '' || isCompleted(status) ? 'BOOKED' : askAboutStatus(line, status);
-  if (answer !== 'BOOKED') return { remark: answer ? 'NOT_COMPLETED' : 'UNKNOWN_STATUS', at: 'status' };
+  const isKnownAsBooked = status === '' || isCompleted(status);
+  if (!isKnownAsBooked) {
+    const answer = askAboutStatus(line, status);
+    if (!answer) return { remark: 'UNKNOWN_STATUS', at: 'status' };
+    if (answer !== 'BOOKED') return { remark: 'NOT_COMPLETED', at: 'status' };
+  }
+
   const currency = readCurrency(line.text('currency').toUpperCase(), format.books);
   if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
   return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
+}
+
+/** Whether the words of a line say that it is a total, a memo or a balance. */
+function movesNoMoney(line: BankLine, day: string | undefined, text: string): boolean {
+  // With a day, "Total Repairs" is a payer.
+  const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
+  // Among "Credit" and "Debit", "Memo" marks a row that moves no money.
+  const isMemo = /^memo$/i.test(line.text('side'));
+  return isSum || isMemo || isBalance(text || line.text('day'));
+}
+
+/** Says what a line is whose amount and fee are both zero or empty. */
+function explainMissingAmount(
+  line: BankLine,
+  day: string | undefined,
+  text: string,
+  { column, net }: Omit<Written, 'day'>,
+): NoPayment {
+  const hasWrittenZero = column === 'amount' && !isBlank(line.cell('amount'));
+  const isBookingOfZero = Boolean(day) && hasWrittenZero && !net;
+  if (isBookingOfZero || isIgnorable(day, text, line.cell('balance'))) return { remark: 'NO_PAYMENT' };
+  const continuesLineAbove = !day && line.text('day') === '';
+  return continuesLineAbove ? { remark: 'MORE_TEXT' } : { remark: 'NO_AMOUNT', at: column };
 }
 
 const mostStatuses = 6;
@@ -132,9 +154,12 @@ export const findLineCurrency = (line: BankLine, format: TableFormat): string =>
 function readAmount(cell: Cell, { readFigure, books, isInMinorUnits }: TableFormat): Amount | undefined {
   const decimals = isInMinorUnits ? 0 : books.decimals;
   const figure = readFigure(isBlank(cell) ? 0 : cell);
-  if (!figure || (figure.value.split('.')[1]?.length ?? 0) > decimals) return undefined;
+  if (!figure) return undefined;
+  const [, fractionDigits = ''] = figure.value.split('.');
+  if (fractionDigits.length > decimals) return undefined;
   // The last word may be a mark, as in "ETB CR". The other words name the currency.
-  const mark = directionInCell(figure.words.replace(/^.*\s/, ''));
+  const lastWord = figure.words.replace(/^.*\s/, '');
+  const mark = directionInCell(lastWord);
   const currencyWords = mark ? figure.words.replace(/\S+$/, '') : figure.words.replace('+', '');
   const currency = readCurrency(currencyWords, books);
   const minor = Math.round(Number(figure.value) * 10 ** decimals) * (figure.isNegative ? -1 : 1);

@@ -39,16 +39,14 @@ export function findMoneyColumns(
   const unknownColumns = intersection(sample.unknown, amounts);
   const payments = findPayments(sample, amounts);
   const paymentColumns = Object.values(payments).flat();
-  const balance = findBalance(
-    sample,
-    headedAmong(sample, amounts, 'balance'),
-    difference(unknownColumns, paymentColumns),
-    paymentColumns,
-  );
+  const headedBalanceColumns = headedAmong(sample, amounts, 'balance');
+  const balance = findBalance(sample, headedBalanceColumns, difference(unknownColumns, paymentColumns), paymentColumns);
   // A column headed as a fee is kept even if its cells are unreadable, so that the person is told of those rows. It is
   // dropped if it holds percentages or codes.
   const rates = sample.columnsWith((cell) => `${cell}`.includes('%'));
-  const codes = sample.columnsWith((cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency), sample.columns, 1);
+  const isCode = (cell: Cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency);
+  const inAllCells = 1;
+  const codes = sample.columnsWith(isCode, sample.columns, inAllCells);
   const headedFeeColumns = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
   const fee = difference(headedFeeColumns, [...paymentColumns, ...rates, ...codes]);
   const refund = difference(intersection(sample.headed('refund'), amounts), paymentColumns);
@@ -57,9 +55,8 @@ export function findMoneyColumns(
     [...paymentColumns, ...balance],
   );
   // Beside columns for money in and out, a column of amounts may only repeat them.
-  const unexplained = unusedColumns.filter(
-    (column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paymentColumns),
-  );
+  const mayBeMoney = (column: number) => decimals === 0 || hasMoney(sample, column);
+  const unexplained = unusedColumns.filter((column) => mayBeMoney(column) && !repeats(sample, column, paymentColumns));
   return { ...payments, balance, fee, refund, unexplained };
 }
 
@@ -94,8 +91,9 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
   const amount = headed('amount').length > 0 ? headed('amount') : headed('valueDay', 'side');
   const net = headed('net');
+  const hasAmountHeading = amount.length > 0 || net.length > 0;
   const singleColumnLayout = {
-    amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknownColumns, headed('balance')),
+    amount: hasAmountHeading ? amount : guessAmount(sample, unknownColumns, headed('balance')),
     net,
   };
   if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return singleColumnLayout;
@@ -107,8 +105,10 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
     (column) => !repeats(sample, column, inAndOutColumns),
   );
   if (rivalAmountColumn === undefined || sample.isChosen('in', 'out')) return twoColumnLayout;
-  if (sample.whole('in', 'out').length === 0) return singleColumnLayout;
-  return sample.headed('in').length > 0 && sample.headed('out').length > 0 ? twoColumnLayout : {};
+  const hasClearInOrOutHeading = sample.whole('in', 'out').length > 0;
+  if (!hasClearInOrOutHeading) return singleColumnLayout;
+  const hasInAndOutHeadings = sample.headed('in').length > 0 && sample.headed('out').length > 0;
+  return hasInAndOutHeadings ? twoColumnLayout : {};
 }
 
 /**
@@ -186,5 +186,9 @@ function followsAmounts(steps: readonly { readonly amount: number; readonly bala
 function toNumber(cell: Cell, reading: MarkReading): number {
   if (typeof cell === 'number') return cell;
   const figure = writtenFigure(cell);
-  return Number(figure?.values.at(reading === 'GROUPS' ? 0 : -1)?.value) * (figure?.isNegative ? -1 : 1);
+  if (!figure) return NaN;
+  // An ambiguous figure has two values: first the one with groups, and last the one with decimals.
+  const chosen = reading === 'GROUPS' ? figure.values.at(0) : figure.values.at(-1);
+  const size = Number(chosen?.value);
+  return figure.isNegative ? -size : size;
 }

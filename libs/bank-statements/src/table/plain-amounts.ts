@@ -30,23 +30,37 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
   const plainPayments = payments.filter(({ sign }) => !sign);
   const [example] = plainPayments;
   const isCard = looksLikeCard(payments, table);
-  if (!example || (!isCard && entries.some(({ balance }) => balance !== undefined))) return;
+  const canBalanceTell = !isCard && entries.some(({ balance }) => balance !== undefined);
+  if (!example || canBalanceTell) return;
+
   const { line, written, text } = example;
   const values = { row: line.place, amount: line.text(written.column), text: text.slice(0, 60) };
   // The answer for an earlier list is remembered. It may not fit this one, since the lists of an account and of its
   // card can have the same headings.
-  const contradictsEarlierAnswer = table.report.earlier('PLAIN_AMOUNTS') === (isCard ? 'IN' : 'OUT');
+  const unlikelyAnswer = isCard ? 'IN' : 'OUT';
+  const contradictsEarlierAnswer = table.report.earlier('PLAIN_AMOUNTS') === unlikelyAnswer;
   if (contradictsEarlierAnswer) table.report.forget('PLAIN_AMOUNTS');
   const proposedAnswer = contradictsEarlierAnswer || isCard ? undefined : 'IN';
-  const arePlainAmountsIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposedAnswer) === 'IN';
+  const answer = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposedAnswer);
+
+  const arePlainAmountsIn = answer === 'IN';
   const isAllIn = arePlainAmountsIn && plainPayments.length === payments.length;
   if (isAllIn) table.report.note('ALL_RECEIVED');
   if (arePlainAmountsIn && isCard) table.report.note('CARD_SIGNS');
   for (const payment of payments) {
-    const isMarkedIn = payment.sign === 1 && !payment.doubts.includes('DIRECTION');
-    const followsAnswer = !payment.sign || (!arePlainAmountsIn && !isMarkedIn);
-    const cameIn = hasMinus(payment) ? !arePlainAmountsIn : arePlainAmountsIn;
-    if (followsAnswer) payment.sign = cameIn ? 1 : -1;
-    if (isAllIn && outWords.test(wordsOf(payment.line.cells.join(' ')))) payment.doubts.push('DIRECTION');
+    setSignByAnswer(payment, arePlainAmountsIn);
+    if (isAllIn && soundsLikeMoneyOut(payment)) payment.doubts.push('DIRECTION');
   }
+}
+
+const soundsLikeMoneyOut = ({ line }: Payment): boolean => outWords.test(wordsOf(line.cells.join(' ')));
+
+function setSignByAnswer(payment: Payment, arePlainAmountsIn: boolean): void {
+  if (arePlainAmountsIn) {
+    // This is the usual case, so the signs that were read already are right.
+    payment.sign ??= hasMinus(payment) ? -1 : 1;
+    return;
+  }
+  const isMarkedIn = payment.sign === 1 && !payment.doubts.includes('DIRECTION');
+  if (!isMarkedIn) payment.sign = hasMinus(payment) ? 1 : -1;
 }

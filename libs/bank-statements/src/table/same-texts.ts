@@ -18,8 +18,12 @@ export function askWhichAreNoPayments({ lines, leftOut, report }: BankTable): Se
   const isCalledNoPayment = (line: BankLine): boolean => {
     const words = extractWords(line);
     const code = `SAME_TEXT:${words}`;
-    if (!words || (!leftOutTexts.has(words) && report.given(code) !== 'ALL')) return false;
-    return report.ask(code, ['ONE', 'ALL'], { text: joinTextCells(line).slice(0, 60) }, 'ONE') === 'ALL';
+    if (words === '') return false;
+    const isInQuestion = leftOutTexts.has(words) || report.given(code) === 'ALL';
+    if (!isInQuestion) return false;
+    const shownText = joinTextCells(line).slice(0, 60);
+    const proposedAnswer = 'ONE';
+    return report.ask(code, ['ONE', 'ALL'], { text: shownText }, proposedAnswer) === 'ALL';
   };
   return new Set([...leftOut, ...lines].filter(isCalledNoPayment));
 }

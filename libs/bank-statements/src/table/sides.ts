@@ -39,7 +39,9 @@ export const directionInSide = (text: string): Direction | undefined =>
 
 /** Finds the two most frequent texts, if together they are at least 80 % of all. Otherwise the result is empty. */
 export function findPair(texts: readonly string[]): string[] {
-  const groups = sortBy([...groupBy(texts, (text) => text).values()], [({ length }) => -length]).slice(0, 2);
-  const pair = groups.flatMap(([text]) => text || []);
-  return pair.length === 2 && sumBy(groups, ({ length }) => length) >= texts.length * 0.8 ? pair : [];
+  const groupsOfEqualTexts = [...groupBy(texts, (text) => text).values()];
+  const twoLargestGroups = sortBy(groupsOfEqualTexts, [(group) => -group.length]).slice(0, 2);
+  const pair = twoLargestGroups.map((group) => group.at(0) ?? '').filter((text) => text !== '');
+  const coversMostTexts = sumBy(twoLargestGroups, (group) => group.length) >= texts.length * 0.8;
+  return pair.length === 2 && coversMostTexts ? pair : [];
 }

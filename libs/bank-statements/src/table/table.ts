@@ -1,4 +1,6 @@
 // Reads the bookings of a bank's list that is a table. All lines are looked at together, since they explain each other.
+// Each line first becomes an `Entry`. Its `written` is the payment as the line states it, or a `remark` that says why
+// the line is no payment. Its `sign` is 1 for money in, -1 for money out, and undefined while that is not known.
 import { sortBy } from 'es-toolkit';
 import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import { columnName, dayReader, figureReader, wordsOf } from '@jointly/tables';
@@ -50,14 +52,20 @@ function findFormat(table: BankTable, books: Books): TableFormat {
  * For such a heading, the person is asked.
  */
 function countsMinorUnits({ columns, lines, heading }: BankTable): boolean {
-  const column = (['amount', 'in', 'out', 'net'] as const)
-    .flatMap((meaning) => columns[meaning] ?? [])
-    .find((index) => minorUnits.test(wordsOf(`${heading.cells[index]}`.replace(/\p{Lu}\p{Ll}/gu, ' $&'))));
-  const example = column === undefined ? undefined : lines.find((line) => line.text(column) !== '');
+  const amountColumns = (['amount', 'in', 'out', 'net'] as const).flatMap((meaning) => columns[meaning] ?? []);
+  const column = amountColumns.find((index) => namesMinorUnits(`${heading.cells[index]}`));
+  if (column === undefined) return false;
+  const example = lines.find((line) => line.text(column) !== '');
   return example?.ask('AMOUNTS_IN', ['CENTS', 'WHOLE'], column) === 'CENTS';
 }
 
 const minorUnits = /\b(cents?|centimes|centavos|centimos|centesimi|pence|kobo|paise|pesewas|minor|subunits?)\b/;
+
+function namesMinorUnits(heading: string): boolean {
+  // This turns "amountCents" into "amount Cents".
+  const spacedHeading = heading.replace(/\p{Lu}\p{Ll}/gu, ' $&');
+  return minorUnits.test(wordsOf(spacedHeading));
+}
 
 function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Entry {
   const written: Entry['written'] = isNoPayment ? { remark: 'NO_PAYMENT' } : readLine(line, format);
@@ -66,7 +74,8 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
   const entry = { line, written, balance, currency, text: joinTextCells(line), fee: 0, charged: 0, doubts: [] };
   if ('remark' in written) {
     const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.remark);
-    return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
+    const unknownAmount = NaN;
+    return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : unknownAmount };
   }
   const { day, minor } = written;
   return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
@@ -80,8 +89,8 @@ function joinTexts(entries: readonly Entry[]): Entry[] {
   const joinedEntries: Entry[] = [];
   for (const entry of entries) {
     const last = joinedEntries.at(-1);
-    const continuesText = last && isPayment(last) && 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
-    if (continuesText) {
+    const hasOnlyText = 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
+    if (hasOnlyText && last && isPayment(last)) {
       last.text = `${last.text} ${entry.text}`;
       entry.text = '';
     } else joinedEntries.push(entry);
@@ -89,25 +98,27 @@ function joinTexts(entries: readonly Entry[]): Entry[] {
   return joinedEntries;
 }
 
+const hasSign = ({ sign }: Entry): boolean => sign !== undefined;
+
 /** Finds the directions and the fees, and checks them by the running balance of each currency. */
 function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
   const entries = entriesByCurrency.flat();
   const payments = entries.filter(isPayment);
   const isSigned = setWrittenSigns(payments, table);
-  const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
+  const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
   for (const entriesOfCurrency of entriesByCurrency) {
     setOtherSigns(entriesOfCurrency, isSigned);
-    if (entriesOfCurrency.every(({ sign }) => sign))
+    if (entriesOfCurrency.every(hasSign))
       for (const entry of findBreaks(entriesOfCurrency)) entry.doubts.push('BALANCE');
   }
   if (!isSigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
 
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
-  const balance = entries.every(({ sign }) => sign) ? findLastBalance(entries) : undefined;
+  const balance = entries.every(hasSign) ? findLastBalance(entries) : undefined;
   const day = entries
     .flatMap((entry) => entry.day ?? [])
     .sort()
@@ -122,11 +133,11 @@ function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBal
 function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefined): Booking | undefined {
   const { line, text, currency, written } = entry;
   if ('remark' in written) {
-    if (written.remark === 'MORE_TEXT' && text === '') return undefined;
-    if (written.remark === 'MORE_TEXT' || written.remark === 'NO_PAYMENT') throw line.skip('NO_PAYMENT');
-    throw written.remark === 'NOT_COMPLETED'
-      ? line.skip(written.remark, written.at)
-      : line.refuse(written.remark, written.at);
+    const { remark, at } = written;
+    const wasAppendedAbove = remark === 'MORE_TEXT' && text === '';
+    if (wasAppendedAbove) return undefined;
+    if (remark === 'MORE_TEXT' || remark === 'NO_PAYMENT') throw line.skip('NO_PAYMENT');
+    throw remark === 'NOT_COMPLETED' ? line.skip(remark, at) : line.refuse(remark, at);
   }
   const gross = calculateSignedGross(entry);
   const toText = (minor: number) => `${minor / 10 ** books.decimals}`;
@@ -135,8 +146,10 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
   if (![amount, fee].every((figure) => isMoney(figure, currency))) throw line.refuse('NO_AMOUNT', written.column);
   for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
-  const refund = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
-  if (refund !== undefined) line.doubt('REFUND', refund);
+  const refundColumn = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
+  if (refundColumn !== undefined) line.doubt('REFUND', refundColumn);
+  const noColumn = -1;
+  const feeHeading = line.table.headingOf(line.table.columns.fee?.[0] ?? noColumn);
   return {
     day: written.day,
     amount,
@@ -144,7 +157,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
     text,
     currency: currency === books.currency ? undefined : currency,
     reference: line.text('reference') || undefined,
-    fee: { amount: fee, name: line.table.headingOf(line.table.columns.fee?.[0] ?? -1) || 'Fee' },
+    fee: { amount: fee, name: feeHeading || 'Fee' },
     closing,
   };
 }

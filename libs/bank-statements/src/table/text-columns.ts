@@ -19,10 +19,10 @@ const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(word
 export function findTextColumns(sample: Sample, amountColumns: readonly number[], freeColumns: readonly number[]) {
   const { table, lines } = sample;
   const referenceCandidates = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
-  const filledReferences = sample.columnsWith(
-    () => true,
-    referenceCandidates.filter((column) => freeColumns.includes(column)),
-  );
+  const freeCandidates = referenceCandidates.filter((column) => freeColumns.includes(column));
+  const anyContent = () => true;
+  const filledReferences = sample.columnsWith(anyContent, freeCandidates);
+
   // Below "Transaction ID", "TRF 12345" is the bank's number.
   const isNumbered = (column: number) =>
     !namesReference(table.headingOf(column)) && lines.every((line) => /\d|^$/.test(line.text(column)));
@@ -30,7 +30,10 @@ export function findTextColumns(sample: Sample, amountColumns: readonly number[]
     (column) => !isNumbered(column) && lines.some((line) => hasWords(line.text(column))),
   );
   const chosenReferences = sample.headed('reference').filter((column) => table.chosen.has(column));
-  const reference = [...chosenReferences, ...difference(filledReferences, referencesWithWords)].slice(0, 1);
+  const banksReferences = difference(filledReferences, referencesWithWords);
+  // Only one column can have the bank's number. The person's choice comes first.
+  const reference = [...chosenReferences, ...banksReferences].slice(0, 1);
+
   const payersReferences = filledReferences.filter(
     (column) => referencesWithWords.includes(column) || namesReference(table.headingOf(column)),
   );
