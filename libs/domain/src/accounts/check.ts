@@ -44,15 +44,16 @@ export function checkEvent(
   const { lines = [], matches = [], standing = [] } = event.data as Partial<Posting>;
   const linesOfParty = lines.filter(({ account }) => account === `party:${state.whose.party.id}`);
   const balance = before.balance + sumMinor(linesOfParty);
-  const matched = before.matched.withMutations((amounts) => {
-    for (const { debit, credit, minor } of matches)
-      for (const id of [debit, credit]) amounts.update(id, 0, (amount) => amount + minor);
-  });
+  // `matched` is a map of Immutable.js, so `set` returns a changed copy.
+  let { matched } = before;
+  for (const { debit, credit, minor } of matches)
+    for (const id of [debit, credit]) matched = matched.set(id, (matched.get(id) ?? 0) + minor);
   const openChange = sumBy(standing, ({ itemId }) => openInBooks(state, itemId) - openInBooks(before.state, itemId));
   const open = before.open + openChange;
-  const faults = standing.flatMap(
-    (recorded) => findFault(state.items.get(recorded.itemId), recorded, matched.get(recorded.itemId, 0)) ?? [],
-  );
+  const faults = standing.flatMap((recordedStatus) => {
+    const { itemId } = recordedStatus;
+    return findFault(state.items.get(itemId), recordedStatus, matched.get(itemId) ?? 0) ?? [];
+  });
   const imbalance = sumMinor(lines);
   if (imbalance !== 0) faults.push(`its lines come to ${imbalance} instead of 0`);
   if (balance !== open) faults.push(`the books say ${balance} and the items ${open}`);

@@ -60,11 +60,15 @@ function factsAboutChangedItems(
   return factsAboutItems(account, uniq(ids), event.association);
 }
 
-const factsAboutItems = (account: OpenAccount, ids: readonly string[], association: string) =>
-  uniqBy(
-    ids.flatMap((id) => billsOfSameDebt(account.items, getOrThrow(account.items, id))),
-    ({ itemId }) => itemId,
-  ).flatMap((item) => [...factsAboutItem(account, item, association), ...inheritedExcuseFacts(account, item)]);
+/** States the facts of these items, and of the bills that were issued before or after them for the same debt. */
+function factsAboutItems(account: OpenAccount, ids: readonly string[], association: string): ObligationFact[] {
+  const relatedItems = ids.flatMap((id) => billsOfSameDebt(account.items, getOrThrow(account.items, id)));
+  const distinctItems = uniqBy(relatedItems, ({ itemId }) => itemId);
+  return distinctItems.flatMap((item) => [
+    ...factsAboutItem(account, item, association),
+    ...inheritedExcuseFacts(account, item),
+  ]);
+}
 
 /**
  * States whether a bill is excused, if it was issued again in place of a disputed bill. The facts of the dispute itself
@@ -103,11 +107,14 @@ export function factsAboutItem(account: OpenAccount, postedItem: Item, associati
   const { itemId: obligation, observed, left, minor } = item;
   const action = item.action ?? { kind: 'enterprise', id: party.id };
   const subjectFields = { obligation, enterprise: party.id as EnterpriseId, action };
-  const value = money(left === 0 ? minor : left, account.currency);
+  const isFullyReversed = left === 0;
+  const value = money(isFullyReversed ? minor : left, account.currency);
   const lostAmount = writtenOffAmount(account, item);
-  const unpaid = Math.max(0, item.open + lostAmount - (observed?.unsigned ?? 0));
+  const unsignedAmount = observed?.unsigned ?? 0;
+  const unpaid = Math.max(0, item.open + lostAmount - unsignedAmount);
   const writtenOffField = lostAmount > 0 && unpaid > 0 && { writtenOff: Math.min(lostAmount, unpaid) };
   if (!observed) return [{ fact: 'otherDebt', ...subjectFields, dueAt, value, unpaid, ...writtenOffField }];
+
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   const dueFact: ObligationFact = {
@@ -149,7 +156,8 @@ function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart
     ...observeCredit(credit, due),
   }));
   // If the due date was changed after the grace period of the old one had ended, the member has time again.
-  if (lapsedDueDate !== dueAt || open === 0) return settledParts;
+  const hasGracePeriodEnded = lapsedDueDate === dueAt;
+  if (!hasGracePeriodEnded || open === 0) return settledParts;
   return [...settledParts, { minor: open, outcome: '0', observedAt: daysAfter(dueAt, graceDays), unpaid: true }];
 }
 
@@ -159,8 +167,10 @@ function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart
  */
 function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt: Instant): ObservedPart[] {
   if (!observed?.unsigned) return parts;
-  let remainingUnsignedAmount = Math.max(0, observed.unsigned - left + sumMinor(parts));
-  const worstFirst = sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]);
+  const amountWithoutOutcome = left - sumMinor(parts);
+  let remainingUnsignedAmount = Math.max(0, observed.unsigned - amountWithoutOutcome);
+  const unpaidFirst = ({ unpaid }: ObservedPart) => (unpaid ? 0 : 1);
+  const worstFirst = sortBy(parts, ['outcome', unpaidFirst]);
   return worstFirst.flatMap((part) => {
     const countsAgainstMember = part.outcome !== '1' && part.outcome !== neutral;
     const minor = countsAgainstMember ? Math.min(remainingUnsignedAmount, part.minor) : 0;
@@ -177,11 +187,13 @@ function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt:
 function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
   const { kind, payer, guaranteed, paidAt, countsFrom } = credit;
   if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
-  if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
+  const isPaidByOthers = Boolean(payer ?? guaranteed);
+  if (isPaidByOthers) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
   const at = countsFrom ?? paidAt ?? requireItemDate(credit);
   // A debt can be set off against money that the association owed the member. Within the grace period, that says
   // nothing about the member. After the grace period, it counts as a late payment.
-  if (kind === 'OBLIGATION' && at <= daysAfter(dueAt, graceDays)) return { outcome: neutral, observedAt: dueAt };
+  const isSetOff = kind === 'OBLIGATION';
+  if (isSetOff && at <= daysAfter(dueAt, graceDays)) return { outcome: neutral, observedAt: dueAt };
   return { outcome: paymentOutcome(dueAt, at, graceDays), observedAt: observedAt(dueAt, at, graceDays), paidAt: at };
 }
 

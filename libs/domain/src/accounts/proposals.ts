@@ -17,7 +17,9 @@ type Figures = Pick<Entry, 'party' | 'kind' | 'undoes' | 'amount' | 'against' | 
  * of joint actions also change accounts that have no such name, so theirs are left out.
  */
 function transferAccounts({ amount, against, to, action }: Figures): { readonly from?: string; readonly to?: string } {
-  if (against === undefined || to === undefined || action || categoryOfAccount(to)) return {};
+  if (against === undefined || to === undefined) return {};
+  const isIncomeOrExpense = categoryOfAccount(to) !== undefined;
+  if (action || isIncomeOrExpense) return {};
   if (amount.minor > 0) return { from: against.toUpperCase(), to: to.toUpperCase() };
   return { from: to.toUpperCase(), to: against.toUpperCase() };
 }
@@ -61,16 +63,18 @@ function partyOfProposal({ kind, id }: Entry['party']): Record<string, string> {
 /** The values that the approver sees of an entry. A field that is set to undefined is hidden. */
 function describeEntry(entry: Figures) {
   const { kind, undoes, amount, against = 'bank' } = entry;
-  const payment = kind === 'PAYMENT' && { direction: amount.minor > 0 ? 'OUT' : 'IN', through: against.toUpperCase() };
+  const direction = amount.minor > 0 ? 'OUT' : 'IN';
+  const paymentFields = kind === 'PAYMENT' ? { direction, through: against.toUpperCase() } : {};
+  const isReversal = undoes !== undefined;
   const ownEntry = describeOwnEntry(entry);
   return {
     party: entry.party.kind === 'BOOK' ? undefined : entry.party,
     ...ownEntry,
     // A category that the book has named is shown by that name, in place of its code.
     ...(entry.categoryName && { incomeCategory: undefined, expenseCategory: undefined }),
-    kind: undoes ? 'REVERSAL' : (ownEntry?.kind ?? kind),
+    kind: isReversal ? 'REVERSAL' : (ownEntry?.kind ?? kind),
     amount: absoluteAmount(amount),
-    ...payment,
+    ...paymentFields,
     ...transferAccounts(entry),
   };
 }
@@ -137,7 +141,8 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
       effects: ({ itemId }, account) => {
         const notice = openNotice(account, itemId as string);
         const amount = notice && account.status === 'OPEN' ? money(notice.minor, account.currency) : undefined;
-        return { itemId: undefined, book: undefined, amount, reportedAt: notice?.reportedAt };
+        const hiddenFields = { itemId: undefined, book: undefined };
+        return { ...hiddenFields, amount, reportedAt: notice?.reportedAt };
       },
     },
   },

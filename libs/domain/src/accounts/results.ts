@@ -34,12 +34,13 @@ function changedItemFacts(
     const item = getOrThrow(account.items, itemId);
     if (item.undoes !== undefined) return [];
     const at = item.datedAt ?? occurredAt;
-    return [...memberItemFacts(account, item, at), ...burdenFacts(findItem(before, itemId), item, at)];
+    return [...memberItemFacts(account, item, at), ...associationCostFacts(findItem(before, itemId), item, at)];
   });
 }
 
 function memberItemFacts({ whose: { party } }: OpenAccount, item: Item, at: Instant): ResultFact[] {
-  const heading = party.kind === 'MEMBER' && item.kind === 'OBLIGATION' && findHeading(item);
+  if (party.kind !== 'MEMBER' || item.kind !== 'OBLIGATION') return [];
+  const heading = findHeading(item);
   if (!heading) return [];
   const { itemId: id, action = { kind: duesKind, id: duesKind }, against } = item;
   const sign = Math.sign(item.minor);
@@ -70,13 +71,14 @@ function findHeading({ itemId, action, against = '' }: Item): AccountHeading | u
   if (against === 'capital') return action.kind === 'campaign' ? 'billed' : 'invested';
   if (action.kind === 'consortium' || isOfFunding(action)) return undefined;
   const ownersPartSuffix = ownersPartId('');
-  return action.kind === 'jointSale' || itemId.includes(ownersPartSuffix) ? 'earned' : 'billed';
+  const isIncomeOfAssetOwner = itemId.includes(ownersPartSuffix);
+  return action.kind === 'jointSale' || isIncomeOfAssetOwner ? 'earned' : 'billed';
 }
 
 /**
  * Whether the action's costs can lower savings. What a consortium itself spends changes only the value of its shares.
  */
-const canBurden = (action: Action | undefined): action is Action =>
+const canLowerSavings = (action: Action | undefined): action is Action =>
   action !== undefined && isJointAction(action) && action.kind !== 'consortium';
 
 /**
@@ -91,13 +93,19 @@ function calculateAssociationCost(item: Item): number {
     ...(item.action?.kind === 'campaign' ? ['capital', 'grant'] : []),
   ];
   const concernsAssociation = item.kind === 'OBLIGATION' && accountsOfAssociation.includes(item.against ?? '');
-  return Math.sign(item.minor) * item.lost - (concernsAssociation ? signedAmountLeft(item) : 0);
+  const writtenOff = Math.sign(item.minor) * item.lost;
+  // The association's income is above zero here, and its costs are below zero.
+  const ownIncome = concernsAssociation ? signedAmountLeft(item) : 0;
+  return writtenOff - ownIncome;
 }
 
-function burdenFacts(itemBefore: Item | undefined, item: Item, at: Instant): ResultFact[] {
+/** States what the item costs the association, if the event has changed that amount. */
+function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Instant): ResultFact[] {
   const { itemId: id, action, against } = item;
   const minor = calculateAssociationCost(item);
-  if (!canBurden(action) || minor === (itemBefore ? calculateAssociationCost(itemBefore) : 0)) return [];
+  if (!canLowerSavings(action)) return [];
+  const costBefore = itemBefore ? calculateAssociationCost(itemBefore) : 0;
+  if (minor === costBefore) return [];
   const borneFact: ResultFact = { fact: 'borne', action, id, minor, at };
   return against === 'grant' ? [borneFact, { fact: 'granted', action, id, minor: -minor }] : [borneFact];
 }
@@ -108,7 +116,7 @@ function burdenFacts(itemBefore: Item | undefined, item: Item, at: Instant): Res
  */
 function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
   const { itemId: id, kind, party, action, amount, against, to, lines } = event.data;
-  if (!canBurden(action)) return [];
+  if (!canLowerSavings(action)) return [];
   if (party.kind === 'MEMBER' && isChangeByDispute(event.data))
     return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, id, minor: amount.minor }];
   if (kind !== 'TRANSFER' || [against, to].includes('surplus')) return [];

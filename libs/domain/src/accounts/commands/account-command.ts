@@ -1,6 +1,6 @@
 // What all commands that people give on an account have in common: the party whose account it is, the streams that are
 // looked up, and who may give them. A book belongs to the association or to a consortium, which is then its `owner`.
-// Each rule, such as `requiresBookkeeperRole` or `keepsAccount`, returns a refusal, or undefined if the command may go ahead.
+// Each rule, such as `keepsAccount`, returns a refusal, or undefined if the command may go ahead.
 import {
   named,
   described,
@@ -140,8 +140,10 @@ const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, a
   const { actor, now, data } = command;
   if (!hasInterest(known, actor)) return undefined;
   // The command either decides on a waiting entry, or makes a new one.
-  const entry = account.status === 'OPEN' && data.itemId !== undefined ? account.entered.get(data.itemId) : undefined;
-  const isProvedReceipt = entry ? isProvedByImpartialOfficer(entry, known) : data.direction === 'IN' && data.evidence;
+  const waitingEntry =
+    account.status === 'OPEN' && data.itemId !== undefined ? account.entered.get(data.itemId) : undefined;
+  const entersReceiptWithEvidence = data.direction === 'IN' && Boolean(data.evidence);
+  const isProvedReceipt = waitingEntry ? isProvedByImpartialOfficer(waitingEntry, known) : entersReceiptWithEvidence;
   const mayKeepAccount = (officer: PersonId) => {
     const roleRefusal = keepsAccount({ ...command, actor: officer }, account, known);
     return !roleRefusal;
@@ -150,9 +152,10 @@ const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, a
     (officer) => !hasInterest(known, officer) && mayKeepAccount(officer),
   );
   // A correction also reverses what it replaces, so that has to be money that came in too.
-  const replacedItem = findItem(account, (entry ?? data).replaces);
+  const replacedItem = findItem(account, (waitingEntry ?? data).replaces);
   const replacesOnlyReceipt = !replacedItem || isIncomingPayment(replacedItem, replacedItem.minor);
-  return isProvedReceipt && replacesOnlyReceipt && impartialOfficers.length < 2 ? undefined : refusal('OWN_PAYMENT');
+  const isExempt = isProvedReceipt && replacesOnlyReceipt && impartialOfficers.length < 2;
+  return isExempt ? undefined : refusal('OWN_PAYMENT');
 };
 
 /**
@@ -167,7 +170,10 @@ function needsHelpOfAssociation({ party, book }: OfParty, known: PartyLookups): 
   const { officers } = consortium;
   const isOwnAccountOfBook = party.id === book;
   if (isOwnAccountOfBook && officers.size === 0) return false;
-  return officers.count(({ office }, person) => office !== 'BOARD' && !hasInterest(known, person)) < 2;
+  const impartialBookkeeperCount = officers.count(
+    ({ office }, person) => office !== 'BOARD' && !hasInterest(known, person),
+  );
+  return impartialBookkeeperCount < 2;
 }
 
 /** Refuses a sender who is no bookkeeper of this book, unless they are the association's and may help here. */

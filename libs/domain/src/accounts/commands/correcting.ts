@@ -66,7 +66,9 @@ export const WriteOff = accountCommand({
     const { itemId: writtenOffId, reason, datedAt, replaces } = data;
     const { whose, items, currency } = requireExisting(withoutReplaced(state, data, now));
     const { minor, open, action, bound, kind } = getOrThrow(items, writtenOffId);
-    const amount = money(-Math.sign(minor) * (data.amount?.minor ?? open), currency);
+    const writtenOffMinor = data.amount?.minor ?? open;
+    const oppositeSign = -Math.sign(minor);
+    const amount = money(oppositeSign * writtenOffMinor, currency);
     const item = {
       itemId: newItemId(id),
       kind: 'WRITE_OFF' as const,
@@ -77,7 +79,7 @@ export const WriteOff = accountCommand({
     };
     const datedAtField = correctionDateField(state, writtenOffId, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
-    const isAdvance = kind === 'PAYMENT' && action;
+    const isAdvance = kind === 'PAYMENT' && action !== undefined;
     const inheritedFields = { ...ifSet({ action }), ...(isAdvance && { against: 'cost' }), ...ifSet({ bound }) };
     return accept({
       type: 'ItemEntered',

@@ -1,5 +1,6 @@
-// Money that passes between two books is entered in one of them. Once it is confirmed there, the system enters its
-// counterpart in the other, where one officer confirms it. The same holds for its reversals.
+// The association and each consortium keep their own accounts, called a "book". Money that passes between two books is
+// entered in one of them. Once it is confirmed there, the system enters its counterpart in the other, where one officer
+// confirms it. The same holds for its reversals. A reversal names the item that it reverses in `undoes`.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
@@ -80,8 +81,11 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
     const { itemId, undoes, amount, paidAt } = data;
     const account = openAccount(state, data);
     const ids = { ...account.whose, partyId: data.party.id };
-    if (findItem(account, itemId) || account.entered.has(itemId) || account.rejected.has(itemId)) return accept();
-    if (undoes === undefined) {
+    const wasEnteredBefore =
+      findItem(account, itemId) !== undefined || account.entered.has(itemId) || account.rejected.has(itemId);
+    if (wasEnteredBefore) return accept();
+    const isNewPayment = undoes === undefined;
+    if (isNewPayment) {
       // The officers of this book may have entered the payment themselves.
       const sameIds = listSamePaymentIds(account, amount.minor, orThrow(paidAt, 'the date of a payment between books'));
       const isEnteredByHand = sameIds.some((id) => !isCounterpartId(id));
@@ -92,8 +96,8 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
       const rejection = { ...ids, itemId: undoes, reason: 'It was reversed in the other book.' };
       return accept({ type: 'ItemRejected', data: { ...rejection, ...effectsOfRejection(account, undoes, now) } });
     }
-    // `left` is the part of the payment that was not reversed yet.
-    if (!findItem(account, undoes)?.left) return accept();
+    const unreversedAmount = findItem(account, undoes)?.left ?? 0;
+    if (unreversedAmount === 0) return accept();
     return accept({ type: 'ItemEntered', data: { ...data, ...ids, ...buildReversal(account, itemId, undoes) } });
   },
 });

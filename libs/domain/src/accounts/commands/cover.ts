@@ -42,7 +42,8 @@ export function coverRefusal(
   const replacedPayout = replacedItem && replacedItem.minor > 0 ? replacedItem : undefined;
   if (action) {
     const replacedAdvance = replacedPayout && isOfAction(replacedPayout, action) ? replacedPayout.left : 0;
-    const total = totalAdvanced(state, action) - replacedAdvance + advancedToOthers(known, party) + amount.minor;
+    const advancedToParty = totalAdvanced(state, action) - replacedAdvance;
+    const total = advancedToParty + advancedToOthers(known, party) + amount.minor;
     // Only consortia have a limit for advances.
     return spendingRefusal(known, { on: action.id, total: money(total, amount.currency) });
   }

@@ -46,18 +46,22 @@ const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty
 /** Checks an entry again when it is confirmed, since the account may have changed while the entry waited. */
 const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, advanceFor } }, state, known) => {
   const entry = getEntry(state, itemId);
-  const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
+  const { kind, amount, action, undoes, replaces, meantFor: billId, settledAmount: settledOfForeignBill } = entry;
   // A correction reverses the item that it `replaces`, and a reversal the item that it `undoes`.
-  const alreadyReversedRefusal =
-    replaces === undefined ? undefined : reversalRefusal(accountOfReplaced(state, known), replaces);
-  if (alreadyReversedRefusal || undoes) return alreadyReversedRefusal;
+  const reversedId = replaces ?? undoes;
+  if (reversedId !== undefined) {
+    const alreadyReversedRefusal = reversalRefusal(accountOfReplaced(state, known), reversedId);
+    if (alreadyReversedRefusal) return alreadyReversedRefusal;
+  }
+  const isPlainReversal = undoes !== undefined;
+  if (isPlainReversal) return undefined;
   if (kind === 'WRITE_OFF' && isOnHold(requireExisting(state).items, findItem(state, billId)))
     return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
-  if (settledAmount) {
+  if (settledOfForeignBill) {
     const foreignBillId = orThrow(billId, 'the bill of a payment in another currency');
-    return aboveBillRefusal(withoutReplaced(state, entry, now), foreignBillId, settledAmount.minor);
+    return aboveBillRefusal(withoutReplaced(state, entry, now), foreignBillId, settledOfForeignBill.minor);
   }
   // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
   // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
@@ -95,7 +99,8 @@ export const [ConfirmItem, RejectItem] = accountApproval({
         ...part,
         datedAt: orThrow(entry.paidAt, 'the day on which a loan was paid out'),
       }));
-      if (settlement) postings.post(settlement, [entry.itemId]);
+      const settlesFirst = [entry.itemId];
+      if (settlement) postings.post(settlement, settlesFirst);
       for (const part of instalments) postings.post(part);
       // The decision is marked if one of the two people acts for the party, which a book with few officers allows.
       const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.enteredBy);

@@ -67,8 +67,11 @@ const isEquity = (account: Transfer['to']): boolean => ['LOSS', 'RESERVE', 'EQUI
  * that: its members decide on spending, so it has to enter a payment. `owner` is the consortium that the book belongs
  * to, if there is one.
  */
-const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner }) =>
-  owner && isEquity(to) && !isEquity(from) ? refusal('ENTER_PAYMENT') : undefined;
+const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner }) => {
+  const isConsortiumsBook = owner !== undefined;
+  const takesMoneyOut = isEquity(to) && !isEquity(from);
+  return isConsortiumsBook && takesMoneyOut ? refusal('ENTER_PAYMENT') : undefined;
+};
 
 /** Paying back a loan is spending, for which the officers of a consortium have a limit. */
 const mayRepay: Rule = ({ data }, _state, known) =>

@@ -14,7 +14,10 @@ const itemId = described(idSchema, 'The payment, as `accountItems` lists it.');
 
 function findPayment(state: AccountState, id: string): Item | undefined {
   const item = findItem(state, id);
-  return item?.kind === 'PAYMENT' && item.paidAt && !paymentOfDifference(id) ? item : undefined;
+  if (item?.kind !== 'PAYMENT' || !item.paidAt) return undefined;
+  // A gain or loss from exchange rates is stored as a payment too, beside the real one.
+  const isExchangeDifference = Boolean(paymentOfDifference(id));
+  return isExchangeDifference ? undefined : item;
 }
 
 const lacksEvidence: AccountRule<OnItem> = ({ data }, state) => {

@@ -31,7 +31,8 @@ export const FreeAdvances = systemCommand({
   lookups: ({ association, data }) => ({ pool: sharingOutStream(association, data.action.id) }),
   decide: ({ now, cause, data: { action, dueAt = now } }, state, known: PoolLookups) => {
     if (state.status !== 'OPEN') return accept();
-    const waiverEndEvents = isOver(known) ? waiverEvents(state, action, 0) : [];
+    const nothingWaived = 0;
+    const waiverEndEvents = isOver(known) ? waiverEvents(state, action, nothingWaived) : [];
     if (!hasAdvancesToFree(state, action, known, cause)) return accept(...waiverEndEvents);
     const data = { ...state.whose, action, ...effectsOfFreedAdvances(state, action, now, dueAt) };
     return accept<AccountEvent>({ type: 'AdvancesFreed', data }, ...waiverEndEvents);

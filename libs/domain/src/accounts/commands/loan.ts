@@ -39,8 +39,8 @@ const instalmentDates = (
 export const hasTermsOfLoan: AccountRule<PaymentInput & LoanTerms> = ({ now, data }, _state, { association }) => {
   // A payment whose `advanceFor` is a consortium is a loan from this consortium.
   const isLoan = data.advanceFor?.kind === 'consortium';
-  if (isLoan !== (data.dueAt !== undefined))
-    return inputRefusal('dueAt', 'must be given for a loan, and for nothing else');
+  const hasDueDate = data.dueAt !== undefined;
+  if (isLoan !== hasDueDate) return inputRefusal('dueAt', 'must be given for a loan, and for nothing else');
   if (data.dueAt === undefined) return undefined;
   if (data.direction === 'IN' || data.party.kind !== 'MEMBER')
     return inputRefusal('advanceFor', 'can name a consortium only if it pays a loan to a member');

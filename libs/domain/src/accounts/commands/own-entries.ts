@@ -86,13 +86,14 @@ type Rule = Policy<Entry, AccountState, Lookups>;
 const differenceInCount = /\b(shortfall|overage)$/i;
 
 /** An entry needs a receipt or a voucher, unless it corrects another entry or is a difference in a cash count. */
-const hasPaper: Rule = ({ data: { evidence, reference, replaces, account, category = account } }) => {
+const hasReceiptOrVoucher: Rule = ({ data: { evidence, reference, replaces, account, category = account } }) => {
   if (evidence || reference || replaces) return undefined;
   return category !== undefined && differenceInCount.test(category) ? undefined : refusal('RECEIPT_MISSING');
 };
 
 const fitsItsParty: Rule = ({ data }, _state, { supplier }) => {
-  if (!data.isUnpaid && (supplier ?? data.dueAt))
+  const hasFieldsOfUnpaidEntry = supplier !== undefined || data.dueAt !== undefined;
+  if (hasFieldsOfUnpaidEntry && !data.isUnpaid)
     return inputRefusal('isUnpaid', 'must be true with a supplier or a due date');
   if (supplier?.state.status === 'ERASED') return refusal('PARTY_ERASED');
   return supplier?.state.status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
@@ -106,7 +107,7 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
     ...(data.supplierId && { supplier: supplierStream(association, data.supplierId) }),
   }),
   input: (fields) => objectSchema({ ...fields, ...entryFields }),
-  allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasPaper, fitsItsParty],
+  allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasReceiptOrVoucher, fitsItsParty],
 });
 
 /**
@@ -116,7 +117,9 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
 function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspent?: Refusal; aboveLimit?: Money } {
   // The limit applies to one expense. A correction counts as the expense that it replaces.
   const { through = 'BANK', amount, isUnpaid, evidence, replaces: expenseId = newItemId(id) } = data;
-  const overspent = owner && spendingRefusal({ owner }, { on: expenseId, total: amount });
+  const isAssociationsBook = owner === undefined;
+  if (isAssociationsBook) return {};
+  const overspent = spendingRefusal({ owner }, { on: expenseId, total: amount });
   if (!overspent) return {};
   const isTakenByBank = through === 'BANK' && !isUnpaid && evidence !== undefined;
   const aboveLimit = subtractMoney(amount, mostToSpend(requireExisting(owner.state), expenseId));
@@ -126,14 +129,18 @@ function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspe
 function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
   const { id, data } = command;
   const { through = 'BANK', amount, paidAt, supplierId, isRefund = false, isUnpaid = false, ...entry } = data;
-  const goesOut = account.startsWith('expense') !== isRefund;
+  const isExpense = account.startsWith('expense');
+  const goesOut = isRefund ? !isExpense : isExpense;
   const { overspent, aboveLimit } = goesOut ? checkLimit(command, known) : {};
   if (overspent) return refuse(overspent);
   const dueAt = data.dueAt ?? daysAfter(paidAt, getRules(known.association).paymentDueDays);
   const bookingFields = isUnpaid
     ? { kind: 'OBLIGATION' as const, against: account, datedAt: paidAt, dueAt }
     : { kind: 'TRANSFER' as const, against: through.toLowerCase(), to: account, paidAt };
-  const party = { kind: supplierId ? 'SUPPLIER' : 'BOOK', id: supplierId ?? bookOfCommand(data) } as const;
+  // An entry without a supplier is on the account that the book keeps under its own name.
+  const party = supplierId
+    ? { kind: 'SUPPLIER' as const, id: supplierId }
+    : { kind: 'BOOK' as const, id: bookOfCommand(data) };
   // An amount is below zero if it is in the party's favour: money that came in, or a bill that the book has to pay.
   const isInFavourOfParty = isUnpaid ? goesOut : !goesOut;
   const signedAmount = money(isInFavourOfParty ? -amount.minor : amount.minor, amount.currency);

@@ -36,10 +36,10 @@ export const PostObligation = systemCommand({
   decide: (command, state, { association }: AssociationLookups) => {
     const { now, data, cause } = command;
     const obligation = withCurrentBill(withoutPaidCredit(data, state), state);
-    const cancelsItem = state.status === 'OPEN' && !isDecisionPosted(state, data, cause);
-    const amount = obligation.amount ?? (cancelsItem ? calculateAmountToCancel(state, obligation) : undefined);
+    const amount = obligation.amount ?? findCancelledAmount(state, data, obligation, cause);
     if (!amount) return accept(...replacedReductionEvents(state, data));
-    if (amount.minor === 0 || findItem(state, data.itemId)) return accept();
+    const isPostedAlready = findItem(state, data.itemId) !== undefined;
+    if (amount.minor === 0 || isPostedAlready) return accept();
 
     const { document, formerDocuments, purpose } = data;
     // The cancellation of a mistake gets the accounting date of that mistake.
@@ -50,11 +50,27 @@ export const PostObligation = systemCommand({
     };
     // Free credit is matched with open debts only after the last of these postings.
     const matchesOnce = true;
-    const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details, matchesOnce);
+    const account = openAccount(state, { ...partyAndBook(data), amount });
+    const postings = new Postings(account, now, details, matchesOnce);
     postChanges(postings, obligation, amount, now, getRules(association));
     return accept(...postings.events.map(markChangeByDispute));
   },
 });
+
+/**
+ * Finds the amount of a cancellation. Returns undefined if there is nothing to cancel.
+ * @param sent the obligation as the command has it
+ * @param adjusted the same obligation, pointed at the item that it cancels now
+ */
+function findCancelledAmount(
+  state: AccountState,
+  sent: Obligation,
+  adjusted: Obligation,
+  cause: Cause | undefined,
+): Money | undefined {
+  if (state.status !== 'OPEN' || isDecisionPosted(state, sent, cause)) return undefined;
+  return calculateAmountToCancel(state, adjusted);
+}
 
 /** Takes the amount off earlier items, posts the rest as a new debt, and then adjusts what depends on these bills. */
 function postChanges(
@@ -97,8 +113,9 @@ const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: 
  * stays, and the obligation becomes a new debt.
  */
 function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
-  const credit = data.keepsPayout && findItem(state, data.undoes);
-  if (!credit || state.status !== 'OPEN') return data;
+  if (!data.keepsPayout || state.status !== 'OPEN') return data;
+  const credit = findItem(state, data.undoes);
+  if (!credit) return data;
   const isPaid = getMatches(state, credit.itemId).some(
     ({ debit, minor }) => minor > 0 && findItem(state, debit)?.kind === 'PAYMENT',
   );

@@ -27,10 +27,15 @@ export function refusalToReverse(state: AccountState, id: string) {
   const item = findItem(state, id);
   if (!item) return noSuch('item', 'itemId');
   if (paymentOfDifference(item.itemId)) return refusal('PART_OF_PAYMENT');
+  return isPostedBySystem(item) ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
+}
+
+/** Whether the item is a debt from a joint action, or a line of dues or of an opening list. */
+function isPostedBySystem({ action, kind }: Item): boolean {
   // The book's own bills and claims have no `action`.
-  const isPostedElsewhere =
-    item.action && (item.kind === 'OBLIGATION' || (item.kind === 'TRANSFER' && !isJointAction(item.action)));
-  return isPostedElsewhere ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
+  if (!action) return false;
+  const isOpeningBalance = kind === 'TRANSFER' && !isJointAction(action);
+  return kind === 'OBLIGATION' || isOpeningBalance;
 }
 
 interface Replacing {
@@ -55,8 +60,10 @@ export const accountOfReplaced = (state: AccountState, { formerAccount }: PartyL
 export const canReplacePayment: AccountRule<Replacing> = (command, state, known) => {
   const { replaces, formerParty, party } = command.data;
   const wrongItem = findItem(known.formerAccount?.state ?? noAccount, replaces);
-  const canMove = wrongItem?.kind === 'PAYMENT' && wrongItem.undoes === undefined && formerParty?.id !== party.id;
-  return formerParty && !canMove ? noSuch('payment', 'replaces') : canReplace(command, accountOfReplaced(state, known));
+  const isPayment = wrongItem?.kind === 'PAYMENT' && wrongItem.undoes === undefined;
+  const canMove = isPayment && formerParty?.id !== party.id;
+  if (formerParty && !canMove) return noSuch('payment', 'replaces');
+  return canReplace(command, accountOfReplaced(state, known));
 };
 
 /** A payment that moves to another party records the wrong payment in `movedFrom`, so that it can be reversed there. */
@@ -67,13 +74,17 @@ export function movedFromField({ formerAccount }: PartyLookups, wrongItem: Item 
   return { movedFrom: { party: whose.party, itemId, amount: money(minor, currency), ...ifSet({ paidAt, against }) } };
 }
 
+/** Whether the account has the item, and some of its amount was not reversed. */
+const hasAmountLeft = (state: AccountState, itemId: string): boolean => Boolean(findItem(state, itemId)?.left);
+
 /** The account as it will be once the wrong entry on it is reversed. The right entry is judged by this. */
 export function withoutReplaced(state: AccountState, { replaces }: Replacing, now: Instant): AccountState {
-  if (state.status === 'ABSENT' || replaces === undefined || !findItem(state, replaces)?.left) return state;
+  if (state.status === 'ABSENT' || replaces === undefined || !hasAmountLeft(state, replaces)) return state;
   // This reversal is never stored, so its id does not matter. `isFollowed` keeps other credit from settling the bills
   // that the reversal opens again.
   const postings = new Postings(state, now);
-  reverseReplaced(postings, 'trial', replaces, { isFollowed: true });
+  const placeholderId = 'trial';
+  reverseReplaced(postings, placeholderId, replaces, { isFollowed: true });
   return postings.account;
 }
 
@@ -101,7 +112,8 @@ export const ReverseMovedPayment = defineCommand<
   policies: [systemOnly],
   stream: ({ association, data }) => accountStream(association, data.party.id, data.book),
   decide: ({ now, data: { itemId, undoes } }, state) => {
-    if (state.status === 'ABSENT' || findItem(state, itemId) || !findItem(state, undoes)?.left) return accept();
+    const isPostedAlready = findItem(state, itemId) !== undefined;
+    if (state.status === 'ABSENT' || isPostedAlready || !hasAmountLeft(state, undoes)) return accept();
     const postings = new Postings(state, now);
     reverseReplaced(postings, itemId, undoes);
     return accept(...postings.events);

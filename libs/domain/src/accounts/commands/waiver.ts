@@ -45,8 +45,9 @@ export const NotePrepaidBill = systemCommand({
   type: 'NotePrepaidBill',
   description:
     'The system records that a member’s prepayment covered its whole bill, so that it counts for the allowance.',
-  decide: ({ data: { action } }, state) =>
-    state.status === 'ABSENT' || state.prepaidBills?.has(action.id)
-      ? accept()
-      : accept({ type: 'PrepaymentBilled', data: { ...state.whose, action: { kind: action.kind, id: action.id } } }),
+  decide: ({ data: { action } }, state) => {
+    if (state.status === 'ABSENT' || state.prepaidBills?.has(action.id)) return accept();
+    const wholeAction = { kind: action.kind, id: action.id };
+    return accept({ type: 'PrepaymentBilled', data: { ...state.whose, action: wholeAction } });
+  },
 });

@@ -43,9 +43,12 @@ export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
     const kind = isCredit ? ('PAYABLE' as const) : ('RECEIVABLE' as const);
     const lines = memberIds.map((member) => ({ party: memberParty(member), kind, amount }));
     const run = { ...terms, ...newBatch(id, terms.book, lines), datedAt: dateInPeriod(terms, now) };
-    const limitRefusal =
-      isCredit && spendingRefusal(known, { total: money(amount.minor * lines.length, amount.currency) });
-    if (limitRefusal) return refuse(limitRefusal);
+    if (isCredit) {
+      // Credits count as spending, for which the officers of a consortium have a limit.
+      const total = money(amount.minor * lines.length, amount.currency);
+      const limitRefusal = spendingRefusal(known, { total });
+      if (limitRefusal) return refuse(limitRefusal);
+    }
     const similarRunTitle = findSimilarRuns(state, run).at(-1);
     if (similarRunTitle && !terms.isRepeated) return refuse(refusal('CHARGED_ALREADY', { title: similarRunTitle }));
     return accept({ type: 'ChargesProposed', data: { ...run, ...categoryNameField(terms.account, known) } });

@@ -31,7 +31,8 @@ import type { Batch } from './state';
 /** The title of a run that waits can't be edited, because the approver must approve what they have read. */
 const hasEditableTitle: BatchRule<OnBatch> = ({ data }, state) => {
   const { isApproved, postings } = getBatch(state, data);
-  return isApproved && postings.title ? undefined : refusal('NO_APPROVED_RUN');
+  const isRun = Boolean(postings.title);
+  return isApproved && isRun ? undefined : refusal('NO_APPROVED_RUN');
 };
 
 export const EditBatchTitle = batchCommand({
@@ -82,7 +83,9 @@ const countMembers = (lines: readonly BatchLine[]): number => uniqBy(lines, ({ p
  */
 const isRunOfBills: BatchRule<Correction> = ({ data }, state) => {
   const { title, lines } = getBatch(state, data).postings;
-  if (!title || lines.some(({ kind }) => kind === 'PAYABLE')) return refusal('CORRECTED_BY_LINE');
+  const isOpeningList = !title;
+  const hasCredits = lines.some(({ kind }) => kind === 'PAYABLE');
+  if (isOpeningList || hasCredits) return refusal('CORRECTED_BY_LINE');
   const onlyMemberId = countMembers(lines) === 1 ? lines[0]?.party?.id : undefined;
   return data.partyId === onlyMemberId
     ? undefined
@@ -136,7 +139,8 @@ export const CorrectBatch = batchCommand({
     const { reason, dueAt, partyId: subjectId = bookOfCommand(data) } = data;
     const amounts = changedAmounts(data);
     const rightAmount = (line: BatchLine) => amounts.find((amount) => appliesToLine(line, amount))?.right;
-    const lines = batch.postings.lines.filter((line) => movesDueDate(batch, data) || rightAmount(line));
+    const isChanged = (line: BatchLine) => movesDueDate(batch, data) || rightAmount(line) !== undefined;
+    const lines = batch.postings.lines.filter(isChanged);
     const reversalId = newId('reversal', id);
     const replacements = lines.map((line, index) => {
       return { ...line, itemId: partId('entry', reversalId, `${index}`), amount: rightAmount(line) ?? line.amount };

@@ -1,4 +1,5 @@
-// A second person approves or rejects a batch, or a change of one.
+// A second person approves or rejects a batch, or a reversal of some of its lines. A batch is a list of amounts that
+// are posted together: a run of dues, charges or credits, or the opening list of a book.
 import { Type } from '@sinclair/typebox';
 import { accept, ifSet, optional, type Refusal } from '@jointly/kernel';
 import type { Proposed } from '../../framework/approval';
@@ -31,7 +32,10 @@ function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal 
 /** The approval must name the same party as the reversal. Otherwise `isNotOwnAccount` would check another member. */
 const namesItsParty: BatchRule<OnBatch> = ({ data }, state) => {
   const { reversal } = getBatch(state, data);
-  return !reversal || reversal.partyId === (data.partyId ?? bookOfCommand(data)) ? undefined : noSuch('proposal');
+  if (!reversal) return undefined;
+  // A reversal that is not for one party has the owner of the book as its party.
+  const namedPartyId = data.partyId ?? bookOfCommand(data);
+  return reversal.partyId === namedPartyId ? undefined : noSuch('proposal');
 };
 
 export const [ApproveBatch, RejectBatch] = batchApproval({

@@ -44,11 +44,12 @@ export function computeDues(terms: DuesTerms, members: readonly DuesPayer[], sta
     const { id: memberId, joinedAt } = member;
     const rate = rates.find((candidate) => rateApplies(member, candidate))?.amount;
     const withoutDues = whyWithoutDues(member, rate);
-    const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !chargedMembers.JOINING_FEE.has(memberId);
+    const isNewMember = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt;
+    const owesJoiningFee = isNewMember && !chargedMembers.JOINING_FEE.has(memberId);
     const party = memberParty(memberId);
     const charges: { party: Party; kind: 'DUES' | 'JOINING_FEE'; amount: Money }[] = [];
     if (rate && !withoutDues) charges.push({ party, kind: 'DUES', amount: rate });
-    if (isNew && joiningFee?.minor) charges.push({ party, kind: 'JOINING_FEE', amount: joiningFee });
+    if (owesJoiningFee && joiningFee?.minor) charges.push({ party, kind: 'JOINING_FEE', amount: joiningFee });
     return { memberId, charges, withoutDues };
   });
 }
@@ -81,8 +82,11 @@ const hasCharges: BatchRule<Run> = ({ data }, state) => {
  * Returns the accounting date of a run: the present time if that is within the run's period, and otherwise the nearest
  * moment of the period. So the dues are income of the right year.
  */
-export const dateInPeriod = ({ periodStartsAt, periodEndsAt }: Period, now: Instant): Instant =>
-  now < periodEndsAt ? latest(periodStartsAt, now) : later(periodEndsAt, -1);
+export function dateInPeriod({ periodStartsAt, periodEndsAt }: Period, now: Instant): Instant {
+  if (now < periodEndsAt) return latest(periodStartsAt, now);
+  const lastMillisecondOfPeriod = later(periodEndsAt, -1);
+  return lastMillisecondOfPeriod;
+}
 
 export const ProposeDues = batchCommand({
   type: 'ProposeDues',

@@ -38,10 +38,14 @@ const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed,
  * Describes the total and then the lines, of which there may be thousands. The total of an opening list goes to the
  * reserve, and is labelled so.
  */
-const totalAndLines = ({ title, lines }: Listed) => ({
-  [title ? 'total' : 'toReserve']: totalOfLines(lines),
-  entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
-});
+function totalAndLines({ title, lines }: Listed) {
+  const isOpeningList = !title;
+  const totalLabel = isOpeningList ? 'toReserve' : 'total';
+  return {
+    [totalLabel]: totalOfLines(lines),
+    entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
+  };
+}
 
 function describeCorrection({ lines: [wrong] }: Listed, { party, kind, amount, dueAt, document }: BatchLine) {
   const changedBy = wrong && subtractMoney(amount, wrong.amount);
@@ -50,6 +54,7 @@ function describeCorrection({ lines: [wrong] }: Listed, { party, kind, amount, d
 
 function describeCorrectedRun(wrong: Listed, lines: BatchLine[]) {
   const difference = subtractMoney(totalOfLines(lines), totalOfLines(wrong.lines));
+  // The title is hidden, and shown under the label `correctedRun` instead.
   return { title: undefined, correctedRun: wrong.title, difference, ...totalAndLines({ ...wrong, lines }) };
 }
 
@@ -74,7 +79,8 @@ function chargesProposal(run: DataOfType<BatchEvent, 'ChargesProposed'>): Propos
   const kind = isCredit ? 'CREDITS' : 'CHARGES';
   const memberIds = run.lines.map((line) => requireParty(line).id);
   if (memberIds.length === 1) return batchProposal(kind, run, { partyId: memberIds[0] });
-  return batchProposal(kind, run, isCredit && !run.isForAll ? { favouredIds: memberIds } : {});
+  const favoursSomeMembers = isCredit && !run.isForAll;
+  return batchProposal(kind, run, favoursSomeMembers ? { favouredIds: memberIds } : {});
 }
 
 /** Builds the proposal for a reversal. Its amount is that of the corrected lines, or else of the withdrawn lines. */

@@ -1,4 +1,5 @@
-// Withdraws lines of an approved batch, or corrects the amount of one. Both take two people.
+// Withdraws lines of an approved batch, or corrects the amount of one. Both take two people. A batch is a run of dues,
+// charges or credits, or an opening list. Each rule here returns a refusal, or undefined if it is met.
 import {
   accept,
   described,
@@ -61,7 +62,8 @@ const hasValidAmount: BatchRule<Reversing> = ({ data }, state, { association }) 
   const [line] = linesToReverse(state, data);
   if (!amount || !line) return undefined;
   if (itemId === undefined) return inputRefusal('itemId', 'must be given with an amount');
-  const amountRefusal = entryAmountRefusal(association.state, line.kind === 'BANK' ? absoluteAmount(amount) : amount);
+  const mayBeOverdraft = line.kind === 'BANK';
+  const amountRefusal = entryAmountRefusal(association.state, mayBeOverdraft ? absoluteAmount(amount) : amount);
   if (amountRefusal) return amountRefusal;
   return amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined;
 };
@@ -88,10 +90,12 @@ function findRelievedMembers(
   { postings, isForSome }: Batch,
   { partyId: onlyPartyId }: Reversing,
 ): string[] | undefined {
+  const withdrawsWholeRun = onlyPartyId === undefined;
+  const chargedOnlySome = isForSome ?? postings.lines.length === 1;
+  if (!withdrawsWholeRun || !chargedOnlySome) return undefined;
   const charges = postings.lines.filter(({ kind }) => kind === 'RECEIVABLE');
-  const ids = charges.flatMap(({ party }) => party?.id ?? []);
-  const isSinglingOut = isForSome ?? postings.lines.length === 1;
-  return onlyPartyId === undefined && isSinglingOut && ids.length > 0 ? ids : undefined;
+  const memberIds = charges.flatMap(({ party }) => party?.id ?? []);
+  return memberIds.length > 0 ? memberIds : undefined;
 }
 
 export const ReverseBatch = batchCommand({
@@ -113,8 +117,8 @@ export const ReverseBatch = batchCommand({
     const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: subjectId, reason, lines };
     const [wrongLine] = lines;
     const favouredField = ifSet({ favouredIds: findRelievedMembers(batch, data) });
-    if (!amount || !wrongLine)
-      return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favouredField } });
+    const onlyWithdraws = !amount || !wrongLine;
+    if (onlyWithdraws) return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favouredField } });
     const replacement = { ...wrongLine, itemId: partId('entry', reversal.reversalId, 'line'), amount };
     const overspendingRefusal = limitRefusal(state, batch, { wrong: wrongLine, right: replacement }, known);
     return overspendingRefusal

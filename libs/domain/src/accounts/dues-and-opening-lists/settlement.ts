@@ -48,11 +48,11 @@ function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
   const optionalFields = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
-  const corrects = replaces !== undefined && item.amount.minor > 0 && { corrects: true as const };
+  const replacesBill = replaces !== undefined && item.amount.minor > 0;
   return postDebt(requireParty(line), {
     ...item,
     ...optionalFields,
-    ...corrects,
+    ...(replacesBill && { corrects: true as const }),
     against: batch.account ?? accounts[kind],
     dueAt,
   });
@@ -72,6 +72,10 @@ function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
 }
 
 const intoReserve = { against: 'reserve', to: 'opening' };
+
+/** The signs with which lines count when they are posted, and when they are reversed. */
+const whenPosted = 1;
+const whenReversed = -1;
 
 /**
  * Moves the balance of an opening list's lines to the free reserve, so that the account `opening` ends at zero.
@@ -97,17 +101,18 @@ function replaceLines(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[
 
 const postReplacement = (batch: BatchPostings, line: BatchLine): Reaction[] => [
   ...postLine(batch, line, ifSet({ replaces: batch.lines[0]?.itemId })),
-  ...moveRestToReserve({ ...batch, lines: [line] }, line.itemId, 1),
+  ...moveRestToReserve({ ...batch, lines: [line] }, line.itemId, whenPosted),
 ];
 
 export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountEvent>('batch-settlement', {
   BatchApproved: ({ data }) => [
     ...data.lines.flatMap((line) => postLine(data, line)),
-    ...moveRestToReserve(data, data.batchId, 1),
+    ...moveRestToReserve(data, data.batchId, whenPosted),
   ],
+  // A reversal has `replacements` if it corrects a whole run, and one `replacement` if it corrects a single line.
   BatchReversed: ({ data }) => [
     ...(data.replacements ? replaceLines(data) : data.lines.flatMap((line) => reverseLine(data, line))),
-    ...moveRestToReserve(data, data.reversalId, -1),
+    ...moveRestToReserve(data, data.reversalId, whenReversed),
     ...(data.replacement ? postReplacement(data, data.replacement) : []),
   ],
   // If the decision on a dispute changes an item of an opening list, the reserve changes by the same amount.

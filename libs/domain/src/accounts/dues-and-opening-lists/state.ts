@@ -85,9 +85,10 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
   OpeningListProposed: withProposedBatch,
   BatchApproved: (state, { data }) => withChangedBatch(state, data.batchId, () => ({ isApproved: true })),
   BatchRejected: (state, { data: { batchId, reversalId } }) =>
-    withChangedBatch(state, batchId, ({ postings }) =>
-      reversalId === undefined ? { postings: { ...postings, lines: [] } } : { reversal: undefined },
-    ),
+    withChangedBatch(state, batchId, ({ postings }) => {
+      const rejectsBatchItself = reversalId === undefined;
+      return rejectsBatchItself ? { postings: { ...postings, lines: [] } } : { reversal: undefined };
+    }),
   BatchReversalProposed: (state, { data, metadata }) => {
     const { batchId, reversalId, partyId, lines, replacement, replacements, dueAt } = data;
     const corrected = replacements && { replacements, ...ifSet({ dueAt }) };
@@ -147,7 +148,9 @@ export function findSimilarRuns(
   run: Period & Pick<BatchPostings, 'batchId' | 'lines'>,
 ): string[] {
   const keys = new Set(run.lines.map(similarityKey));
-  const runsInPeriod = batches.delete(run.batchId).filter((batch) => overlaps(batch, run));
+  // `batches` is a map of Immutable.js, so `delete` and `filter` return new maps.
+  const otherBatches = batches.delete(run.batchId);
+  const runsInPeriod = otherBatches.filter((batch) => overlaps(batch, run));
   return [...runsInPeriod.values()]
     .filter(({ postings }) => postings.lines.some((line) => keys.has(similarityKey(line))))
     .map(({ postings }) => orThrow(postings.title, 'the title of a run'));

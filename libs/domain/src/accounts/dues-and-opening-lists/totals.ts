@@ -5,8 +5,10 @@ import type { BatchLine } from './events';
 type Line = Pick<BatchLine, 'kind' | 'amount'>;
 
 /** A line's signed amount in minor units: above zero for what the book has or is owed, and below zero for the rest. */
-export const asDebit = ({ kind, amount: { minor } }: Line): number =>
-  kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;
+export function asDebit({ kind, amount: { minor } }: Line): number {
+  const isOwedByBook = kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN';
+  return isOwedByBook ? -minor : minor;
+}
 
 /** Returns the currency that all lines of a batch share. There has to be a line. */
 export const currencyOfLines = ([first]: readonly Line[]) =>

@@ -64,7 +64,9 @@ function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean):
 function toBill(account: OpenAccount, item: Item, isStrict: boolean): Bill | undefined {
   const isDebt = item.minor > 0 && item.left > 0 && !item.undoes;
   const dueAt = isDebt ? currentDueDate(account.items, item) : undefined;
-  if (!dueAt || (isStrict && isUnbilled(account, item))) return undefined;
+  if (!dueAt) return undefined;
+  // A prepayment is listed only once its purchase is billed.
+  if (isStrict && isUnbilled(account, item)) return undefined;
   // An owner earns what it pays for using its own asset, so only the unpaid parts of such a bill are listed.
   const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
   const allParts = splitBySettlement(account, item, isStrict);
@@ -144,7 +146,8 @@ function averageDaysLate(bills: readonly Bill[], now: Instant): string {
       weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(dueAt, settledAt ?? now)));
       totalAmount += minor;
     }
-  return weightedDays.div(totalAmount || 1).toFixed(1);
+  if (totalAmount === 0) return '0.0';
+  return weightedDays.div(totalAmount).toFixed(1);
 }
 
 const twoYears = days(731);

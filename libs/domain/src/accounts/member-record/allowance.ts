@@ -44,9 +44,8 @@ function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now
     const dueAt = orThrow(currentDueDate(account.items, debt), 'the due date of a debt');
     return monthNumber(now) - monthNumber(dueAt);
   };
-  const countedDebts = debts.filter(
-    (debt) => !isUnbilled(account, debt) && ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack,
-  );
+  const isRecent = (debt: Item): boolean => ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack;
+  const countedDebts = debts.filter((debt) => !isUnbilled(account, debt) && isRecent(debt));
   const months = groupBy(countedDebts, (debt) => String(ageInMonths(debt))).values();
   const paidOnTimeByMonth = [...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)));
   return secondLargest(paidOnTimeByMonth) ?? 0;
@@ -75,18 +74,13 @@ const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_
  */
 function computeAllowance(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
   if (account.status === 'ABSENT') return { expected: null, allowance: 0 };
-  const { expected, goodRecord } = computePaymentReliability(
-    account,
-    account.whose.party.id as EnterpriseId,
-    now,
-    rules,
-  );
+  const memberId = account.whose.party.id as EnterpriseId;
+  const { expected, goodRecord } = computePaymentReliability(account, memberId, now, rules);
   if (!goodRecord) return { expected, allowance: 0 };
   const debts = purchaseDebts(account);
-  return {
-    expected,
-    allowance: Math.max(0, calculateProvenAmount(account, debts, now) - amountInUse(account, debts, actionId)),
-  };
+  const provenAmount = calculateProvenAmount(account, debts, now);
+  const usedAmount = amountInUse(account, debts, actionId);
+  return { expected, allowance: Math.max(0, provenAmount - usedAmount) };
 }
 
 /** How much of a cost the member need not pay ahead for, with all that an audit needs to compute it again. */

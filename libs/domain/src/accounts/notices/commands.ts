@@ -60,7 +60,8 @@ const { command: delegateCommand } = commandsIn<AccountState, AccountEvent, Memb
 
 const isOpenBill: Rule = ({ data }, account) => {
   const bill = findItem(account, data.itemId);
-  return bill && bill.minor > 0 && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
+  const isOwedByMember = bill !== undefined && bill.minor > 0;
+  return isOwedByMember && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
 };
 
 const noNoticeWaits: Rule<{ readonly isCorrection?: boolean }> = ({ data, now }, account) => {
@@ -70,7 +71,8 @@ const noNoticeWaits: Rule<{ readonly isCorrection?: boolean }> = ({ data, now },
   const entryId = notices?.get(data.itemId)?.takenUpBy;
   const isEntered = entryId !== undefined && entered.has(entryId);
   const waitingNotice = openNotice(account, data.itemId);
-  return isEntered || (waitingNotice && !isLapsedNotice(waitingNotice, now)) ? refusal('PAYMENT_REPORTED') : undefined;
+  const hasValidNotice = waitingNotice !== undefined && !isLapsedNotice(waitingNotice, now);
+  return isEntered || hasValidNotice ? refusal('PAYMENT_REPORTED') : undefined;
 };
 
 const hasOpenNotice = ({ data }: { readonly data: OnItem }, account: AccountState) =>
@@ -121,8 +123,11 @@ export const WithdrawPaymentNotice = delegateCommand({
  * Refuses to dismiss a notice that the member gave after the dismissal was proposed. When a second person approves the
  * dismissal, `now` is the time of the proposal.
  */
-const wasGivenBefore: AccountRule<OnItem> = ({ data, now }, account) =>
-  (openNotice(account, data.itemId)?.reportedAt ?? now) > now ? noSuch('notice', 'itemId') : undefined;
+const wasGivenBefore: AccountRule<OnItem> = ({ data, now }, account) => {
+  const notice = openNotice(account, data.itemId);
+  const wasGivenLater = notice !== undefined && notice.reportedAt > now;
+  return wasGivenLater ? noSuch('notice', 'itemId') : undefined;
+};
 
 const dismissPaymentNotice = accountCommand({
   type: 'DismissPaymentNotice',

@@ -18,8 +18,10 @@ export const isLapsedNotice = (
 export function openNotice(account: AccountState, billId: string): Notice | undefined {
   if (account.status === 'ABSENT' || !account.open.has(billId)) return undefined;
   const notice = account.notices?.get(billId);
-  const isWaiting = notice && !notice.hasEnded && (!notice.takenUpBy || account.rejected.has(notice.takenUpBy));
-  return isWaiting ? notice : undefined;
+  if (!notice || notice.hasEnded) return undefined;
+  const entryId = notice.takenUpBy;
+  if (!entryId) return notice;
+  return account.rejected.has(entryId) ? notice : undefined;
 }
 
 /**
@@ -28,14 +30,17 @@ export function openNotice(account: AccountState, billId: string): Notice | unde
  */
 function noticesAnsweredBy(payment: PaymentInput, account: AccountState): Notice[] {
   const { direction, payer, advanceFor, obligationId, furtherObligationIds = [], amount } = payment;
-  if (account.status === 'ABSENT' || !account.notices || direction !== 'IN' || payer) return [];
+  if (account.status === 'ABSENT' || !account.notices) return [];
+  const isPaidByPartyItself = direction === 'IN' && !payer;
+  if (!isPaidByPartyItself) return [];
   const openNotices = (bills: Iterable<string>) => uniq([...bills]).flatMap((id) => openNotice(account, id) ?? []);
   if (obligationId !== undefined) return openNotices([obligationId, ...furtherObligationIds]);
   if (advanceFor) return [];
   const waitingNotices = openNotices(account.notices.keys());
   const withSameAmount = waitingNotices.find(({ minor }) => minor === amount.minor);
   if (withSameAmount) return [withSameAmount];
-  return sumMinor(waitingNotices) === amount.minor && waitingNotices.length <= mostBills ? waitingNotices : [];
+  const paysAllNotices = sumMinor(waitingNotices) === amount.minor;
+  return paysAllNotices && waitingNotices.length <= mostBills ? waitingNotices : [];
 }
 
 /** One payment names so many bills at most. */
@@ -49,8 +54,9 @@ const daysWithoutEvidence = 7;
  * early as the wrong entry did, however late the wrong entry was approved.
  */
 function knownSince({ paidAt, countsFrom = paidAt, postedAt }: Item, now: Instant): Instant {
-  const times = [postedAt ?? now, daysAfter(countsFrom ?? now, daysWithoutEvidence)];
-  return times.sort()[0] ?? now;
+  const approvedAt = postedAt ?? now;
+  const knownAtLatest = daysAfter(countsFrom ?? now, daysWithoutEvidence);
+  return approvedAt < knownAtLatest ? approvedAt : knownAtLatest;
 }
 
 /**
@@ -64,10 +70,11 @@ export function fieldsFromNotices(payment: PaymentInput, account: AccountState, 
   const notices = noticesAnsweredBy(payment, account);
   const believedNotices = notices.filter((notice) => !isLapsedNotice(notice, now));
   // Money that came in is below zero on the account.
-  const enteredAt = replacedItem && -replacedItem.minor >= payment.amount.minor ? knownSince(replacedItem, now) : now;
-  const times = believedNotices.map(({ reportedAt }) => reportedAt).sort();
+  const wasEnteredBefore = replacedItem !== undefined && -replacedItem.minor >= payment.amount.minor;
+  const enteredAt = wasEnteredBefore ? knownSince(replacedItem, now) : now;
+  const reportTimes = believedNotices.map(({ reportedAt }) => reportedAt).sort();
   const isFullyReported = sumMinor(believedNotices) >= payment.amount.minor;
-  const knownAt = isFullyReported ? orThrow(times.at(-1), 'the time of the latest notice') : enteredAt;
+  const knownAt = isFullyReported ? orThrow(reportTimes.at(-1), 'the time of the latest notice') : enteredAt;
   const { party, direction, paidAt, payer, evidence } = payment;
   const isOwnPayment = party.kind === 'MEMBER' && direction === 'IN' && !payer;
   const countsFrom = daysBefore(knownAt, daysWithoutEvidence);

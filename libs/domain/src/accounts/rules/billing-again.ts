@@ -70,8 +70,10 @@ function divideAmongEarlierBills(
   }
 
   // Each bill first gets what the latest correction took off it, and then as much as it has room for.
-  fillShares(findLastTakenBack(account, latestOfEachDebt));
-  fillShares(() => Infinity);
+  const upToLastCorrection = findLastTakenBack(account, latestOfEachDebt);
+  const withoutLimit = () => Infinity;
+  fillShares(upToLastCorrection);
+  fillShares(withoutLimit);
   const parts = shares.filter(({ minor }) => minor > 0);
   return remainingAmount > 0 ? withIncrease(parts, remainingAmount, debt.dueAt ?? now, now) : parts;
 }
@@ -82,8 +84,13 @@ function divideAmongEarlierBills(
  */
 function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now: Instant): Part[] {
   const last = parts.at(-1);
-  const isDueAlike = last?.dueAt !== undefined && last.dueAt >= now && daysAfter(last.dueAt, 1) > dueAt;
-  return isDueAlike ? parts.with(-1, { ...last, minor: last.minor + added, added }) : [...parts, { minor: added }];
+  const withSeparateIncrease = [...parts, { minor: added }];
+  if (last?.dueAt === undefined) return withSeparateIncrease;
+  const isOverdue = last.dueAt < now;
+  const isDueMuchEarlier = daysAfter(last.dueAt, 1) <= dueAt;
+  if (isOverdue || isDueMuchEarlier) return withSeparateIncrease;
+  const increasedLast = { ...last, minor: last.minor + added, added };
+  return [...parts.slice(0, -1), increasedLast];
 }
 
 /** Builds one item for each part. The first item has the bill's id, so a part that was paid ahead comes last. */
@@ -122,13 +129,10 @@ function calculateComingReduction(
 ): number {
   const decisions = decisionsOnBill(items, obligation, bill.itemId);
   if (decisions.length === 0) return 0;
-  const restored = itemsForSameThing(items, obligation).filter(
-    (item) =>
-      toObligationId(item.itemId) === obligation.itemId &&
-      item.minor > 0 &&
-      !isChangeByDispute(item) &&
-      findDebtId(items, item) === findDebtId(items, bill),
-  );
+  const isPostedByObligation = (item: Item) => toObligationId(item.itemId) === obligation.itemId;
+  const raisesThisDebt = (item: Item) =>
+    item.minor > 0 && !isChangeByDispute(item) && findDebtId(items, item) === findDebtId(items, bill);
+  const restored = itemsForSameThing(items, obligation).filter(isPostedByObligation).filter(raisesThisDebt);
   const missingReduction = sumBy(decisions, (decision) =>
     calculateMissingReduction(items, obligation, decision, unpostedAmount),
   );
@@ -185,10 +189,9 @@ function findReplacement({ account: { items }, events }: Postings, obligation: O
     !item.continues &&
     !findDisputedBill(items, item) &&
     partsOfBill(items, item.itemId).length === 1;
-  const bill = bills.find(
-    (item) =>
-      replacedBy.includes(item.document ?? '') && lowered.every(({ nth }) => nth < item.nth) && isUntouched(item),
-  );
+  const hasReplacingDocument = (item: Item) => replacedBy.includes(item.document ?? '');
+  const isPostedAfterWrongBills = (item: Item) => lowered.every(({ nth }) => nth < item.nth);
+  const bill = bills.find((item) => hasReplacingDocument(item) && isPostedAfterWrongBills(item) && isUntouched(item));
   return bill && { bill, lowered };
 }
 
@@ -208,7 +211,9 @@ export function redateReplacement(postings: Postings, obligation: Obligation, no
     amount: money(minor, account.currency),
     ...ifSet({ action, against, observed, document, dueAt }),
   };
-  const calculateReduction = (bill: Item) => calculateComingReduction(account, obligation, bill, 0);
+  // The right bill is on the account already.
+  const unpostedAmount = 0;
+  const calculateReduction = (bill: Item) => calculateComingReduction(account, obligation, bill, unpostedAmount);
   const parts = divideAmongEarlierBills(account, replacement.lowered, debt, calculateReduction, now);
   const [first, ...furtherItems] = buildBillItems(account, debt, parts);
   if (!first?.continues) return;

@@ -1,4 +1,6 @@
-// Posts the reversals by which an obligation lowers or restores earlier items.
+// Posts the reversals by which an obligation lowers or restores earlier items on an account. An obligation is what a
+// joint action asks the account to post, such as a bill or a credit note. `Postings` collects the resulting events, and
+// its `account` changes with each of them.
 //
 // A "reduction" is an item by which the decision on a dispute lowered a bill. When that bill is corrected, the
 // reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
@@ -38,11 +40,11 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
   for (const id of listItemsToReduce(postings.account.items, obligation, minor)) {
     const lowersDebt = remainingAmount < 0 && getOrThrow(postings.account.items, id).minor > 0;
     if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount);
-    const limit =
-      remainingAmount > 0 && obligation.corrects ? calculateRestorableAmount(postings.account, id, now) : Infinity;
+    const restoresDebt = remainingAmount > 0 && obligation.corrects;
+    const limit = restoresDebt ? calculateRestorableAmount(postings.account, id, now) : Infinity;
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(remainingAmount), limit));
-    const hasDirectionOfRest = reversal.amount.minor * remainingAmount > 0;
-    if (!hasDirectionOfRest) continue;
+    const hasSameSignAsRest = reversal.amount.minor * remainingAmount > 0;
+    if (!hasSameSignAsRest) continue;
     postings.post(reversal);
     remainingAmount -= reversal.amount.minor;
   }
@@ -57,34 +59,31 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
 function useUpReductions(postings: Postings, obligation: Obligation, id: string, lowering: number): number {
   const { items } = postings.account;
   const billId = findOriginalItemId(items, id);
-  if (getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0) return 0;
-  // This is read anew each time, since every swap changes the account.
-  const unreversedAmount = (): number => getOrThrow(postings.account.items, id).left;
+  const hasNothingToLower = getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0;
+  if (hasNothingToLower) return 0;
+  // These are read anew each time, since every swap changes the account.
+  const currentItems = (): Items => postings.account.items;
+  const unreversedAmount = (): number => getOrThrow(currentItems(), id).left;
   let remainingAmount = lowering;
+
   for (const decision of decisionsOnBill(items, obligation, billId))
-    for (const { itemId, undoes = '' } of reductionsOfDecision(items, decision.itemId)) {
-      const excessReduction = -calculateMissingReduction(
-        postings.account.items,
-        obligation,
-        decision,
-        -remainingAmount,
-      );
+    for (const { itemId: reductionId, undoes: reducedBillId = '' } of reductionsOfDecision(items, decision.itemId)) {
+      const comingChange = -remainingAmount;
+      const excessReduction = -calculateMissingReduction(currentItems(), obligation, decision, comingChange);
+      const replaceableAmount = Math.min(remainingAmount, excessReduction);
       // The item can be the voiding of a credit note, which has raised the reduced bill.
-      const isRaise = id !== billId && undoes === billId;
-      const limit = Math.min(remainingAmount, excessReduction, isRaise ? unreversedAmount() : Infinity);
-      remainingAmount -= swapReduction(postings, obligation, {
-        reductionId: itemId,
-        loweredId: isRaise ? id : undoes,
-        limit,
-      });
+      const hasRaisedBill = id !== billId && reducedBillId === billId;
+      const swap = hasRaisedBill
+        ? { reductionId, loweredId: id, limit: Math.min(replaceableAmount, unreversedAmount()) }
+        : { reductionId, loweredId: reducedBillId, limit: replaceableAmount };
+      remainingAmount -= swapReduction(postings, obligation, swap);
     }
+
   // A bill that is cancelled as a whole also loses its remaining reductions. `adjustReductions` moves them to another.
-  for (const { itemId } of reductionsToTakeBack(postings.account.items, obligation, id))
-    remainingAmount -= swapReduction(postings, obligation, {
-      reductionId: itemId,
-      loweredId: id,
-      limit: remainingAmount - unreversedAmount(),
-    });
+  for (const { itemId: reductionId } of reductionsToTakeBack(currentItems(), obligation, id)) {
+    const amountBeyondBill = remainingAmount - unreversedAmount();
+    remainingAmount -= swapReduction(postings, obligation, { reductionId, loweredId: id, limit: amountBeyondBill });
+  }
   return lowering - remainingAmount;
 }
 
@@ -101,9 +100,12 @@ interface Swap {
 function swapReduction(postings: Postings, obligation: Obligation, { reductionId, loweredId, limit }: Swap): number {
   if (limit <= 0) return 0;
   const reductionReversal = nextReversal(postings, obligation, reductionId, limit);
-  postings.post(reductionReversal, [], { isSwap: true });
-  postings.post(nextReversal(postings, obligation, loweredId, reductionReversal.amount.minor), [], { isSwap: true });
-  return reductionReversal.amount.minor;
+  const swappedAmount = reductionReversal.amount.minor;
+  const settlesNothing: readonly string[] = [];
+  postings.post(reductionReversal, settlesNothing, { isSwap: true });
+  const lowering = nextReversal(postings, obligation, loweredId, swappedAmount);
+  postings.post(lowering, settlesNothing, { isSwap: true });
+  return swappedAmount;
 }
 
 /** Gives each decision's reduction the size that it has to have, once the obligation is posted. */

@@ -41,11 +41,16 @@ export function listItemsToReduce(items: Items, obligation: Obligation, minor: n
 function listBillsToLower(items: Items, obligation: Obligation, undoneIds: readonly string[]): string[] {
   const { undoes, document } = obligation;
   const bills = billsForSameThing(items, obligation);
-  const newestFirst = sortBy(bills, [(bill) => -firstBill(items, bill).nth, (bill) => -bill.nth]);
+  // A bill that was issued again is as old as the first bill for its debt.
+  const newestDebtFirst = (bill: Item) => -firstBill(items, bill).nth;
+  const newestBillFirst = (bill: Item) => -bill.nth;
+  const newestFirst = sortBy(bills, [newestDebtFirst, newestBillFirst]);
   const namedIds = [...newestFirst.map(toId).filter((id) => wholeBillId(id) === undoes), ...undoneIds];
   if (document !== undefined) return uniq([...namedIds, ...listDebtsInOrderOfDocument(items, obligation).map(toId)]);
   // A bill that is computed again loses its latest increase first, so that what is still owed keeps its due date.
-  const increases = newestFirst.filter((bill) => !bill.document && bill.observed && !isPrepayment(bill.itemId));
+  const countsForReliability = (bill: Item) => bill.observed !== undefined;
+  const isComputedBill = (bill: Item) => !bill.document && !isPrepayment(bill.itemId);
+  const increases = newestFirst.filter(countsForReliability).filter(isComputedBill);
   // A bill is revised after a hand-out. That changes mostly what the goods cost, so the largest bill comes first.
   const remainingBills = obligation.revises ? sortBy(bills, [(bill) => -bill.minor]) : bills;
   return uniq([...increases.map(toId), ...namedIds, ...remainingBills.map(toId)]);
@@ -112,9 +117,12 @@ export function calculateAmountToCancel(account: OpenAccount, obligation: Obliga
   const { itemId, undoes: cancelledId, leaves: stillOwed } = obligation;
   if (cancelledId === undefined || !items.has(cancelledId)) return undefined;
   const reversals = cancelledTogether(items, cancelledId).map((id) => buildReversal(account, itemId, id));
-  const minor = sumAmounts(reversals) - sumBy(reductionsToTakeBack(items, obligation, cancelledId), ({ left }) => left);
+  const cancelledReductions = sumBy(reductionsToTakeBack(items, obligation, cancelledId), ({ left }) => left);
+  const minor = sumAmounts(reversals) - cancelledReductions;
   if (minor === 0) return undefined;
   const remainingDebt = stillOwed?.minor ?? 0;
+  const cancelsCredit = minor > 0;
+  if (cancelsCredit) return money(minor - remainingDebt, currency);
   // Cancelling a debt never increases what the party owes.
-  return money(minor < 0 ? Math.min(0, minor + remainingDebt) : minor - remainingDebt, currency);
+  return money(Math.min(0, minor + remainingDebt), currency);
 }

@@ -7,6 +7,7 @@
 // A reduction is an item below zero that `undoes` a part of its bill. An item's `left` is the part that was not
 // reversed, and `nth` is its place in the order of posting. A "debt" is a first bill with all bills that were issued
 // again in its place and kept its due date. A bill that is "due anew" has a new due date, and starts a debt of its own.
+// An "obligation" is what a joint action asks the account to post, such as a corrected bill or a credit note.
 import { sumBy } from 'es-toolkit';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -78,7 +79,8 @@ export function calculateMissingReduction(
   // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
   const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
   const growth = Math.min(sumMinor(changes) + unpostedAmount, mostGrowth);
-  const requiredReduction = Math.max(0, -decision.minor + growth);
+  const decidedReduction = -decision.minor;
+  const requiredReduction = Math.max(0, decidedReduction + growth);
   const postedReduction = sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);
   return requiredReduction - postedReduction;
 }
@@ -94,12 +96,19 @@ function changesSinceDecision(items: Items, obligation: Obligation, decision: De
   };
   return itemsForSameThing(items, obligation).filter((item) => {
     const bill = bills.find(({ itemId }) => itemId === findOriginalItemId(items, item.itemId));
-    return bill !== undefined && !isChangeByDispute(item) && (item.nth > decision.nth || !isPartOfDisputedDebt(bill));
+    if (bill === undefined || isChangeByDispute(item)) return false;
+    const isPostedAfterDecision = item.nth > decision.nth;
+    return isPostedAfterDecision || !isPartOfDisputedDebt(bill);
   });
 }
 
-const voidsEarlierCredit = (items: Items, { minor, undoes, nth }: Item, decision: Decision): boolean =>
-  minor > 0 && nth > decision.nth && undoes !== undefined && getOrThrow(items, undoes).nth < decision.nth;
+/** Whether the item was posted after the decision, and reverses a credit from before the decision. */
+function voidsEarlierCredit(items: Items, { minor, undoes: creditId, nth }: Item, decision: Decision): boolean {
+  const reversesCredit = minor > 0 && creditId !== undefined;
+  const isPostedAfterDecision = nth > decision.nth;
+  if (!reversesCredit || !isPostedAfterDecision) return false;
+  return getOrThrow(items, creditId).nth < decision.nth;
+}
 
 /** The decisions whose reduction depends on this bill. */
 export const decisionsOnBill = (items: Items, obligation: Obligation, billId: string): Decision[] =>
@@ -118,20 +127,26 @@ interface Disputed {
  * Whether mediators can decide on the amount of a disputed bill. A decision changes one item. So a bill that was issued
  * again must be one item with the disputed amount. After an earlier decision it can also be lower.
  */
-export function canDecideAmount(account: OpenAccount, { lineId, minor, decisionId }: Disputed): boolean {
+export function canDecideAmount(account: OpenAccount, disputed: Disputed): boolean {
+  const { lineId: disputedBillId, minor: disputedAmount, decisionId } = disputed;
   const { items, whose } = account;
-  const billId = findBillToDecide(items, lineId);
+  const billId = findBillToDecide(items, disputedBillId);
   if (billId === undefined) return false;
-  if (billId === lineId) return true;
+  const wasIssuedAgain = billId !== disputedBillId;
+  if (!wasIssuedAgain) return true;
+
   const amountBeforeReductions = ({ itemId, left }: Item): number =>
     left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
   const { action, against, ...bill } = getOrThrow(items, billId);
   const currentAmount = amountBeforeReductions(bill);
-  if (currentAmount >= minor || !action) return currentAmount === minor;
+  if (currentAmount === disputedAmount) return true;
+  if (currentAmount > disputedAmount || !action) return false;
+
+  // The bill is lower. It can be decided only if it is all that the earlier decision applies to. That decision is
+  // looked up as for a correction of this bill.
   const obligation = { party: whose.party, itemId: billId, action, ...ifSet({ against }), corrects: true as const };
   const decision = listDecisions(items, obligation).find(({ itemId }) => itemId === decisionId);
-  return (
-    decision !== undefined &&
-    sumBy(listDecidedBills(items, obligation, decision), amountBeforeReductions) === currentAmount
-  );
+  if (!decision) return false;
+  const decidedBills = listDecidedBills(items, obligation, decision);
+  return sumBy(decidedBills, amountBeforeReductions) === currentAmount;
 }

@@ -69,13 +69,13 @@ export function computePosting(
  * on its own day, so later payments and set-offs first make room for it.
  */
 function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
-  const entry = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
-  const laterPaymentIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
+  const membersPayment = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
+  const laterPaymentIds = membersPayment?.hasEvidence ? releaseLaterPayments(draft, membersPayment) : [];
   for (const id of namedIds) {
-    if (entry?.hasEvidence) releaseLaterSetOffs(draft, id, item.itemId);
+    if (membersPayment?.hasEvidence) releaseLaterSetOffs(draft, id, item.itemId);
     matchWith(draft, item, id);
   }
-  if (entry && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
+  if (membersPayment && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
   for (const id of laterPaymentIds) matchUnnamedPayment(draft, id);
 }
 
@@ -85,7 +85,9 @@ function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds
  */
 function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
   const datedAt = findItem(account, correctedId)?.datedAt;
-  return datedAt && datedAt > getAccountingDate({ data, occurredAt: now }) && { datedAt };
+  if (!datedAt) return {};
+  const ownDate = getAccountingDate({ data, occurredAt: now });
+  return datedAt > ownDate ? { datedAt } : {};
 }
 
 /**
@@ -172,7 +174,9 @@ function dueDateAfterChange(
   { now, dueAt, isNamedByPerson }: Dates,
 ): Instant | undefined {
   const currentDueAt = currentDueDate(account.items, item);
-  if (item.open === 0 || item.minor < 0 || item.bound || item.kind === 'WRITE_OFF') return currentDueAt;
+  const isNoOpenDebt = item.open === 0 || item.minor < 0 || item.kind === 'WRITE_OFF';
+  const isAdvance = Boolean(item.bound);
+  if (isNoOpenDebt || isAdvance) return currentDueAt;
   if (currentDueAt === undefined) return dueAt ?? now;
   if (!dueAt) return currentDueAt;
   const wasSettled = before.items.get(item.itemId)?.open === 0;

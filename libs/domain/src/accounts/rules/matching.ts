@@ -1,6 +1,7 @@
 // Matches payments and credits with debts, and undoes matches when an item is reversed. An item above zero is a debit,
 // and one below zero a credit. A `bound` item is an advance or a deposit. An item has a `payer` if somebody else, such
 // as a guarantor, paid for the party. An item's `changed` lists the changes that its posting made to earlier matches.
+// A match records how much of a debit a credit has settled. A `Draft` is a working copy of the account.
 import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
@@ -57,17 +58,24 @@ export function cancelInstalments(draft: Draft, loanId: string): void {
   for (const { itemId } of instalments) replaceWriteOffs(draft, itemId, settlementId);
 }
 
+interface Pair {
+  readonly debit: Item;
+  readonly credit: Item;
+}
+
+const hasBoundItem = ({ debit, credit }: Pair): boolean => (debit.bound ?? credit.bound) === true;
+
+function isOfSameAction({ debit, credit }: Pair): boolean {
+  if (!debit.action || !credit.action) return false;
+  return isOfAction(debit, credit.action);
+}
+
 /**
  * Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action.
  */
 export function matchOpenItems(draft: Draft): void {
-  // A pair is bound if either of its items is.
-  const [boundPairs, freePairs] = partition(
-    matchablePairs(draft),
-    ({ debit, credit }) => (debit.bound ?? credit.bound) === true,
-  );
-  for (const { debit, credit } of boundPairs)
-    if (debit.action && credit.action && isOfAction(debit, credit.action)) draft.match(debit.itemId, credit.itemId);
+  const [boundPairs, freePairs] = partition(matchablePairs(draft), hasBoundItem);
+  for (const { debit, credit } of boundPairs.filter(isOfSameAction)) draft.match(debit.itemId, credit.itemId);
   // This leaves out credit that is reserved for payments to the party that still wait for confirmation. A payer's money
   // needs no such limit, since it is matched only with payments back to the payer.
   let spareCredit = freeCredit(draft.account);
@@ -81,10 +89,9 @@ export function matchOpenItems(draft: Draft): void {
  * being posted comes first, so that it uses the party's credit before it becomes a debt. What somebody paid for the
  * party can only be returned to that payer.
  */
-function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit: Item }[] {
-  const matchableItems = openItems(account).filter(
-    (item) => item.kind !== 'WRITE_OFF' && !(item.minor > 0 && isOnHold(account.items, item)),
-  );
+function matchablePairs({ account, by: postedId }: Draft): Pair[] {
+  const isDebitOnHold = (item: Item) => item.minor > 0 && isOnHold(account.items, item);
+  const matchableItems = openItems(account).filter((item) => item.kind !== 'WRITE_OFF' && !isDebitOnHold(item));
   const itemsByDate = Seq(matchableItems)
     .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt)
     .toArray();
@@ -103,7 +110,9 @@ function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit
  * pays nothing that is owed to another.
  */
 function canBeSetOff({ whose: { party, book = associationBook } }: OpenAccount, debit: Item, credit: Item): boolean {
-  if (party.id !== book || debit.kind !== 'OBLIGATION' || credit.kind !== 'OBLIGATION') return true;
+  const isBooksOwnAccount = party.id === book;
+  const areBothDebts = debit.kind === 'OBLIGATION' && credit.kind === 'OBLIGATION';
+  if (!isBooksOwnAccount || !areBothDebts) return true;
   const { action, against } = credit;
   if (!action || !debit.action) return false;
   return isOfAction(debit, action) && debit.action.part === action.part && debit.against === against;

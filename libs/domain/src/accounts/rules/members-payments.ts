@@ -87,14 +87,19 @@ export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: str
     const credit = draft.item(match.credit);
     // The match also counts as later if a later credit caused it, as when a returned prepayment frees an old payment.
     const cause = draft.account.items.get(match.by);
-    const isLater = [credit, cause].some(
-      (item) => item?.kind === 'OBLIGATION' && item.minor < 0 && (item.datedAt ?? '') > paidAt,
-    );
+    const isLater = isCreditAfter(credit, paidAt) || isCreditAfter(cause, paidAt);
     const isLaterSetOff = match.debit === billId && isLater && !credit.guaranteed;
     // What an owner earns by using its own asset stays set off against the bill for that use.
-    if (isLaterSetOff && ownCharges(draft.account.items, match.credit).length === 0)
-      draft.reduce(match, open - draft.item(billId).open);
+    if (!isLaterSetOff || ownCharges(draft.account.items, match.credit).length > 0) continue;
+    const missingRoom = open - draft.item(billId).open;
+    draft.reduce(match, missingRoom);
   }
+}
+
+/** Whether the item is an amount that the book owes the member, and is dated after this time. */
+function isCreditAfter(item: Item | undefined, time: string): boolean {
+  if (item?.kind !== 'OBLIGATION') return false;
+  return item.minor < 0 && (item.datedAt ?? '') > time;
 }
 
 /** The most matches that are undone for one payment. The limit leaves room in the event to make them all again. */

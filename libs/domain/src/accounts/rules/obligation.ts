@@ -82,7 +82,8 @@ export function newDebt(
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // The present formula of reliability does not use `reference`, but the event requires it.
   const observedField = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
-  const usualDueAt = against === 'cost' && amount.minor < 0 ? daysAfter(now, paymentDueDays) : now;
+  const isCostToPay = against === 'cost' && amount.minor < 0;
+  const usualDueAt = isCostToPay ? daysAfter(now, paymentDueDays) : now;
   return {
     itemId,
     kind: 'OBLIGATION',

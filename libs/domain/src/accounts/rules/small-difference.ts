@@ -17,8 +17,13 @@ const matchedItems = (account: OpenAccount, id: string): Item[] =>
     .filter(({ minor }) => minor > 0)
     .map(({ debit, credit }) => getOrThrow(account.items, debit === id ? credit : debit));
 
-const hadDifference = (account: OpenAccount, bill: Item): boolean =>
-  matchedItems(account, bill.itemId).some(({ itemId }) => (account.items.get(differenceId(itemId))?.left ?? 0) > 0);
+/** Whether a difference was posted with one of the bill's payments, and was not reversed. */
+function hadDifference(account: OpenAccount, bill: Item): boolean {
+  return matchedItems(account, bill.itemId).some((payment) => {
+    const difference = account.items.get(differenceId(payment.itemId));
+    return difference !== undefined && difference.left > 0;
+  });
+}
 
 /**
  * Finds the amount by which a payment was too low or too high for the last bill that it paid. Returns the write-off of
@@ -30,15 +35,18 @@ export function findSmallDifference(account: OpenAccount, paymentId: string, lim
   const payment = getOrThrow(account.items, paymentId);
   const bills = matchedItems(account, paymentId).filter(({ kind }) => kind === 'OBLIGATION');
   const bill = bills.find(({ open }) => open > 0) ?? bills.at(-1);
-  // Deposits and a guarantor's money are kept for their purpose.
-  if (!limit || !bill || isOnHold(account.items, bill) || payment.bound || payment.payer) return undefined;
-  const openItem = bill.open > 0 ? bill : payment;
-  const isSmall = openItem.open > 0 && openItem.open <= limit.minor && openItem.open * minBillToDifference <= bill.left;
-  if (!isSmall || hadDifference(account, bill)) return undefined;
+  if (!limit || !bill || isOnHold(account.items, bill)) return undefined;
+  // Deposits (`bound`) and the money of another `payer`, such as a guarantor, are kept for their purpose.
+  if (payment.bound || payment.payer) return undefined;
+  const wasPaidTooLittle = bill.open > 0;
+  const openItem = wasPaidTooLittle ? bill : payment;
+  const difference = openItem.open;
+  const isSmall = difference <= limit.minor && difference * minBillToDifference <= bill.left;
+  if (difference <= 0 || !isSmall || hadDifference(account, bill)) return undefined;
   const writeOff: NewItem = {
     itemId: differenceId(paymentId),
     kind: 'WRITE_OFF',
-    amount: money(-Math.sign(openItem.minor) * openItem.open, account.currency),
+    amount: money(-Math.sign(openItem.minor) * difference, account.currency),
     against: openItem.minor > 0 ? expenseAccount('DIFFERENCES') : incomeAccount('DIFFERENCES'),
     ...ifSet({ datedAt: payment.paidAt }),
   };

@@ -50,11 +50,10 @@ export function findLastTakenBack(account: OpenAccount, bills: readonly Item[]):
 function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
   if (findSwappedDecision(items, correction)) return [];
   const billId = findOriginalItemId(items, correction.itemId);
-  return correction.changed
-    .filter(
-      ({ debit, minor, by }) =>
-        debit === billId && minor < 0 && toObligationId(by) !== toObligationId(correction.itemId),
-    )
+  const loweredMatches = correction.changed.filter(({ debit, minor }) => debit === billId && minor < 0);
+  const isMadeByOtherObligation = ({ by }: Match) => toObligationId(by) !== toObligationId(correction.itemId);
+  return loweredMatches
+    .filter(isMadeByOtherObligation)
     .map((match) => ({ ...match, minor: -match.minor }))
     .reverse();
 }
@@ -79,7 +78,10 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
 /** The open part of a credit, unless a refund has reserved it. */
 function spareAmount(account: OpenAccount, creditId: string): number {
   const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
-  return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
+  // A write-off and an advance (`bound`) are no free credit, so no refund can reserve them.
+  if (kind === 'WRITE_OFF' || bound) return open;
+  const unreservedCredit = freeCredit(account, payer);
+  return clamp(unreservedCredit, 0, open);
 }
 
 /**
@@ -131,7 +133,9 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
 function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
   const undoneMatches = listUndoneMatches(account, correction);
   const wasPastDue = (correction.datedAt ?? now) > dueAt;
-  const overdueAmount = wasPastDue ? -correction.minor - sumMinor(undoneMatches) : 0;
+  const amountTakenOff = -correction.minor;
+  const unpaidAmount = amountTakenOff - sumMinor(undoneMatches);
+  const overdueAmount = wasPastDue ? unpaidAmount : 0;
   const settledAmount = sumBy(undoneMatches, ({ credit, minor }) => {
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
     return Math.min(minor, spareAmount(account, credit) + spentElsewhere);
@@ -148,7 +152,9 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
   const credit = getOrThrow(items, creditId);
   const bill = getOrThrow(items, findOriginalItemId(items, creditId));
   const dueAt = currentDueDate(items, bill) ?? now;
-  const canMakeLate = bill.observed !== undefined && dueAt < now && (credit.datedAt ?? now) <= dueAt;
+  const countsForReliability = bill.observed !== undefined;
+  const fellDueSinceCredit = (credit.datedAt ?? now) <= dueAt && dueAt < now;
+  const canMakeLate = countsForReliability && fellDueSinceCredit;
   const isDecidedSince = itemsOfDecisions(items).some(
     ({ itemId, undoes, nth }) => undoes === bill.itemId && nth > credit.nth && isStandingDecision(items, itemId),
   );
@@ -165,11 +171,15 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
  */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
   const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
-  for (const correction of [...corrections.reverse(), ...redatings])
+  const latestCorrectionsFirst = corrections.toReversed();
+  for (const correction of [...latestCorrectionsFirst, ...redatings])
     for (const { credit, minor } of listUndoneMatches(draft.account, correction)) {
       const neededAmount = Math.min(minor, draft.item(billId).open);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
-      for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - spareAmount(draft.account, credit));
+      for (const match of matchesWithOtherBills) {
+        const missingAmount = neededAmount - spareAmount(draft.account, credit);
+        draft.reduce(match, missingAmount);
+      }
       draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
     }
 }
