@@ -61,14 +61,16 @@ export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { a
  * Refuses the confirmation of a person if the actor states another login than the one recorded for that person. The
  * check is skipped for a person who has a role, since two people have checked that person's login already.
  */
-export const loginRefusal = (
+export function loginRefusal(
   association: AssociationState,
   command: Command<{ readonly personId: PersonId; readonly identity: string }>,
   known: PersonLookups,
-) =>
-  holdsOffice(association, { actor: command.data.personId, now: command.now })
-    ? undefined
-    : hasThisLogin(command, undefined, known);
+) {
+  const personHasRole = holdsOffice(association, { actor: command.data.personId, now: command.now });
+  if (personHasRole) return undefined;
+  const unusedState = undefined;
+  return hasThisLogin(command, unusedState, known);
+}
 
 /** The refusal for a person who may not confirm what a coordinator recorded about the enterprise. */
 export const confirmingRefusal = (

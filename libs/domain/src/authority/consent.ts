@@ -36,13 +36,16 @@ export const requiresMandate =
     const foundRefusal = enterpriseRefusal(enterprise.state);
     if (foundRefusal) return foundRefusal;
     const { actor, now, data } = command;
-    const mandateOrConfirmation = data.confirmed ?? mandateFor(requireExisting(enterprise.state), actor, scope, now);
+    const isSecondPerson = data.confirmed !== undefined;
+    const isSecondPersonOrDelegate =
+      isSecondPerson || mandateFor(requireExisting(enterprise.state), actor, scope, now) !== undefined;
     const isCoordinator =
       holdsRole(association.state.grants, actor, ['COORDINATOR'], now, determinePlace(state, data)) ||
       hasOfficeFor(known, command, ['COORDINATOR']);
-    if (!mandateOrConfirmation && !isCoordinator) return noMandate(scope);
+    if (!isSecondPersonOrDelegate && !isCoordinator) return noMandate(scope);
     if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');
-    return mandateOrConfirmation || data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
+    if (isSecondPersonOrDelegate) return undefined;
+    return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
   };
 
 /**
@@ -57,9 +60,10 @@ export const witnessedBy =
     // The actor is the second person, whose rights `mayConfirmRecorded` has checked already.
     if (data.confirmed) return undefined;
     const place = determinePlace(state, data);
+    const noOtherSenders = undefined;
     const refusalOfRole = hasOfficeFor(known, command, roles)
       ? undefined
-      : roleRefusal(association.state, command, roles, undefined, place);
+      : roleRefusal(association.state, command, roles, noOtherSenders, place);
     const foundRefusal = refusalOfRole ?? enterpriseRefusal(enterprise.state);
     if (foundRefusal) return foundRefusal;
     if (everMandated(enterprise.state, actor)) return refusal('OWN_MATTER');

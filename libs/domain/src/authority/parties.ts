@@ -34,10 +34,12 @@ export function enterpriseRefusal({ status }: EnterpriseState): Refusal | undefi
  * `owner` is that consortium. It is absent in the association's own book.
  */
 export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, { owner }) => {
-  if (owner?.state.status === 'DISSOLVING' || owner?.state.status === 'DISSOLVED') return refusal('CONSORTIUM_OVER');
-  return !owner || (owner.state.status === 'FOUNDED' && owner.state.enterpriseId !== undefined)
-    ? undefined
-    : noSuch('registered consortium', 'book');
+  const isAssociationsBook = owner === undefined;
+  if (isAssociationsBook) return undefined;
+  const { state: consortium } = owner;
+  if (consortium.status === 'DISSOLVING' || consortium.status === 'DISSOLVED') return refusal('CONSORTIUM_OVER');
+  const isRegistered = consortium.status === 'FOUNDED' && consortium.enterpriseId !== undefined;
+  return isRegistered ? undefined : noSuch('registered consortium', 'book');
 };
 
 /** Whether the enterprise is the consortium that owns the book. Acting for it is no conflict of interest there. */
@@ -66,7 +68,10 @@ export const hasThisLogin: Policy<{ readonly identity: string }, unknown, Person
   { data },
   _state,
   { person },
-) => ((person.state.login?.identity ?? data.identity) === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE'));
+) => {
+  const expectedLogin = person.state.login?.identity ?? data.identity;
+  return data.identity === expectedLogin ? undefined : refusal('SIGNS_IN_OTHERWISE');
+};
 
 /** The supplier must be registered and active. */
 export const supplierIsActive: PolicyOn<SupplierLookups> = (_command, _state, { supplier }) => {

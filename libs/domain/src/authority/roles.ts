@@ -70,12 +70,15 @@ export const officeIn = (owner: Governance['owner'], person: PersonId): Office |
 export function hasOfficeFor({ association, owner }: Governance, { actor, now }: ActorAndTime, roles: readonly Role[]) {
   if (!owner || !('officers' in owner.state)) return false;
   const { officers } = owner.state;
-  const officerReplacesRole = (role: Role, officer?: Officer) =>
-    officer && officesByRole[role]?.includes(officer.office);
-  const isUnfilled = (role: Role) =>
-    officesByRole[role]
-      ? !officers.some((officer) => officerReplacesRole(role, officer) === true)
-      : isVacant(grantsIn(association.state), role, now);
+  const officerReplacesRole = (role: Role, officer?: Officer): boolean => {
+    const replacingOffices = officesByRole[role] ?? [];
+    return officer !== undefined && replacingOffices.includes(officer.office);
+  };
+  const isUnfilled = (role: Role): boolean => {
+    const isReplacedByOffice = officesByRole[role] !== undefined;
+    if (isReplacedByOffice) return !officers.some((officer) => officerReplacesRole(role, officer));
+    return isVacant(grantsIn(association.state), role, now);
+  };
   const needsUnfilledCheckingRole = checkingRoles.some((role) => roles.includes(role) && isUnfilled(role));
   const acceptedRoles: readonly Role[] = needsUnfilledCheckingRole ? [...roles, 'COORDINATOR', 'TREASURER'] : roles;
   return acceptedRoles.some((role) => officerReplacesRole(role, officers.get(actor)));
@@ -128,7 +131,9 @@ export const requiresRole =
   (...roles: readonly Role[]): PolicyOn<AssociationLookups> =>
   (command, state, known) => {
     const place = determinePlace(state, command.data);
-    if (!known.owner) return roleRefusal(known.association.state, command, roles, undefined, place);
+    const isAssociationsBook = known.owner === undefined;
+    const noOtherSenders = undefined;
+    if (isAssociationsBook) return roleRefusal(known.association.state, command, roles, noOtherSenders, place);
     return hasRoleOrOffice(known, command, roles, place)
       ? undefined
       : refusal('NOT_PERMITTED', { who: 'an officer of the consortium' });

@@ -90,12 +90,12 @@ function propose(sentCommand: Command, { changes = {} }: HasChanges, decide: () 
 
   // The personal fields are sealed with the key of the subject.
   const subjectOfReason = reason === undefined ? undefined : findSubjectOfText(decide().events);
-  const subjectId =
-    plainInput['personId'] ?? subjectOfReason ?? findSubjectInInput(plainInput, reason ?? data['grantor']);
+  const personalText = reason ?? data['grantor'];
+  const subjectId = plainInput['personId'] ?? subjectOfReason ?? findSubjectInInput(plainInput, personalText);
 
+  const isAboutSameMatter = (earlierInput: JsonObject) => isEqual(pickMatter(earlierInput), pickMatter(plainInput));
   const replacedChanges = Object.entries(changes).filter(
-    ([, change]) =>
-      change.by === actor && change.command === command && isEqual(pickMatter(change.said), pickMatter(plainInput)),
+    ([, change]) => change.by === actor && change.command === command && isAboutSameMatter(change.said),
   );
   const rejections = replacedChanges.map(([changeId, change]) => ({
     type: 'ChangeRejected',
@@ -114,10 +114,12 @@ function propose(sentCommand: Command, { changes = {} }: HasChanges, decide: () 
 }
 
 /** Nobody decides on a change that is about themselves, or about an enterprise that they ever acted for. */
-const isNotOwnMatter: Policy<StepInput, HasChanges, Lookups> = ({ actor, data }, _state, { enterprise }) =>
-  actor === data.said['personId'] || (enterprise && everMandated(enterprise.state, actor))
-    ? refusal('OWN_MATTER')
-    : undefined;
+const isNotOwnMatter: Policy<StepInput, HasChanges, Lookups> = ({ actor, data }, _state, { enterprise }) => {
+  const isAboutActor = actor === data.said['personId'];
+  if (isAboutActor) return refusal('OWN_MATTER');
+  const isAboutActorsFirm = enterprise !== undefined && everMandated(enterprise.state, actor);
+  return isAboutActorsFirm ? refusal('OWN_MATTER') : undefined;
+};
 
 /** Defines the two commands that approve and reject a proposed command of this definition. */
 function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {

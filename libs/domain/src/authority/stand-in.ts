@@ -82,14 +82,19 @@ function findStandIn(step: AnyCommandDefinition, command: Command, state: State,
     firm !== undefined && otherOfficers.some((officer) => everMandated(firm, officer));
   const officerHasInterest =
     refusalCodes.some((code) => refusalsForInterest.includes(code)) || isFirmOfOfficer(known.enterprise?.state);
-  if (officerHasInterest) return isDelegate && !isFirmOfOfficer(member) ? 'DELEGATE' : undefined;
-  return keepsBooks && refusalCodes.includes('SAME_PERSON') ? 'OFFICER' : undefined;
+  if (officerHasInterest) {
+    const isIndependentDelegate = isDelegate && !isFirmOfOfficer(member);
+    return isIndependentDelegate ? 'DELEGATE' : undefined;
+  }
+  const onlyProposerHasRole = refusalCodes.includes('SAME_PERSON');
+  return keepsBooks && onlyProposerHasRole ? 'OFFICER' : undefined;
 }
 
 /** Opens a step to a stand-in. If a delegate stands in, the events say so and keep the input for later verification. */
 export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
-  // A step with this field has rules of its own about members' delegates.
-  if (!step.isStep || step.input.properties['memberId']) return step;
+  if (!step.isStep) return step;
+  const hasOwnRulesForDelegates = step.input.properties['memberId'] !== undefined;
+  if (hasOwnRulesForDelegates) return step;
   return {
     ...step,
     input: objectSchema({ ...step.input.properties, ...memberIdField }),
@@ -103,14 +108,18 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
     },
     policies: step.policies.map((policy) => (command: StepCommand, state: State, known: Lookups) => {
       const refusal = policy(command, state, known);
-      return refusal?.code === 'NOT_PERMITTED' && findStandIn(step, command, state, known) ? undefined : refusal;
+      const lacksRole = refusal?.code === 'NOT_PERMITTED';
+      if (!lacksRole) return refusal;
+      const mayStandIn = findStandIn(step, command, state, known) !== undefined;
+      return mayStandIn ? undefined : refusal;
     }),
     decide(command: StepCommand, state: State, known: Lookups) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
-      const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason', 'opened']) };
-      const usualRefusal = firstRefusal(step.policies, command, state, known);
-      const delegateStandsIn = usualRefusal && findStandIn(step, command, state, known) === 'DELEGATE';
-      return delegateStandsIn ? { ...decision, lookups } : decision;
+      const isUsuallyRefused = firstRefusal(step.policies, command, state, known) !== undefined;
+      const delegateStandsIn = isUsuallyRefused && findStandIn(step, command, state, known) === 'DELEGATE';
+      if (!delegateStandsIn) return decision;
+      const inputWithoutPersonalFields = omit(command.data, ['reason', 'opened']);
+      return { ...decision, lookups: { withoutThirdOfficer: 'DELEGATE', input: inputWithoutPersonalFields } };
     },
   };
 }

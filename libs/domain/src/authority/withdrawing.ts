@@ -40,8 +40,9 @@ export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefiniti
   /** Whether this refusal does not apply to the sender. */
   function isWaived(refusal: Refusal, sentCommand: Command, state: State, known: Lookups): boolean {
     // `isSecond` asks whether the sender could be the second person. Withdrawing does not count as that.
-    if (sentCommand.isSecond || !isRefusalOfPerson(refusal) || state.status === 'ABSENT' || !known.association)
-      return false;
+    if (sentCommand.isSecond) return false;
+    if (!isRefusalOfPerson(refusal)) return false;
+    if (state.status === 'ABSENT' || !known.association) return false;
     // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws
     // when a missing field is read. A plain copy returns undefined instead.
     const command = { ...sentCommand, data: { ...sentCommand.data } };
@@ -50,8 +51,8 @@ export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefiniti
     if (isStillInvolved(proposer, command, state, known)) return proposer === command.actor;
     // The proposer has left. A sender who only lacks the deciding role may reject, if they keep the books.
     if (refusal.code !== 'NOT_PERMITTED') return false;
-    const bookkeeperRefusal = requiresBookkeeperRole(command, state, known);
-    return bookkeeperRefusal === undefined;
+    const keepsBooks = requiresBookkeeperRole(command, state, known) === undefined;
+    return keepsBooks;
   }
   return {
     ...reject,

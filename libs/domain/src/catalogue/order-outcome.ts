@@ -28,7 +28,9 @@ function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Pu
   const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
     const share = confirmation?.shares.get(member);
     const takenQuantity = handOut?.taken.get(member) ?? accepted?.get(member);
-    if (!includesGoods || charged.minor === 0 || !share || !takenQuantity || takenQuantity.value === '0') return [];
+    const wasChargedForGoods = includesGoods && charged.minor !== 0;
+    const tookGoods = takenQuantity !== undefined && takenQuantity.value !== '0';
+    if (!wasChargedForGoods || !tookGoods || !share) return [];
     const confirmedCost = new Decimal(share.cost.minor).div(share.quantity.value).times(takenQuantity.value);
     return confirmedCost.times(tolerance).gte(charged.minor);
   });
@@ -59,8 +61,11 @@ function purchaseOutcome(purchase: Purchase, promise: OrderOutcome['of']): Order
   const arrivals = [...purchase.deliveries.values()].map(({ arrivedAt }) => arrivedAt);
   const { orderedAt } = orThrow(purchase.confirmation, 'the confirmation of the purchase');
   const at = arrivals.reduce(latest, orderedAt);
-  // `onTime` returns [1] or [0], or an empty list if the supplier promised no time of delivery.
-  const wasOnTime = () => onTime(purchase).map(Boolean)[0] ?? null;
+  const wasOnTime = () => {
+    // `onTime` returns [1] or [0], or an empty list if the supplier promised no time of delivery.
+    const [score] = onTime(purchase);
+    return score === undefined ? null : score > 0;
+  };
   return {
     actionId: purchase.purchaseId,
     of: promise,

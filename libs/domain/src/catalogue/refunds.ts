@@ -41,16 +41,18 @@ const withListedRefunds = (definition: AnyCommandDefinition, approve: AnyCommand
  */
 const refundsAreAsShown = (approve: AnyCommandDefinition) => (approval: Command, state: HasChanges, known: Known) => {
   const shownDigest = state.changes?.[approval.data['changeId'] as string]?.accountsDigest;
-  if (!shownDigest || !(approval as Partial<Command>).id) return undefined;
-  return digestOfAccounts(tryApproval(approve, approval, state, known)) === shownDigest
-    ? undefined
-    : refusal('AMOUNTS_CHANGED');
+  if (!shownDigest) return undefined;
+  const isReallySent = Boolean((approval as Partial<Command>).id);
+  if (!isReallySent) return undefined;
+  const presentDigest = digestOfAccounts(tryApproval(approve, approval, state, known));
+  return presentDigest === shownDigest ? undefined : refusal('AMOUNTS_CHANGED');
 };
 
 /** Extends a refunding command and its approval. All other commands are returned as they are. */
 export function withRefundsShown(definition: AnyCommandDefinition): AnyCommandDefinition {
   const proposedType = definition.type.replace(/^Approve/, '');
-  const approve = refundingCommands.has(proposedType) && billingCommands.get(`Approve${proposedType}`);
+  if (!refundingCommands.has(proposedType)) return definition;
+  const approve = billingCommands.get(`Approve${proposedType}`);
   if (!approve) return definition;
   if (definition.type === proposedType) return withListedRefunds(definition, approve);
   return { ...definition, policies: [...definition.policies, refundsAreAsShown(approve)] };

@@ -13,6 +13,8 @@ export interface Proposed {
   readonly delegates?: Map<EnterpriseId, Set<PersonId>>;
 }
 
+const isRefusal = (found: Proposed | Refusal): found is Refusal => !('by' in found);
+
 /** The reason of the event that ends a waiting proposal, when a corrected one is entered. */
 export const replacedReason = 'Replaced by a corrected entry.';
 
@@ -21,7 +23,7 @@ export const replacedReason = 'Replaced by a corrected entry.';
  * @param proposal the proposal, or the refusal if it does not exist or is decided already
  */
 export function secondPersonRefusal(actor: PersonId, proposal: Proposed | Refusal): Refusal | undefined {
-  if (!('by' in proposal)) return proposal;
+  if (isRefusal(proposal)) return proposal;
   if (proposal.by === actor) return refusal('SAME_PERSON');
   const isSameEnterprise = proposal.delegates?.some((people) => people.has(proposal.by) && people.has(actor));
   return isSameEnterprise ? refusal('SAME_ENTERPRISE') : undefined;
@@ -63,7 +65,8 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   // whether the actor could be the second person. The proposer is then refused.
   const isWaiting: Check<State, Data> = (state, command) => {
     const proposal = findProposal(state, command.data);
-    return 'by' in proposal && !command.isSecond ? undefined : secondPersonRefusal(command.actor, proposal);
+    if (command.isSecond) return secondPersonRefusal(command.actor, proposal);
+    return isRefusal(proposal) ? proposal : undefined;
   };
   const withSharedOptions = <Own extends FieldsAndRules>(options: Own, check: Check<State, Data>): Own => ({
     ...sharedOptions,
@@ -74,7 +77,7 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   });
   const findProposer = (state: State, data: Data) => {
     const proposal = findProposal(state, data);
-    return 'by' in proposal ? proposal.by : undefined;
+    return isRefusal(proposal) ? undefined : proposal.by;
   };
   const rejectOptions = { ...withSharedOptions(reject, isWaiting), findProposer, approvedBy: approve.type };
   return [withSharedOptions(approve, isProposedByAnother), rejectOptions];

@@ -275,8 +275,11 @@ function withConsent<Action, E extends DomainEvent, Lookups extends MemberLookup
     // `confirmed` is the waiting record, if a second person is confirming it with this command.
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = determineConsent(command, known, mandate);
-    const isReplaced = (paper: UnconfirmedCommand) =>
-      paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
+    const isReplaced = (paper: UnconfirmedCommand) => {
+      const isBeingConfirmed = paper.wordId === confirmed?.wordId;
+      if (isBeingConfirmed) return false;
+      return replacesUnconfirmed === true || isSameMatter(paper, command.type, input);
+    };
     const rejections = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
     if (consent.how === 'RECORDED_ON_BEHALF' && isBinding(action))
       return accept(...rejections, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));

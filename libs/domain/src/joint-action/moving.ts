@@ -40,14 +40,15 @@ type MovePolicy = Policy<MovedBetween & OnBehalf, unknown, MemberLookups>;
  */
 const isImpartialOfficer: MovePolicy = (command, state, known) => {
   const { association, actor, now, data } = command;
-  // `confirmed` is set if the actor is the second person, who confirms the move. Otherwise the actor records it.
-  const roleRefusal = data.confirmed ? undefined : requiresRecordingRole(command, state, known);
+  // The actor either records the move, or is the second person, who confirms it.
+  const isConfirming = data.confirmed !== undefined;
+  const roleRefusal = isConfirming ? undefined : requiresRecordingRole(command, state, known);
   if (roleRefusal) return roleRefusal;
   const wrongMember = enterpriseStream(association, data.fromEnterpriseId);
   const firms = [known.enterprise, ...Object.values(lookUpFurther<EnterpriseState>(known, { wrongMember }))];
   const actsForEither = (person: PersonId) => firms.some((firm) => everMandated(firm.state, person));
   if (!actsForEither(actor)) return undefined;
-  if (data.confirmed) return refusal('OWN_MATTER');
+  if (isConfirming) return refusal('OWN_MATTER');
   const hasRecordingRole = (officer: PersonId) =>
     requiresRecordingRole({ ...command, actor: officer }, state, known) === undefined;
   const couldRecord = (officer: PersonId) => !actsForEither(officer) && hasRecordingRole(officer);

@@ -9,7 +9,10 @@ import type { Effects } from './gains';
 
 /** The members whose debt would change, the largest difference first. */
 function listDifferences(effects: Effects) {
-  const differences = [...effects].flatMap(([enterpriseId, { owed }]) => (owed?.minor ? { enterpriseId, owed } : []));
+  const differences = [...effects].flatMap(([enterpriseId, { owed }]) => {
+    const changesDebt = owed !== undefined && owed.minor !== 0;
+    return changesDebt ? [{ enterpriseId, owed }] : [];
+  });
   return sortBy(differences, [({ owed }) => -Math.abs(owed.minor), 'enterpriseId']);
 }
 

@@ -1,5 +1,6 @@
 // Tries a decision without recording it, and finds the members who would gain by it: on their account, on their record
-// of reliability, or by what is billed later.
+// of reliability, or by what is billed later. An officer may not decide alone on something by which their own firm
+// gains, and `rule.ts` uses these results to enforce that. `known` has the streams that the command has looked up.
 import { difference } from 'es-toolkit';
 import {
   lookUpFurther,
@@ -49,15 +50,17 @@ export function tryOut(
   decision: Decision,
 ): Effects {
   const { association } = command;
-  const { events, obligations } = new Trial(known).add(command, definition.stream(command), state, decision.events);
-  const effects = new Map([
-    ...events.flatMap(effectsOnLaterBills),
-    ...effectsOnAccounts(obligations, association, known),
-  ]);
-  for (const id of events.flatMap((triedEvent) => findGainersByFirstBill(triedEvent, known)))
-    effects.set(id, { ...effects.get(id), isGain: true });
-  for (const id of events.flatMap(findClearedRecords))
-    effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
+  // The trial simulates the decision in memory. It collects all events, and all postings to accounts.
+  const trial = new Trial(known);
+  trial.add(command, definition.stream(command), state, decision.events);
+  const { events, obligations: postings } = trial;
+
+  // An effect on a member's account replaces an effect on its later bills.
+  const effects = new Map([...events.flatMap(effectsOnLaterBills), ...effectsOnAccounts(postings, association, known)]);
+  const membersBilledTooLittle = events.flatMap((triedEvent) => findGainersByFirstBill(triedEvent, known));
+  for (const id of membersBilledTooLittle) effects.set(id, { ...effects.get(id), isGain: true });
+  const membersWithClearedRecord = events.flatMap(findClearedRecords);
+  for (const id of membersWithClearedRecord) effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;
 }
 
@@ -75,45 +78,58 @@ export function isShared(effects: Effects): boolean {
  * This credit does not count as a gain. Otherwise the return of a machine would wait for an approval, and so would the
  * next user. The member that used the machine sees its bill and can dispute it.
  */
-const isOwnersFirstPart = ({ itemId, undoes }: Obligation): boolean =>
+const isOwnersEarning = ({ itemId, undoes }: Obligation): boolean =>
   chargeOfOwnersPart(itemId) !== undefined && undoes === undefined;
 
 /** Adds up for each member what the postings would add to its debt. */
 function effectsOnAccounts(postings: readonly Obligation[], association: AssociationId, known: Known): MemberEffect[] {
-  const obligations = postings.filter((posting) => posting.party.kind === 'MEMBER' && !isOwnersFirstPart(posting));
-  const accountStreamFor = (obligation: Obligation) =>
-    accountStream(association, obligation.party.id, bookOfCommand(obligation));
+  const memberPostings = postings.filter((posting) => posting.party.kind === 'MEMBER' && !isOwnersEarning(posting));
+  const accountStreamFor = (posting: Obligation) =>
+    accountStream(association, posting.party.id, bookOfCommand(posting));
   // A posting without an amount cancels an earlier item. The amount has to be read from the member's account.
-  const streams = obligations.filter(({ amount }) => !amount).map(accountStreamFor);
+  const cancellations = memberPostings.filter(({ amount }) => !amount);
+  const streams = cancellations.map(accountStreamFor);
   const accounts = lookUpFurther<AccountState>(known, Object.fromEntries(streams.map((stream) => [stream, stream])));
+
+  function findPostedAmount(posting: Obligation): Money | undefined {
+    if (posting.amount) return posting.amount;
+    const account = accounts[accountStreamFor(posting)]?.state;
+    return account?.status === 'OPEN' ? calculateAmountToCancel(account, posting) : undefined;
+  }
+
   const debts = new Map<EnterpriseId, Money>();
-  for (const obligation of obligations) {
-    const account = accounts[accountStreamFor(obligation)]?.state;
-    const owed =
-      obligation.amount ?? (account?.status === 'OPEN' ? calculateAmountToCancel(account, obligation) : undefined);
-    const id = obligation.party.id as EnterpriseId;
-    if (owed) debts.set(id, money((debts.get(id)?.minor ?? 0) + owed.minor, owed.currency));
+  for (const posting of memberPostings) {
+    const amount = findPostedAmount(posting);
+    if (!amount) continue;
+    const member = posting.party.id as EnterpriseId;
+    const debtSoFar = debts.get(member)?.minor ?? 0;
+    debts.set(member, money(debtSoFar + amount.minor, amount.currency));
   }
   return [...debts].map(([id, owed]) => [id, { isGain: owed.minor < 0, owed }]);
 }
 
 /** The members that delivered too little to a sale that has ended, and were not released from their promise. */
-const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
-  sale.ended && sale.contract && sale.status !== 'CANCELLED'
-    ? findShortMembers(sale as Sale).filter((id) => !isReleased(sale as Sale, id))
-    : [];
+function findMissingDeliverers(sale: Partial<Sale>): EnterpriseId[] {
+  const hasEndedWithContract = sale.ended && sale.contract && sale.status !== 'CANCELLED';
+  if (!hasEndedWithContract) return [];
+  const endedSale = sale as Sale;
+  return findShortMembers(endedSale).filter((id) => !isReleased(endedSale, id));
+}
 
 /** Finds the members whose record of reliability would improve, because the event replaces a missed commitment. */
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
   const facts = translateToFacts(before, event, after);
   // A sale states each member's result again whenever it changes, so its facts don't say what they replace.
-  if (parseStreamId(event.stream).category === 'jointSale' && facts.some(({ fact }) => fact === 'obligationDue'))
+  const isSale = parseStreamId(event.stream).category === 'jointSale';
+  const restatesResultsOfSale = isSale && facts.some(({ fact }) => fact === 'obligationDue');
+  if (restatesResultsOfSale)
     return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));
   const members: EnterpriseId[] = [];
   for (const fact of facts) {
-    // `supersedes` names the earlier result that the fact replaces. The outcome '0' means that nothing was kept.
-    if (fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0')
-      members.push(fact.enterprise);
+    if (fact.fact !== 'obligationDischarged') continue;
+    const replacesEarlierResult = fact.supersedes !== undefined;
+    const isAtLeastPartlyKept = fact.outcome !== '0';
+    if (replacesEarlierResult && isAtLeastPartlyKept) members.push(fact.enterprise);
   }
   return members;
 }
@@ -146,8 +162,11 @@ function effectsOfHandOut(purchase: Purchase): MemberEffect[] {
  */
 function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): MemberEffect[] {
   switch (type) {
-    case 'InvoiceRecorded':
-      return data['credits'] ? listEffects((before as Purchase).confirmation?.shares.keys() ?? []) : [];
+    case 'InvoiceRecorded': {
+      if (!data['credits']) return [];
+      const buyers = (before as Purchase).confirmation?.shares.keys() ?? [];
+      return listEffects(buyers);
+    }
     case 'HandOutApproved':
       return effectsOfHandOut(before as Purchase);
     case 'RoundInvoiceRecorded':
@@ -156,8 +175,11 @@ function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): Mem
       const membersBehind = new Set(findShortMembers(before as Sale));
       return listEffects(participants(before as Sale), (id) => membersBehind.has(id));
     }
-    case 'ShareWithdrawn':
-      return listEffects((before as Asset).shares.filter(Boolean).keys(), (id) => id !== data['enterpriseId']);
+    case 'ShareWithdrawn': {
+      const sharesByMember = [...(before as Asset).shares];
+      const shareholders = sharesByMember.filter(([, shareCount]) => shareCount !== 0).map(([member]) => member);
+      return listEffects(shareholders, (id) => id !== data['enterpriseId']);
+    }
     case 'TariffSet': {
       const { enterpriseId: ownerId } = (before as Asset).owner;
       return listEffects(ownerId ? [ownerId] : []);

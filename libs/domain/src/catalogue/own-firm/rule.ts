@@ -65,7 +65,8 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const effects = tryOut(definition, command, state, known, decision);
     // A gain does not count if the officer openly acts on behalf of that firm, as the delegate of any member could.
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
-    const largestGain = maxBy(gains, ([, { owed }]) => -(owed?.minor ?? 0));
+    const reductionOfDebt = ({ owed }: Effect): number => -(owed?.minor ?? 0);
+    const largestGain = maxBy(gains, ([, gain]) => reductionOfDebt(gain));
     if (!largestGain) return decision;
     const [ownFirmId, effect] = largestGain;
     const subjectId = findSubjectOfText(decision.events) ?? ownFirmId;
@@ -85,21 +86,26 @@ function partialityRefusal(approve: AnyCommandDefinition, step: Command, state: 
   const isComplete = (approve.input.required ?? []).every((field) => field in step.data);
   if (!isComplete || !isOfficer(step, state, known)) return undefined;
   // Any member's delegate may confirm what was recorded for it, such as the weight of a delivery.
-  const member = approve.onBehalfOf && (known['enterprise']?.state as EnterpriseState | undefined);
-  if (member && actsFor(member, step.actor, step.now)) return undefined;
+  const isAboutOneMember = approve.onBehalfOf !== undefined;
+  const member = isAboutOneMember ? (known['enterprise']?.state as EnterpriseState | undefined) : undefined;
+  const isMembersDelegate = member !== undefined && actsFor(member, step.actor, step.now);
+  if (isMembersDelegate) return undefined;
 
   // The step may be a rejection, but it is always the approval that is tried.
   const id = (step as Partial<Command>).id ?? draftId;
   const approval = { ...step, type: approve.type, id, data: { ...step.data } };
   const approvalLookups = lookUpFor(approve, approval, state, known);
-  if (firstRefusal(approve.policies, approval, state, approvalLookups)) return undefined;
-  const effects = tryOut(approve, approval, state, known, approve.decide(approval, state, approvalLookups));
+  const isRefusedAnyway = firstRefusal(approve.policies, approval, state, approvalLookups) !== undefined;
+  if (isRefusedAnyway) return undefined;
+  const decision = approve.decide(approval, state, approvalLookups);
+  const effects = tryOut(approve, approval, state, known, decision);
 
   // If the members share the gain, only those firms are singled out whose missed commitment would no longer count.
   const singledOutEffects = isShared(effects)
     ? new Map([...effects].filter(([, effect]) => effect.clearsRecord))
     : effects;
-  return findOwnGains(singledOutEffects, approval, state, known).length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
+  const ownGains = findOwnGains(singledOutEffects, approval, state, known);
+  return ownGains.length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
 }
 
 const steps = new Map([ApproveOwnFirmChange, RejectOwnFirmChange].map((step) => [step.type, step]));
@@ -110,10 +116,11 @@ const findCommand = (type = ''): AnyCommandDefinition | undefined => billingComm
  * reject it either. If no officer can decide, the same person may therefore stand in for both steps.
  */
 export function withOwnFirmRule(definition: AnyCommandDefinition): AnyCommandDefinition {
-  if (!findCommand(definition.type)) return definition;
+  const canChangeBills = findCommand(definition.type) !== undefined;
+  if (!canChangeBills) return definition;
   if (!definition.isStep) return waitingIfFavoured(definition);
-  // Only a rejecting step has `findProposer`.
-  const approve = definition.findProposer ? findCommand(definition.approvedBy) : definition;
+  const isRejection = definition.findProposer !== undefined;
+  const approve = isRejection ? findCommand(definition.approvedBy) : definition;
   if (!approve) return definition;
   const isImpartial = (step: Command, state: State, known: Known) => partialityRefusal(approve, step, state, known);
   return { ...definition, policies: [...definition.policies, isImpartial] };

@@ -45,6 +45,7 @@ const billingAggregates = indexBy(
   'category',
 );
 
+/** The commands that can change members' bills, by their types. `steps` approve and reject a command. */
 export const billingCommands = indexBy(
   [...billingAggregates.values()].flatMap(({ commands }) =>
     commands.flatMap((command) => [command, ...(command.steps ?? [])]),
@@ -97,19 +98,21 @@ export class Trial {
   private carryOut({ type, association, data }: Consequence, index: number, cause: RecordedEvent, { now }: Command) {
     if (type === PostObligation.type) this.obligations.push(data as unknown as Obligation);
     const definition = billingCommands.get(type);
+    if (!definition) return;
     // Repricing the other baskets of a round posts nothing, and can take hundreds of appends.
-    if (!definition || cause.type === 'BasketRepriced') return;
+    if (cause.type === 'BasketRepriced') return;
     const id = triedId(cause.eventId, index) as CommandId;
     const origin = { actor: systemActor, cause, correlationId: id, causationId: cause.eventId };
     const command = { type, association, id, now, occurredAt: now, data, ...origin };
     const stream = definition.stream(command);
     const state = this.states.get(stream) ?? lookUpFurther(this.known, { stream })['stream']?.state;
-    const known = this.asTried(lookUpFor(definition, command, state, this.known));
-    this.add(command, stream, state, decide(definition, command, state, known).events);
+    const storedLookups = lookUpFor(definition, command, state, this.known);
+    const decision = decide(definition, command, state, this.withSimulatedStates(storedLookups));
+    this.add(command, stream, state, decision.events);
   }
 
   /** Returns the lookups with the trial's state for each stream that the trial has changed. */
-  private asTried(known: Known): Known {
+  private withSimulatedStates(known: Known): Known {
     const triedLookups = { ...known };
     for (const [name, lookup] of Object.entries(known))
       triedLookups[name] = { ...lookup, state: this.states.get(lookup.stream) ?? lookup.state };
