@@ -57,7 +57,10 @@ function limitByStatutes(consortium: BookOwner, purposeId?: string): number {
     const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subject);
     return limit ? calculateRuleAmount(limit, consortium).minor : 0;
   };
-  return Math.min(limitOn(findDecisionSubject(purposeId)), isLoan(purposeId) ? limitOn() : Infinity);
+  const limitOfSubject = limitOn(findDecisionSubject(purposeId));
+  if (!isLoan(purposeId)) return limitOfSubject;
+  const generalLimit = limitOn();
+  return Math.min(limitOfSubject, generalLimit);
 }
 
 /** The kind of decision that approves spending, by the prefix of the id of what the money is for. */

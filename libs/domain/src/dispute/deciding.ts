@@ -65,9 +65,14 @@ const withMatter = ({ association, data }: Pick<Command<Matter>, 'association' |
  */
 const hasNoPart: DisputeRule<Matter, MatterLookups> = ({ parties }, { actor, data }, { enterprise, action, owner }) => {
   const { delegates } = action.state;
-  const isInvolved = data.memberId !== undefined || data.recorded === true || officeIn(owner, actor) !== undefined;
-  const hasPart = isInvolved || parties.has(actor) || everMandated(enterprise.state, actor);
-  return hasPart || (delegates && isDelegate({ delegates }, actor)) ? refusal('TAKES_PART') : undefined;
+  const actedForCompetitor = data.memberId !== undefined;
+  const recordedMatter = data.recorded === true;
+  const isOfficerOfConsortium = officeIn(owner, actor) !== undefined;
+  if (actedForCompetitor || recordedMatter || isOfficerOfConsortium) return refusal('TAKES_PART');
+  const isOnEitherSide = parties.has(actor) || everMandated(enterprise.state, actor);
+  if (isOnEitherSide) return refusal('TAKES_PART');
+  const actedInJointAction = delegates !== undefined && isDelegate({ delegates }, actor);
+  return actedInJointAction ? refusal('TAKES_PART') : undefined;
 };
 
 /** An outcome may return money, which can't be paid to an erased enterprise. */
@@ -89,13 +94,13 @@ const isPossibleAmount: DisputeRule<FieldValues<typeof outcomeFields>, MatterLoo
   // A sale's payments are advances until its proceeds are finally shared. The final payment deducts only the advances
   // that the sale recorded. If a dispute raised an advance, the member would get the increase twice.
   if (disputeIds.action.kind === 'jointSale' && !action.state.shared?.isFinal) return refusal('STILL_AN_ADVANCE');
-  const most = { ...disputedAmount, minor: Math.abs(disputedAmount.minor) };
+  const refusalOfMoney = moneyRefusal(disputedAmount, amount, 'amount');
+  if (refusalOfMoney) return refusalOfMoney;
   // An amount below zero is owed to the member. It can rise only if the member disputes it.
-  const isCapped = disputedAmount.minor > 0 || side === 'ASSOCIATION';
-  return (
-    moneyRefusal(disputedAmount, amount, 'amount') ??
-    (isCapped && amount.minor > most.minor ? refusal('ABOVE_DISPUTED', { most }) : undefined)
-  );
+  const isOwedByMember = disputedAmount.minor > 0;
+  const mustNotRise = isOwedByMember || side === 'ASSOCIATION';
+  const most = { ...disputedAmount, minor: Math.abs(disputedAmount.minor) };
+  return mustNotRise && amount.minor > most.minor ? refusal('ABOVE_DISPUTED', { most }) : undefined;
 };
 
 const withAccount = (command: Pick<Command<Matter>, 'association' | 'data'>) => ({

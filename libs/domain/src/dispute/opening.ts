@@ -83,7 +83,8 @@ const mandateScopes = Object.keys(mandateScopeSchema.words) as MandateScope[];
 /** A mandate of any scope is enough: a person who may book for a member may also dispute its bookings. */
 const speaksForMember: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) => {
   const refusals = mandateScopes.map((scope) => requiresMandate(scope)(...policyArguments));
-  return refusals.includes(undefined) ? undefined : refusals[0];
+  const isAllowedInSomeScope = refusals.includes(undefined);
+  return isAllowedInSomeScope ? undefined : refusals[0];
 };
 
 const speaksFor = (side: Dispute['side'] = 'MEMBER'): Policy<OnBehalf, unknown, MemberLookups> =>
@@ -106,7 +107,8 @@ const findDisputedItem = ({ account }: Lookups, id: string) => {
  * the member's account. It needs no dispute to correct an amount that it is owed.
  */
 const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
-  const maySideDispute = side !== 'ASSOCIATION' || (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
+  const isOwedToMember = () => (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
+  const maySideDispute = side !== 'ASSOCIATION' || isOwedToMember();
   return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
 };
 
@@ -118,7 +120,8 @@ const isRecent: Rule = ({ data: { line }, now }) => {
 const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
   // A bill that was issued again is on hold while a dispute about the earlier bill is open.
   const isHeld = state.status === 'OPEN' && isOnHold(state.items, findItem(state, data.lineId));
-  if (status === 'OPEN' || (isHeld && status === 'ABSENT')) return refusal('DISPUTED_ALREADY');
+  const isHeldByEarlierDispute = isHeld && status === 'ABSENT';
+  if (status === 'OPEN' || isHeldByEarlierDispute) return refusal('DISPUTED_ALREADY');
   return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
 };
 
@@ -184,8 +187,11 @@ export const memberField = { enterpriseId: described(enterpriseIdSchema, 'The me
  */
 export const isSameDispute: DisputeRule<
   Pick<Dispute['of'], 'enterpriseId'> & Partial<Pick<Dispute['of'], 'action'>>
-> = ({ of: ids }, { data: { enterpriseId, action = ids.action } }) =>
-  canonicalJson([enterpriseId, action]) === canonicalJson([ids.enterpriseId, ids.action]) ? undefined : notFound;
+> = ({ of: ids }, { data: { enterpriseId, action = ids.action } }) => {
+  const isSameMember = enterpriseId === ids.enterpriseId;
+  const isSameAction = canonicalJson(action) === canonicalJson(ids.action);
+  return isSameMember && isSameAction ? undefined : notFound;
+};
 
 const mostStatements = 50;
 

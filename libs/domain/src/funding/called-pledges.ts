@@ -40,6 +40,12 @@ interface FoundPledge {
   readonly inPlaceOf?: EnterpriseId;
 }
 
+/** Whether the member has a pledge in the funding. A pledge that was withdrawn after the call has the amount zero. */
+function hasPledgeIn(funding: Funding | undefined, member: EnterpriseId): boolean {
+  const pledgedAmount = funding?.contributions.get(member)?.pledged.minor ?? 0;
+  return pledgedAmount !== 0;
+}
+
 /** Finds the funding that has the wrong pledge. If the input names no pledge, this returns the latest funding. */
 export function findFundingOfCorrectedPledge(
   fund: FundingHistory,
@@ -58,9 +64,10 @@ export function findFundingOfCorrectedPledge(
  */
 export function findTookPart(fund: FundingHistory, pledge: CorrectedPledge): boolean | undefined {
   const { funding, inPlaceOf } = findFundingOfCorrectedPledge(fund, pledge) ?? {};
-  if (fund.action.kind !== 'campaign' || funding?.outcome !== 'SPENT' || inPlaceOf) return undefined;
-  const hasPledge = Boolean(funding.contributions.get(pledge.enterpriseId)?.pledged.minor);
-  return hasPledge ? undefined : !pledge.onlyPaid;
+  const isForEndedCampaign = fund.action.kind === 'campaign' && funding?.outcome === 'SPENT';
+  if (!isForEndedCampaign) return undefined;
+  const isAddedPledge = !inPlaceOf && !hasPledgeIn(funding, pledge.enterpriseId);
+  return isAddedPledge ? !pledge.onlyPaid : undefined;
 }
 
 const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
@@ -73,8 +80,10 @@ const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
 const canGetPledge: FundRule<CorrectedPledge, MemberLookups> = (fund, command, known) => {
   const { enterpriseId, amount } = command.data;
   const { funding, inPlaceOf } = findFundingOfCorrectedPledge(fund, command.data) ?? {};
-  const hasPledge = Boolean(funding?.contributions.get(enterpriseId)?.pledged.minor);
-  if (amount.minor === 0 && (inPlaceOf || !hasPledge)) return refusal('AMOUNT_NOT_POSITIVE', { field: 'amount' });
+  const hasPledge = hasPledgeIn(funding, enterpriseId);
+  // The amount zero withdraws a pledge, so it is allowed only for a pledge that the member itself has.
+  const correctsOwnPledge = hasPledge && !inPlaceOf;
+  if (amount.minor === 0 && !correctsOwnPledge) return refusal('AMOUNT_NOT_POSITIVE', { field: 'amount' });
   if (!funding || hasPledge) return undefined;
   if (funding.contributions.size >= maxContributions) return refusal('TOO_MANY_PLEDGES', { most: maxContributions });
   return requiresMembership(command, fund, known);

@@ -29,7 +29,7 @@ export function closingEvents(
     isWithdrawal(paper) && currentFunding(history).contributions.has(paper.enterpriseId);
   const withdrawals = [...history.words.filter(withdrawsOpenPledge).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
-  const reached = isReached(funding);
+  const isTargetReached = isReached(funding);
   const dueAt = daysAfter(at, funding.paymentDueDays);
   const ids = fundingIds(history, funding);
   return [
@@ -39,9 +39,9 @@ export function closingEvents(
     })),
     {
       type: 'FundingClosed',
-      data: { ...ids, by, reached, pledged: totalPledged(funding), granted: totalGranted(funding) },
+      data: { ...ids, by, reached: isTargetReached, pledged: totalPledged(funding), granted: totalGranted(funding) },
     },
-    ...(reached
+    ...(isTargetReached
       ? callEvents(history, funding, dueAt)
       : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
     ...rejectLapsedPapers({ words: history.words.filterNot(withdrawsOpenPledge) }),
@@ -88,7 +88,9 @@ export function returnEvents(
   };
   const grantEvents = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
     // A grant that is never repaid stays owed in full, unless the target was missed.
-    const change = goesBack === 'NEVER' && funding.isRaised ? undefined : changeOfDebt(grantId, owed);
+    const staysOwed = goesBack === 'NEVER' && funding.isRaised;
+    if (staysOwed) return [];
+    const change = changeOfDebt(grantId, owed);
     const data = { ...fundingIds(history, funding), grantId, ...ifSet({ party }) };
     return change ? [{ type: 'GrantReturned', data: { ...data, ...change } }] : [];
   });

@@ -24,7 +24,9 @@ const targetCanChange: FundRule = (fund) => {
   return funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined;
 };
 
-const isClosedOrHasPledges = ({ outcome, contributions }: Funding) => outcome ?? !contributions.isEmpty();
+const isClosed = ({ outcome }: Funding): boolean => outcome !== undefined;
+
+const isClosedOrHasPledges = (funding: Funding): boolean => isClosed(funding) || !funding.contributions.isEmpty();
 
 export const CorrectFundingTarget = needsSecondPerson(
   fundingCommand({
@@ -46,7 +48,7 @@ export const CorrectFundingTarget = needsSecondPerson(
         },
       ];
       // An open funding stays open until its members have had time to withdraw.
-      const closesAt = funding.outcome ? undefined : timeToWithdraw(funding, command.now);
+      const closesAt = isClosed(funding) ? undefined : timeToWithdraw(funding, command.now);
       if (closesAt && closesAt > funding.closesAt)
         events.push({ type: 'FundingDeadlineMoved', data: { ...ids, closesAt } });
       return accept(...events, ...recalculationEvents(command, fund, { ...funding, target }));
@@ -85,7 +87,8 @@ export const CorrectGrant = needsSecondPerson(
       const { grantId, amount, grantor } = command.data;
       const { funding, grant } = getGrant(fund, grantId);
       const { goesBack = grant.goesBack } = command.data;
-      const dueAt = daysAfter(funding.outcome ? command.now : funding.closesAt, funding.paymentDueDays);
+      const timeToPayStartsAt = isClosed(funding) ? command.now : funding.closesAt;
+      const dueAt = daysAfter(timeToPayStartsAt, funding.paymentDueDays);
       // Once the money has gone back, a grantor owes its part of the loss, unless the grant is never repaid.
       const owedAmount = wasMoneyReturned(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
       const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owedAmount, grant.owed), dueAt };
@@ -110,5 +113,5 @@ export const CorrectGrant = needsSecondPerson(
     },
   }),
   // A second person is needed once the grant's funding has closed.
-  (fund, { data }) => fund.status !== 'ABSENT' && getGrant(fund, data.grantId).funding.outcome,
+  (fund, { data }) => fund.status !== 'ABSENT' && isClosed(getGrant(fund, data.grantId).funding),
 );

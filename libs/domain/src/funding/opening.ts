@@ -62,11 +62,11 @@ const previousFundingIsFinished: Rule = (_command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
   const { outcome, contributions } = currentFunding(state);
   if (!outcome) return refusal('FUNDING_OPEN');
-  const mayOpenNext =
-    findFundableAction(known)?.kind === 'consortium' ||
-    outcome !== 'REACHED' ||
-    contributions.every(({ called, settled }) => !called || settled);
-  return mayOpenNext ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
+  const isConsortium = findFundableAction(known)?.kind === 'consortium';
+  if (isConsortium || outcome !== 'REACHED') return undefined;
+  // `called` is the amount that a member was asked to pay.
+  const areAllPaid = contributions.every(({ called, settled }) => !called || settled);
+  return areAllPaid ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
 };
 
 const endsInTheFuture = ({ data, now }: Command<{ readonly closesAt: Instant }>) =>

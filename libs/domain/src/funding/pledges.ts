@@ -42,19 +42,22 @@ export const Pledge = memberFundingCommand({
     }),
 });
 
-const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
-  currentFunding(fund).contributions.get(data.enterpriseId)?.pledged.minor
-    ? undefined
-    : noSuch('pledge', 'enterpriseId');
+const hasPledged: FundRule<ByEnterprise> = (fund, { data }) => {
+  const pledgedAmount = currentFunding(fund).contributions.get(data.enterpriseId)?.pledged.minor ?? 0;
+  return pledgedAmount === 0 ? noSuch('pledge', 'enterpriseId') : undefined;
+};
 
 /**
  * After the call, only people who never acted for the member can take back a pledge, which was then entered by mistake.
  */
 const canBeWithdrawn: FundRule<unknown, MemberLookups> = (fund, command, known) => {
   const funding = currentFunding(fund);
-  if (!funding.outcome) return undefined;
-  const isRefused = finalContributionsRefusal(fund, funding) ?? notInOwnMatter(fund, command, known);
-  return isRefused ? refusal('FUNDING_CLOSED') : undefined;
+  const isOpen = funding.outcome === undefined;
+  if (isOpen) return undefined;
+  const areContributionsFinal = finalContributionsRefusal(fund, funding) !== undefined;
+  if (areContributionsFinal) return refusal('FUNDING_CLOSED');
+  const actedForMember = notInOwnMatter(fund, command, known) !== undefined;
+  return actedForMember ? refusal('FUNDING_CLOSED') : undefined;
 };
 
 export const WithdrawPledge = memberFundingCommand({
@@ -81,8 +84,8 @@ export const EndPledgeOfLeaver = leaverFundingCommand({
   description: 'The system ends a former member’s pledge, unless the funding is closed.',
   ends: (fund, { enterpriseId }) => {
     const funding = currentFunding(fund);
-    const isOpen = !funding.outcome && funding.contributions.has(enterpriseId);
-    return isOpen ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
+    const hasOpenPledge = !funding.outcome && funding.contributions.has(enterpriseId);
+    return hasOpenPledge ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
   },
   // All of the former member's papers that still wait for confirmation are rejected.
   rejects: () => true,

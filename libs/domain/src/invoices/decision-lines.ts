@@ -40,11 +40,13 @@ export function billedAmounts(
   rules: Pick<AssociationRules, 'salesTax'>,
 ): GrossAmounts {
   const { taxedItems, allocations, terms = {} } = action;
-  if (!allocations) return taxedItems?.find((_amounts, itemId) => undoes.startsWith(itemId)) ?? [];
-  const billing =
-    allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId))) ?? allocations.last();
+  const hasRatesPerBill = allocations === undefined;
+  if (hasRatesPerBill) return taxedItems?.find((_amounts, itemId) => undoes.startsWith(itemId)) ?? [];
+  const billingOfItem = allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId)));
+  const billing = billingOfItem ?? allocations.last();
   // A prepayment can be changed before anything was billed. The rate then comes from the association's rules.
-  const taxRate = !billing && isPrepayment(undoes) ? outputTax({ terms }, rules) : billing?.taxRate;
+  const isUnbilledPrepayment = !billing && isPrepayment(undoes);
+  const taxRate = isUnbilledPrepayment ? outputTax({ terms }, rules) : billing?.taxRate;
   // The amounts serve only as weights, so any amount will do for a single rate.
   return taxRate === undefined ? [] : [{ minor: 1, taxRate }];
 }

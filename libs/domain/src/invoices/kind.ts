@@ -50,9 +50,12 @@ function numberBilling(event: RecordedEvent): Reaction[] {
  * member's documents always add up to what the member owes.
  */
 function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
-  if (!byDispute || !action || !billingCategories.includes(action.kind) || undoes === undefined) return [];
+  const isChangeByDecision = byDispute && undoes !== undefined;
+  if (!isChangeByDecision || !action) return [];
+  if (!billingCategories.includes(action.kind)) return [];
   // Of an asset's charges, only the monthly ones have an invoice.
-  if (action.kind === 'sharedAsset' && !action.part?.startsWith('billing')) return [];
+  const isMonthlyCharge = action.part?.startsWith('billing') === true;
+  if (action.kind === 'sharedAsset' && !isMonthlyCharge) return [];
   const data = { action: { kind: action.kind, id: action.id }, enterpriseId: party.id, itemId, undoes, amount };
   return [{ type: InvoiceDecision.type, data }];
 }

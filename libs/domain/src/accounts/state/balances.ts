@@ -39,14 +39,21 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
     kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && hasSamePayer(item);
   const waitingPayouts = account.entered.filter(isWaitingPayout);
   const credit = sumOpen(account, ({ minor, bound, ...item }) => minor < 0 && !bound && hasSamePayer(item));
-  return waitingPayouts.reduce((rest, { amount, settledAmount = amount }) => rest - settledAmount.minor, credit);
+  // A payout in another currency has `settledAmount`, which is in the account's currency.
+  const reservedCredit = sumBy(
+    [...waitingPayouts.values()],
+    ({ amount, settledAmount = amount }) => settledAmount.minor,
+  );
+  return credit - reservedCredit;
 }
 
 /** The party's credit and its advances for a joint action, less its debts. */
-export const creditForAction = (state: AccountState, action: WholeAction): number =>
-  state.status === 'ABSENT'
-    ? 0
-    : sumOpen(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) - totalDebt(state);
+export function creditForAction(state: AccountState, action: WholeAction): number {
+  if (state.status === 'ABSENT') return 0;
+  const isUsableForAction = (item: Item): boolean => !item.bound || isOfAction(item, action);
+  const usableCredit = sumOpen(state, (item) => item.minor < 0 && isUsableForAction(item));
+  return usableCredit - totalDebt(state);
+}
 
 /** All advances that the party received for a joint action, even if they were matched since. */
 export function totalAdvanced(state: AccountState, action: WholeAction): number {
@@ -62,9 +69,8 @@ export function totalAdvanced(state: AccountState, action: WholeAction): number 
 export function freeReserve(state: AccountState, exceptAction?: Action): number {
   if (state.status === 'ABSENT') return 0;
   const originals = itemsOfReserve(state.items).filter(({ undoes }) => undoes === undefined);
-  const additions = originals.filter(
-    (item) => item.against === 'reserve' && !(exceptAction && isOfAction(item, exceptAction)),
-  );
+  const isExcepted = (item: Item): boolean => exceptAction !== undefined && isOfAction(item, exceptAction);
+  const additions = originals.filter((item) => item.against === 'reserve' && !isExcepted(item));
   const withdrawals = originals.filter(({ to }) => to === 'reserve');
   return sumBy(additions, signedAmountLeft) - sumBy(withdrawals, signedAmountLeft);
 }

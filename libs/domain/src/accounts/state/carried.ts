@@ -1,6 +1,8 @@
 // An auditor may be allowed to see only the later events of an account. To fold them, the auditor needs the earlier
 // state. This file cuts that state down to what the later events build on, so that it reveals as little as possible.
 // Most items in it are "outlines": they keep their links and dates, and lose their amounts.
+// An item's `minor` is its amount, and `left` is the part that was not reversed. A "match" says for how much a debt and
+// a credit settle each other, and an item's `matchedBy` has the keys of its matches.
 import { Map, OrderedMap, Set as ImmutableSet } from 'immutable';
 import { pick } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -25,6 +27,9 @@ const outlineFields = [
   ...(['paidAt', 'countsFrom', 'datedAt', 'guaranteed', 'payer'] as const),
 ];
 
+/** This stands in for an amount above zero that the auditor may not see. */
+const hiddenAmount = 1;
+
 /** Reduces an item to its outline. Each amount is replaced by its sign: 1, -1 or 0. */
 function toOutline(item: Item): Item {
   const { continues, ...links } = pick(item, outlineFields);
@@ -32,7 +37,7 @@ function toOutline(item: Item): Item {
   return {
     ...links,
     ...amounts,
-    ...(continues && { continues: { ...continues, minor: 1 } }),
+    ...(continues && { continues: { ...continues, minor: hiddenAmount } }),
     changed: [],
     matchedBy: [],
   };
@@ -84,23 +89,27 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
     listIdsChangedTogether(account.items, item),
   );
   const bills = changedItems.filter(entersResults);
-  const matches = Map(
-    bills.flatMap(({ matchedBy }) => matchedBy).map((key) => [key, getOrThrow(account.matches, key)]),
-  );
-  const items = [
+  const matchKeys = bills.flatMap(({ matchedBy }) => matchedBy);
+  const matches = Map(matchKeys.map((key) => [key, getOrThrow(account.matches, key)]));
+  // If an item is listed twice, its later form is kept.
+  const keptItems = [
     ...listOutlines(account, changedItems, matches),
     ...listRelatedOutlines(account, changedItems, namedIds),
+    ...bills.map(toBillWithAmounts),
   ];
+  // `prepaidBills` has the ids of purchases. `notices` has the member's reports that it paid a bill.
+  const involvedPrepaidBills = account.prepaidBills?.filter((id) => isActionInvolved(id, changedItems, namedIds));
   const namedNotices = account.notices?.filter((_notice, billId) => namedIds.has(billId));
+  const noticesWithoutAmounts = namedNotices?.map((notice) => ({ ...notice, minor: hiddenAmount }));
   return {
     ...pick(account, ['status', 'whose', 'currency']),
-    items: OrderedMap([...items, ...bills.map(toBillWithAmounts)].map((item) => [item.itemId, item])),
+    items: OrderedMap(keptItems.map((item) => [item.itemId, item])),
     matches,
     open: ImmutableSet(),
     entered: Map(),
     rejected: Map(),
-    prepaidBills: account.prepaidBills?.filter((id) => isActionInvolved(id, changedItems, namedIds)) ?? ImmutableSet(),
-    notices: namedNotices?.map((notice) => ({ ...notice, minor: 1 })) ?? OrderedMap(),
+    prepaidBills: involvedPrepaidBills ?? ImmutableSet(),
+    notices: noticesWithoutAmounts ?? OrderedMap(),
   };
 }
 
@@ -111,12 +120,14 @@ const isActionInvolved = (actionId: string, changedItems: readonly Item[], named
 function listOutlines({ items }: OpenAccount, changedItems: readonly Item[], matches: Map<string, Match>): Item[] {
   const matchedIds = [...matches.values()].flatMap(({ debit, credit }) => [debit, credit]);
   const ids = [...changedItems.map(({ itemId }) => itemId), ...matchedIds];
-  return collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item)).map((item) => ({
-    ...toOutline(item),
-    // What is lost of an advance is a cost of its joint action.
-    ...(item.kind === 'PAYMENT' && item.minor > 0 && pick(item, ['action', 'lost'])),
-    matchedBy: item.matchedBy.filter((key) => matches.has(key)),
-  }));
+  const readItems = collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item));
+  return readItems.map((item) => {
+    // The part of an advance that was written off (`lost`) is a cost of its joint action, so it is kept.
+    const isPaidOut = item.kind === 'PAYMENT' && item.minor > 0;
+    const lossFields = isPaidOut ? pick(item, ['action', 'lost']) : {};
+    const keptMatchKeys = item.matchedBy.filter((key) => matches.has(key));
+    return { ...toOutline(item), ...lossFields, matchedBy: keptMatchKeys };
+  });
 }
 
 /**
@@ -129,12 +140,14 @@ function listRelatedOutlines(
   changedItems: readonly Item[],
   namedIds: ReadonlySet<string>,
 ): Item[] {
-  const ownersParts = changedItems.flatMap(({ itemId }) => items.get(ownersPartId(wholeBillId(itemId))) ?? []);
+  const earningIds = changedItems.map(({ itemId }) => ownersPartId(wholeBillId(itemId)));
+  const ownersEarnings = earningIds.flatMap((id) => items.get(id) ?? []);
+  const isBillOfInvolvedPurchase = ({ action, observed }: Item): boolean => {
+    if (!observed || action?.kind !== 'bulkPurchase') return false;
+    return isActionInvolved(action.id, changedItems, namedIds);
+  };
   const billsOfPurchases = allItems(items)
-    .filter(
-      ({ action, observed }) =>
-        observed && action?.kind === 'bulkPurchase' && isActionInvolved(action.id, changedItems, namedIds),
-    )
+    .filter(isBillOfInvolvedPurchase)
     .map((item) => ({ ...toOutline(item), ...pick(item, ['action', 'observed']) }));
-  return [...ownersParts.map(toOutline), ...billsOfPurchases];
+  return [...ownersEarnings.map(toOutline), ...billsOfPurchases];
 }

@@ -35,8 +35,10 @@ export function findFinancialYear(at: Instant, rule: YearRule, closedYears: read
     closedYears.find((year) => year.startsAt <= at && at < year.endsAt) ?? twelveMonthsAround(at, rule);
   const closedFrom = closedYears[0]?.startsAt;
   const closedUntil = closedYears.at(-1)?.endsAt;
-  if (closedUntil && startsAt < closedUntil && closedUntil <= at) return { startsAt: closedUntil, endsAt };
-  if (closedFrom && at < closedFrom && closedFrom < endsAt) return { startsAt, endsAt: closedFrom };
+  const overlapsLastClosedYear = closedUntil !== undefined && startsAt < closedUntil && closedUntil <= at;
+  if (overlapsLastClosedYear) return { startsAt: closedUntil, endsAt };
+  const overlapsFirstClosedYear = closedFrom !== undefined && at < closedFrom && closedFrom < endsAt;
+  if (overlapsFirstClosedYear) return { startsAt, endsAt: closedFrom };
   return { startsAt, endsAt };
 }
 
