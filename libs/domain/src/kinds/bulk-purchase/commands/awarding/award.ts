@@ -55,14 +55,17 @@ export const nothingAwarded: PurchaseRule = ({ award, offers }) => {
  */
 export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => {
   const inSupplierCurrency = { ...purchase, currency: offerCurrency(data, purchase) };
-  return (
+  const invalidFieldRefusal =
     scheduleRefusal(inSupplierCurrency, data.tiers, 'tiers') ??
     quantityRefusal(purchase, data.minimumOrder, 'minimumOrder') ??
     quantityRefusal(purchase, data.pack, 'pack') ??
-    findFirstRefusal(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`)) ??
-    (data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined) ??
-    amountRefusal(highestTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity), 'tiers')
-  );
+    findFirstRefusal(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`));
+  if (invalidFieldRefusal) return invalidFieldRefusal;
+  if (data.expiresAt <= now) return refusal('OFFER_EXPIRED', { field: 'expiresAt' });
+
+  const convertedOffer = inPurchaseCurrency(data, purchase);
+  const demandedQuantity = demandPool(purchase).quantity;
+  return amountRefusal(highestTotal(convertedOffer, purchase, demandedQuantity), 'tiers');
 };
 
 const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field: string): Refusal | undefined =>
@@ -154,10 +157,11 @@ export function awardProposedEvent(
   const { purchaseId } = purchase;
   const { supplierId } = getOrThrow(purchase.offers, offerId);
   const estimatedValue = calculateAwardValue(purchase, offerId);
-  const isBelowDirectAwardLimit = !owner && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
-  // If a consortium buys, it is the `owner`. Its members decided on the purchase already, so two people are enough for
-  // the award: one proposes it, and another approves it.
-  const approvalsNeeded = owner || isBelowDirectAwardLimit ? 1 : awardApprovals;
+  const isBoughtByConsortium = Boolean(owner);
+  const isBelowDirectAwardLimit =
+    !isBoughtByConsortium && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
+  // A consortium's members have decided on the purchase already, so one approval is enough for its award too.
+  const approvalsNeeded = isBoughtByConsortium || isBelowDirectAwardLimit ? 1 : awardApprovals;
   const approval = { approvalsNeeded, ...(isBelowDirectAwardLimit && { limit: directAwardLimit }) };
   const data = { purchaseId, offerId, reason, ...approval, supplierId, estimatedValue };
   return { type: 'AwardProposed' as const, data };

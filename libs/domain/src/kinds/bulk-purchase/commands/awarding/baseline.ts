@@ -112,10 +112,8 @@ export const DeclareBaseline = purchaseCommand({
   allowedWhenClosed: true,
   decide: ({ id, data: { corrects: namedId, ...data } }, purchase) => {
     const corrects = findVerifiedBaselineId(purchase, namedId);
-    const correction = corrects !== undefined && {
-      corrects,
-      ...(!purchase.offers.isEmpty() && { isAfterOffer: true as const }),
-    };
+    const afterOfferField = !purchase.offers.isEmpty() && { isAfterOffer: true as const };
+    const correction = corrects !== undefined && { corrects, ...afterOfferField };
     return accept<BulkPurchaseEvent>(...replacedEvents(purchase, data.basis, namedId), {
       type: 'BaselineDeclared',
       data: { baselineId: newBaselineId(id), ...data, ...correction },
@@ -133,10 +131,11 @@ const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, n
     .map(([baselineId]) => ({ type: 'BaselineRejected', data: { purchaseId, baselineId, reason: replacedReason } }));
 
 /** Once there is an offer, only a correction that waits can be verified. */
-const isOpenToDecision: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) =>
-  purchase.baselines.get(command.data.baselineId)?.corrects === undefined
-    ? (isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known))
-    : isNotCalledOff(purchase, command, known);
+const isOpenToDecision: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) => {
+  const isCorrection = purchase.baselines.get(command.data.baselineId)?.corrects !== undefined;
+  if (isCorrection) return isNotCalledOff(purchase, command, known);
+  return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
+};
 
 const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
 

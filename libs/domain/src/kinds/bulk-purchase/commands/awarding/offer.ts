@@ -114,16 +114,18 @@ const recordOffer = purchaseCommand({
     const { id, actor, data, now } = command;
     const { termsVersion, tender, award } = purchase;
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
-    if (areBidsSealed(tender) || findCorrectedBid(purchase, data))
+    const isBidOnPaper = areBidsSealed(tender) || findCorrectedBid(purchase, data) !== undefined;
+    if (isBidOnPaper)
       return accept(...rejectWaitingPaperBids(purchase, data.supplierId), {
         type: 'PaperBidEntered',
         data: { ...offer, receivedAt: now },
       });
-    const wasAwarded = award !== undefined && award.offerId === data.corrects;
-    return accept<BulkPurchaseEvent>(
-      { type: 'OfferRecorded', data: offer },
-      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, actor, known) : []),
-    );
+    const recordedEvent: BulkPurchaseEvent = { type: 'OfferRecorded', data: offer };
+    const correctsAwardedOffer = award !== undefined && award.offerId === data.corrects;
+    if (!correctsAwardedOffer) return accept<BulkPurchaseEvent>(recordedEvent);
+
+    const purchaseAfter = withRecordedOffer(purchase, offer);
+    return accept<BulkPurchaseEvent>(recordedEvent, ...proposedAgainEvents(purchaseAfter, offer.offerId, actor, known));
   },
 });
 

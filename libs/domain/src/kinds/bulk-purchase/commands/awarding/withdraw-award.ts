@@ -23,8 +23,11 @@ const isNotOrdered: PurchaseRule = (purchase) => {
 
 /** The cheapest offer that can be ordered, has not expired, and is within what the buyer may spend. */
 function findNextBestOffer(purchase: Purchase, now: Instant, known: AssociationLookups) {
-  const isWithinLimit = (offerId: string): boolean =>
-    !spendingRefusal(known, { on: purchase.purchaseId, total: calculateAwardValue(purchase, offerId) });
+  const isWithinLimit = (offerId: string): boolean => {
+    const total = calculateAwardValue(purchase, offerId);
+    const overspendingRefusal = spendingRefusal(known, { on: purchase.purchaseId, total });
+    return overspendingRefusal === undefined;
+  };
   // Once an award is approved, the log does not record that offers expire. So their dates are checked here.
   const isUnexpired = (offerId: string): boolean => getOrThrow(purchase.offers, offerId).expiresAt > now;
   return compareOffers(purchase)?.offers.find(
@@ -44,12 +47,11 @@ const withdrawAward = purchaseCommand({
     const { offerId, supplierId } = requireAwardedOffer(purchase);
     const withoutOffer = { ...purchase, offers: purchase.offers.delete(offerId) };
     const nextBestOffer = findNextBestOffer(withoutOffer, now, known);
-    const proposalEvent =
-      nextBestOffer && awardProposedEvent(withoutOffer, nextBestOffer.offerId, known, 'It is the next best offer.');
-    return accept<BulkPurchaseEvent>(
-      { type: 'AwardWithdrawn', data: { ...data, offerId, supplierId } },
-      ...(proposalEvent ? [{ ...proposalEvent, data: { ...proposalEvent.data, proposedBy } }] : []),
-    );
+    const withdrawnEvent: BulkPurchaseEvent = { type: 'AwardWithdrawn', data: { ...data, offerId, supplierId } };
+    if (!nextBestOffer) return accept<BulkPurchaseEvent>(withdrawnEvent);
+
+    const proposal = awardProposedEvent(withoutOffer, nextBestOffer.offerId, known, 'It is the next best offer.');
+    return accept<BulkPurchaseEvent>(withdrawnEvent, { ...proposal, data: { ...proposal.data, proposedBy } });
   },
 });
 

@@ -50,18 +50,22 @@ const isValidNewQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qu
   const commitment = getOrThrow(purchase.commitments, enterpriseId);
   if (!offer) return refusal('NOT_AWARDED');
   const newQuantity = quantityToDecimal(quantity);
-  if (newQuantity.isZero())
-    return (
-      quantityRefusal(purchase, quantity, 'quantity', { zero: true }) ??
-      (committedPool(purchase).members === 1 ? refusal('LAST_ORDER') : undefined)
-    );
+  if (newQuantity.isZero()) {
+    const invalidZero = quantityRefusal(purchase, quantity, 'quantity', { zero: true });
+    if (invalidZero) return invalidZero;
+    const isOnlyBuyer = committedPool(purchase).members === 1;
+    return isOnlyBuyer ? refusal('LAST_ORDER') : undefined;
+  }
+
+  const invalidQuantity = memberQuantityRefusal(purchase, quantity, 'quantity');
+  if (invalidQuantity) return invalidQuantity;
+  if (newQuantity.eq(commitment.quantity.value)) return inputRefusal('quantity', 'must differ from the present one');
+
+  // All amounts must stay small enough to calculate with exactly, even if every invited member took this quantity.
+  const largestTotalQuantity = newQuantity.times(purchase.invitations.size);
   return (
-    memberQuantityRefusal(purchase, quantity, 'quantity') ??
-    (newQuantity.eq(commitment.quantity.value)
-      ? inputRefusal('quantity', 'must differ from the present one')
-      : undefined) ??
     amountRefusal(exactAmount(commitment.maximumLandedUnitPrice, quantity), 'quantity') ??
-    amountRefusal(highestTotal(offer, purchase, newQuantity.times(purchase.invitations.size)), 'quantity') ??
+    amountRefusal(highestTotal(offer, purchase, largestTotalQuantity), 'quantity') ??
     amountRefusal(highestCostAlone(purchase, newQuantity), 'quantity')
   );
 };
@@ -95,9 +99,9 @@ function sharingEvents(correctedPurchase: Purchase): BulkPurchaseEvent[] {
 /** The events that adjust the order and the members' parts to changed commitments. There are none before the order. */
 export function followingEvents(changedPurchase: Purchase): BulkPurchaseEvent[] {
   const order = recalculatePurchaseOrder(changedPurchase);
-  return order
-    ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changedPurchase))]
-    : [];
+  if (!order) return [];
+  const withNewOrder = withFollowingOrder(changedPurchase);
+  return [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withNewOrder)];
 }
 
 /**

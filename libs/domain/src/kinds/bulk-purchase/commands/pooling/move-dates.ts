@@ -70,9 +70,9 @@ const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
   const { commitmentsCloseAt: presentDeadline } = purchase.terms;
   const inOneDay = daysAfter(now, 1);
   const earliestAllowed = presentDeadline > now ? earliest(inOneDay, presentDeadline) : inOneDay;
-  return newDeadline && newDeadline < earliestAllowed && !purchase.commitments.isEmpty()
-    ? refusal('NO_TIME_TO_WITHDRAW', { earliest: earliestAllowed, field: 'commitmentsCloseAt' })
-    : undefined;
+  const isTooSoon = newDeadline !== undefined && newDeadline < earliestAllowed;
+  if (!isTooSoon || purchase.commitments.isEmpty()) return undefined;
+  return refusal('NO_TIME_TO_WITHDRAW', { earliest: earliestAllowed, field: 'commitmentsCloseAt' });
 };
 
 /** Members state their demand, suppliers bid, members commit, and then they pay. */
@@ -81,8 +81,9 @@ const deadlinesStayInOrder: PurchaseRule<Dates> = (purchase, { data }) => {
   const changedDates = findMovedDates(purchase, data);
   const terms = termsWithDates(purchase.terms, changedDates);
 
-  const earlierDeadlines = [terms.demandClosesAt, areBidsSealed(tender) && tender.closesAt];
-  if (earlierDeadlines.some((deadline) => deadline && deadline >= terms.commitmentsCloseAt))
+  const earlierDeadlines = [terms.demandClosesAt];
+  if (areBidsSealed(tender)) earlierDeadlines.push(tender.closesAt);
+  if (earlierDeadlines.some((deadline) => deadline >= terms.commitmentsCloseAt))
     return refusal('DEADLINES_OUT_OF_ORDER', { field: 'commitmentsCloseAt' });
   const dueDateRefusal = prepaymentRefusal(terms);
   return dueDateRefusal && { ...dueDateRefusal, field: 'commitmentsCloseAt' };

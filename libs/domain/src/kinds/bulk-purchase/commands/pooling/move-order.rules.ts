@@ -46,13 +46,16 @@ const noHandOutWaits: MoveRule = ({ recordedHandOut }) => recordedHandOut && ref
  */
 const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity } }) => {
   if (purchase.confirmation && !awardedOffer(purchase)) return refusal('NOT_AWARDED');
-  const wholeQuantity = (findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId))?.quantity;
+  const orderOrDemand = findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId);
+  const wholeQuantity = orderOrDemand?.quantity;
+  // A command without a quantity moves everything.
   if (!quantity || !wholeQuantity) return undefined;
   const excess = new Decimal(quantity.value).minus(wholeQuantity.value);
   const invalidQuantity = memberQuantityRefusal(purchase, quantity, 'quantity');
   if (invalidQuantity) return invalidQuantity;
   if (excess.gt(0)) return refusal('MORE_THAN_ORDERED', { most: wholeQuantity });
-  return excess.lt(0) && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined;
+  const movesOnlyPart = excess.lt(0);
+  return movesOnlyPart && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined;
 };
 
 /**
@@ -62,14 +65,19 @@ const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity 
 const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLandedUnitPrice: maximum } }) => {
   const field = 'maximumLandedUnitPrice';
   const order = findOrder(purchase, fromEnterpriseId);
-  if (!order) return maximum && inputRefusal(field, 'must be left out, since a demand binds nobody');
+  if (!order) return maximum ? inputRefusal(field, 'must be left out, since a demand binds nobody') : undefined;
   if (!maximum) return inputRefusal(field, 'must be given for an order');
   const invalidPriceRefusal =
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, order.quantity), field);
+  if (invalidPriceRefusal) return invalidPriceRefusal;
+
+  // The member's cost is known only once the goods are ordered.
   const cost = purchase.confirmation?.shares.get(fromEnterpriseId)?.cost;
-  if (invalidPriceRefusal || !cost) return invalidPriceRefusal;
-  const costToCover = Decimal.min(cost.minor, amountRoundedDown(order.maximumLandedUnitPrice, order.quantity));
-  return amountRoundedDown(maximum, order.quantity).lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
+  if (!cost) return undefined;
+  const mostWrongMemberPays = amountRoundedDown(order.maximumLandedUnitPrice, order.quantity);
+  const mostRightMemberPays = amountRoundedDown(maximum, order.quantity);
+  const costToCover = Decimal.min(cost.minor, mostWrongMemberPays);
+  return mostRightMemberPays.lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
 };
 
 /**
@@ -80,9 +88,8 @@ const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLand
 const fitsHandOut: MoveRule = (purchase, { data }) => {
   if (!purchase.accepted || !purchase.handOut) return undefined;
   const purchaseAfterMove = withFollowingOrder(withMovedOrder(purchase, data));
-  const takenQuantity = sumQuantities(
-    calculateMemberQuantities(purchaseAfterMove, totalAccepted(purchaseAfterMove)).map(([, quantity]) => quantity),
-  );
+  const memberQuantities = calculateMemberQuantities(purchaseAfterMove, totalAccepted(purchaseAfterMove));
+  const takenQuantity = sumQuantities(memberQuantities.map(([, quantity]) => quantity));
   const maximumQuantity = mostToHandOut(purchase);
   return takenQuantity.lte(maximumQuantity)
     ? undefined

@@ -49,12 +49,13 @@ function lookUpAccount({ association, data }: Command<ConfirmedMove>, purchase: 
 function endingEvents({ id, data }: Command<ConfirmedMove>, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, fromEnterpriseId: enterpriseId, consent } = data;
   const wrongMemberFields = { purchaseId, enterpriseId, consent };
+  // `split.rest` is the quantity that stays with the wrong member. There is no split if the member has only a demand.
   const split = splitOrder(purchase, data);
   const withdrawal = { ...wrongMemberFields, reason: 'It was entered for the wrong member.' };
-  return [
-    ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawal }] : []),
-    ...(split ? correctedQuantityEvents(purchase, id, { ...wrongMemberFields, quantity: split.rest }) : []),
-  ];
+  const events: BulkPurchaseEvent[] = [];
+  if (findMovedDemand(purchase, data)) events.push({ type: 'DemandWithdrawn', data: withdrawal });
+  if (split) events.push(...correctedQuantityEvents(purchase, id, { ...wrongMemberFields, quantity: split.rest }));
+  return events;
 }
 
 /** The event that registers the moved demand for the right member, if a demand moves. */
@@ -101,14 +102,14 @@ function carryOutMove(command: Command<ConfirmedMove>, purchase: Purchase, known
   const { purchaseId, enterpriseId, fromEnterpriseId, consent } = command.data;
   const movedCommitment = splitOrder(purchase, command.data)?.moved;
   const { quantity } = movedCommitment ?? getOrThrow(purchase.demands, fromEnterpriseId);
-  const invitation = { type: 'EnterpriseInvited' as const, data: { purchaseId, enterpriseId } };
-  return accept<BulkPurchaseEvent>(
-    ...(purchase.invitations.has(enterpriseId) ? [] : [invitation]),
-    ...endingEvents(command, purchase),
-    { type: 'PurchasePartMoved', data: { purchaseId, enterpriseId, fromEnterpriseId, quantity, consent } },
-    ...demandEvents(command.data, purchase),
-    ...(movedCommitment ? commitmentEvents(command, purchase, movedCommitment, known) : []),
-  );
+  const events: BulkPurchaseEvent[] = [];
+  if (!purchase.invitations.has(enterpriseId))
+    events.push({ type: 'EnterpriseInvited', data: { purchaseId, enterpriseId } });
+  events.push(...endingEvents(command, purchase));
+  events.push({ type: 'PurchasePartMoved', data: { purchaseId, enterpriseId, fromEnterpriseId, quantity, consent } });
+  events.push(...demandEvents(command.data, purchase));
+  if (movedCommitment) events.push(...commitmentEvents(command, purchase, movedCommitment, known));
+  return accept<BulkPurchaseEvent>(...events);
 }
 
 export const MovePurchaseOrder = purchaseCommand<MemberLookups, typeof fields>({

@@ -40,7 +40,8 @@ type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchas
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
 function repeatedTerms({ terms, openedAt }: Purchase, repetition: Repetition, now: Instant): Terms {
-  const { demandClosesAt = later(now, millisecondsBetween(openedAt, terms.demandClosesAt)) } = repetition;
+  const timeForDemand = millisecondsBetween(openedAt, terms.demandClosesAt);
+  const demandClosesAt = repetition.demandClosesAt ?? later(now, timeForDemand);
   const shiftDeadline = (deadline: Instant): Instant =>
     later(demandClosesAt, millisecondsBetween(terms.demandClosesAt, deadline));
   const prepayment = terms.prepayment && {
@@ -84,7 +85,9 @@ export const OpenBulkPurchaseAgain = defineCommand<Repetition, BulkPurchaseState
     if (status !== 'ABSENT') return accept();
     const previous = requireExisting(known.previous.state);
     const { previousPurchaseId, title = previous.title } = data;
+    // The new purchase is kept in the same "book": the accounts of the association, or those of a consortium.
     const book = bookOf(previousPurchaseId);
+    const consortiumField = book !== associationBook && { book };
     const supplierId = awardedOffer(previous)?.supplierId;
     const opening = {
       clusterId: previous.clusterId,
@@ -92,7 +95,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Repetition, BulkPurchaseState
       item: previous.item,
       terms: repeatedTerms(previous, data, now),
     };
-    const event = openedEvent(id, { ...opening, ...(book !== associationBook && { book }) }, known);
+    const event = openedEvent(id, { ...opening, ...consortiumField }, known);
     const repetitionFields = { previousPurchaseId, ...ifSet({ previousSupplierId: supplierId }) };
     return accept({ ...event, data: { ...event.data, ...repetitionFields } });
   },

@@ -55,9 +55,9 @@ export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookup
 export function openedEvent(id: CommandId, { book, ...data }: Opening, { association }: AssociationLookups) {
   const { currency, rules } = requireExisting(association.state);
   const { disclosure, purchaseFee: fee = '0' } = rules;
-  // These rules of the association never change for this purchase. `book` names the consortium if the purchase is in
-  // the book of one. The association takes a fee only in its own book.
-  const takesFee = Number(fee) > 0 && book === undefined;
+  const isAssociationsBook = book === undefined;
+  const takesFee = Number(fee) > 0 && isAssociationsBook;
+  // The purchase keeps these rules, even if the association changes them later.
   const frozenRules = { currency, disclosure, ...(takesFee && { fee }) };
   const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozenRules, ...data };
   return { type: 'BulkPurchaseOpened' as const, data: purchase };

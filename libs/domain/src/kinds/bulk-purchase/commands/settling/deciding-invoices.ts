@@ -36,13 +36,14 @@ const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
 };
 
 /**
- * Refuses an approval that belongs to another paper. If a correction of this invoice waits, the correction has to be
- * decided on. A credit note for a waiting invoice is approved together with that invoice.
+ * Refuses an invoice or credit note that can't be approved by itself. If a correction of it waits, the correction has
+ * to be decided on. A credit note for a waiting invoice is approved together with that invoice.
  */
 const waitsForNoOther: PurchaseRule<OnInvoice> = (purchase, { data: { invoiceId } }) => {
   if (findWaitingCorrection(purchase, invoiceId)) return refusal('CORRECTION_WAITS');
-  const { credits = '' } = getOrThrow(purchase.invoices, invoiceId);
-  return isWaiting(purchase.invoices.get(credits)) ? noSuch('proposal', 'invoiceId') : undefined;
+  const { credits: creditedId } = getOrThrow(purchase.invoices, invoiceId);
+  const creditsWaitingInvoice = creditedId !== undefined && isWaiting(purchase.invoices.get(creditedId));
+  return creditsWaitingInvoice ? noSuch('proposal', 'invoiceId') : undefined;
 };
 
 const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
@@ -64,10 +65,8 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
     const lines = summed.flatMap((invoice) => invoice.lines);
     return sumNetOfLines(lines, currency).minor;
   };
-  const total = money(
-    Math.max(sumNet(awardedSupplierInvoices), order.landedCost.minor) + sumNet(otherSupplierInvoices),
-    currency,
-  );
+  const awardedSupplierCost = Math.max(sumNet(awardedSupplierInvoices), order.landedCost.minor);
+  const total = money(awardedSupplierCost + sumNet(otherSupplierInvoices), currency);
   return spendingRefusal(known, { on: purchaseId, total });
 };
 

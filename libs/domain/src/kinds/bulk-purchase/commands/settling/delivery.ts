@@ -54,7 +54,8 @@ function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity
  * count.
  */
 const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
-  const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
+  const isCorrection = data.corrects !== undefined;
+  const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: isCorrection });
   if (invalidQuantity) return invalidQuantity;
   const orderedQuantity = quantityToDecimal(requireConfirmation(purchase).quantity);
   const maximum = orderedQuantity.times(new Decimal(1).plus(purchase.terms.deliveryTolerance));
@@ -81,13 +82,17 @@ const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) =
 };
 
 /**
- * Returns what a correction keeps of the corrected delivery. The time of arrival stays unless the command names one;
- * `occurredAt` equals `now` if it names none. The inspection stays if it still holds.
+ * Returns what a correction keeps of the corrected delivery. The time of arrival stays unless the command names one.
+ * The inspection stays if it still holds.
  */
-const keptFields = (correctedDelivery: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) => ({
-  ...(occurredAt === now && { arrivedAt: correctedDelivery.arrivedAt }),
-  ...(inspectionHolds(correctedDelivery, data.quantity) && { keepsInspection: true as const }),
-});
+function keptFields(correctedDelivery: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) {
+  const namesNoTime = occurredAt === now;
+  const keepsInspection = inspectionHolds(correctedDelivery, data.quantity);
+  return {
+    ...(namesNoTime && { arrivedAt: correctedDelivery.arrivedAt }),
+    ...(keepsInspection && { keepsInspection: true as const }),
+  };
+}
 
 export const RecordDelivery = purchaseCommand({
   type: 'RecordDelivery',
@@ -125,13 +130,10 @@ export const RecordDelivery = purchaseCommand({
     };
     const purchaseAfter = withDelivery(purchase, delivery, actor, occurredAt);
     // `closingEvents` opens a closed purchase again, since these goods have to be inspected.
-    return accept<BulkPurchaseEvent>(
-      { type: 'DeliveryRecorded', data: delivery },
-      ...closingEvents(purchaseAfter),
-      ...(!purchaseAfter.accepted && isAllInspected(purchaseAfter)
-        ? deliveryCompletedEvents(purchaseAfter, 'LAST_INSPECTION')
-        : []),
-    );
+    const events: BulkPurchaseEvent[] = [{ type: 'DeliveryRecorded', data: delivery }, ...closingEvents(purchaseAfter)];
+    const completesDelivery = !purchaseAfter.accepted && isAllInspected(purchaseAfter);
+    if (completesDelivery) events.push(...deliveryCompletedEvents(purchaseAfter, 'LAST_INSPECTION'));
+    return accept<BulkPurchaseEvent>(...events);
   },
 });
 

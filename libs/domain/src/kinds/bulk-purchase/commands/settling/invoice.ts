@@ -97,10 +97,11 @@ type InvoiceInput = FieldValues<typeof invoiceFields>;
 export const newInvoiceId = defineIdKind('invoice');
 
 /** An inactive supplier is accepted too, since earlier purchases still have to be paid. */
-const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase, { data }, { supplier }) =>
-  data.supplierId !== associationBook && supplier.state.status === 'ABSENT'
-    ? noSuch('supplier', 'supplierId')
-    : undefined;
+const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase, { data }, { supplier }) => {
+  const isFromAssociation = data.supplierId === associationBook;
+  if (isFromAssociation) return undefined;
+  return supplier.state.status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
+};
 
 const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) => {
   const invoiceId = correctedId(command.data);
@@ -137,11 +138,12 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const data = convertToPurchaseCurrency(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
-  if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
-    return noSuch('invoice', 'credits');
+  if (!original || original.voided) return noSuch('invoice', 'credits');
+  const isCreditNoteItself = original.total.minor < 0;
+  if (isCreditNoteItself || original.supplierId !== data.supplierId) return noSuch('invoice', 'credits');
   if (findWaitingCorrection(purchase, data.credits)) return refusal('CORRECTION_WAITS');
-  // A credit note for a waiting invoice is approved with that invoice. So it must not replace a paper that counts,
-  // since the approver would not see that this paper is voided.
+  // A credit note for a waiting invoice is approved with that invoice. So it must not replace a document that counts,
+  // since the approver would not see that this document is voided.
   if (isWaiting(original) && findReplacedInvoices(purchase, data.corrects).counted) return refusal('INVOICE_WAITS');
   // The totals of credit notes are negative.
   const uncreditedMinor =
@@ -195,11 +197,13 @@ const mayRecordInvoices: readonly PolicyOn<AssociationLookups & SupplierLookups 
  * An invoice needs a second person if the supplier asks for more than was agreed, if it comes from another supplier, or
  * if the purchase was cancelled. The agreed amount has no tax, so `net` has none either.
  */
-const differsFromAgreement = (purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean =>
-  net.minor > 0 &&
-  (purchase.status === 'CANCELLED' ||
-    supplierId !== requireConfirmation(purchase).supplierId ||
-    isAboveContract(purchase, tolerance, new Decimal(net.minor)));
+function differsFromAgreement(purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean {
+  const asksForMoney = net.minor > 0;
+  if (!asksForMoney) return false;
+  if (purchase.status === 'CANCELLED') return true;
+  if (supplierId !== requireConfirmation(purchase).supplierId) return true;
+  return isAboveContract(purchase, tolerance, new Decimal(net.minor));
+}
 
 export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
@@ -242,10 +246,11 @@ export const RecordInvoice = purchaseCommand({
     // A credit note or a correction also needs a second person if the invoice that it changes needed one.
     const creditedInvoice = currentPurchase.invoices.get(data.credits ?? '');
     const waitsWithInvoice = isWaiting(creditedInvoice);
+    const correctsWhatTookTwo = countingId !== undefined && isUndoneByTwo(currentPurchase, countingId);
     const needsApproval =
       waitsWithInvoice ||
       tookTwoPeople(creditedInvoice) ||
-      isUndoneByTwo(currentPurchase, countingId ?? '') ||
+      correctsWhatTookTwo ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
     const invoiceData = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: countingId }), dueAt };
     const approvalFlags = {
@@ -263,7 +268,8 @@ export const RecordInvoice = purchaseCommand({
 /** The lines and totals in the purchase's currency. Those of a credit note are negative. */
 function calculateRecordedAmounts(purchase: Purchase, input: InvoiceInput, rules: AssociationRules) {
   const data = convertToPurchaseCurrency(purchase, input);
-  const sign = data.credits === undefined ? 1 : -1;
+  const isCreditNote = data.credits !== undefined;
+  const sign = isCreditNote ? -1 : 1;
   const withSign = (amount: Money): Money => money(sign * amount.minor, amount.currency);
   const numberedLines = data.lines.map((line, index) => ({
     lineId: `line_${index + 1}`,

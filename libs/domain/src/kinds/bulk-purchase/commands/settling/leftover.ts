@@ -41,12 +41,10 @@ const isMemberWithoutOrder: LeftoverRule = (purchase, command, known) => {
 
 const isLeftOver: LeftoverRule = (purchase, { data: { quantity } }) => {
   const leftoverQuantity = quantityFromDecimal(countUnordered(purchase), purchase.item.unit);
-  return (
-    memberQuantityRefusal(purchase, quantity, 'quantity') ??
-    (countUnordered(purchase).lt(quantity.value)
-      ? refusal('MORE_THAN_LEFT_OVER', { most: leftoverQuantity })
-      : undefined)
-  );
+  const invalidQuantity = memberQuantityRefusal(purchase, quantity, 'quantity');
+  if (invalidQuantity) return invalidQuantity;
+  const takesTooMuch = countUnordered(purchase).lt(quantity.value);
+  return takesTooMuch ? refusal('MORE_THAN_LEFT_OVER', { most: leftoverQuantity }) : undefined;
 };
 
 /** The member's maximum price must cover the cost that it would bear in the recalculated order. */
@@ -56,10 +54,11 @@ const coversCost: LeftoverRule = (purchase, { data }) => {
   const invalidPriceRefusal =
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
   if (invalidPriceRefusal) return invalidPriceRefusal;
-  const cost = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation?.shares.get(enterpriseId)?.cost;
-  return cost && amountRoundedDown(maximum, quantity).lt(cost.minor)
-    ? refusal('MAXIMUM_BELOW_COST', { cost })
-    : undefined;
+  const recalculatedOrder = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation;
+  const cost = recalculatedOrder?.shares.get(enterpriseId)?.cost;
+  if (!cost) return undefined;
+  const mostMemberPays = amountRoundedDown(maximum, quantity);
+  return mostMemberPays.lt(cost.minor) ? refusal('MAXIMUM_BELOW_COST', { cost }) : undefined;
 };
 
 /** The order must stay within the award's limit. It gets dearer if the member takes goods delivered beyond it. */
