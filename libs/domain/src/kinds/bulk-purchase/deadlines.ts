@@ -32,18 +32,19 @@ export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[]
 }
 
 /** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
-const commitmentDeadlines = ({ thresholdMet, terms }: Purchase): Deadline[] =>
-  thresholdMet !== undefined
-    ? [{ name: confirmationDeadline, due: daysAfter(terms.commitmentsCloseAt, terms.confirmationDays) }]
-    : [{ name: commitmentDeadline, due: terms.commitmentsCloseAt }];
+function commitmentDeadlines({ thresholdMet, terms }: Purchase): Deadline[] {
+  const areCommitmentsOpen = thresholdMet === undefined;
+  if (areCommitmentsOpen) return [{ name: commitmentDeadline, due: terms.commitmentsCloseAt }];
+  return [{ name: confirmationDeadline, due: daysAfter(terms.commitmentsCloseAt, terms.confirmationDays) }];
+}
 
 /** An offer with an approved award is accepted and no longer expires. */
-const offerDeadlines = ({ offers, award }: Purchase): Deadline[] =>
-  award?.approvalsOutstanding === 0
-    ? []
-    : [...offers.values()]
-        .filter(({ expired }) => !expired)
-        .map(({ offerId, expiresAt }) => ({ name: `${offerPrefix}${offerId}`, due: expiresAt }));
+function offerDeadlines({ offers, award }: Purchase): Deadline[] {
+  const isAwardApproved = award?.approvalsOutstanding === 0;
+  if (isAwardApproved) return [];
+  const unexpiredOffers = [...offers.values()].filter(({ expired }) => !expired);
+  return unexpiredOffers.map(({ offerId, expiresAt }) => ({ name: `${offerPrefix}${offerId}`, due: expiresAt }));
+}
 
 /** The events that follow when one of the deadlines above passes. */
 export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: Deadline): readonly BulkPurchaseEvent[] {
@@ -55,10 +56,11 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
     return [progressPublished(expectedPool(purchase).quantity, purchase.terms.minimumQuantity, purchase.openedIn)];
   if (name === commitmentDeadline) return closeCommitments(purchase);
   if (name === confirmationDeadline) return [purchaseFailedEvent(purchase, 'NOT_CONFIRMED_IN_TIME')];
-  // The ids of the refunds on the members' accounts follow from the purchase and the deadline.
+
   if (name.startsWith(refundPrefix)) {
     const member = name.slice(refundPrefix.length) as EnterpriseId;
-    return prepaymentReturnEvents(purchase, `${purchase.purchaseId} ${due}`, [member]);
+    const seedOfRefundId = `${purchase.purchaseId} ${due}`;
+    return prepaymentReturnEvents(purchase, seedOfRefundId, [member]);
   }
   const offerId = name.slice(offerPrefix.length);
   return [{ type: 'OfferExpired', data: { purchaseId: purchase.purchaseId, offerId } }];

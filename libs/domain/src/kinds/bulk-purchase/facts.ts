@@ -184,7 +184,8 @@ function endedCommitmentFacts(
 
 /** Cancels what every committed member risks and saves, when the purchase fails or is cancelled. */
 function calledOffFacts(purchase: Purchase): NewFact[] {
-  return [...purchase.commitments.filter(({ released }) => !released).keys()].flatMap((enterprise) => [
+  const activeCommitments = purchase.commitments.filter(({ released }) => !released);
+  return [...activeCommitments.keys()].flatMap((enterprise) => [
     ...voidedFacts(purchase, enterprise),
     ...(purchase.confirmation?.shares.has(enterprise) ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : []),
   ]);
@@ -206,7 +207,8 @@ const zeroSavingFacts = (purchase: Purchase, enterprise: EnterpriseId, stage: Sa
 function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAllocated'>): NewFact[] {
   const { accepted, memberCosts } = before;
   if (!accepted || !memberCosts.isEmpty()) return [];
-  return [purchaseFact(data, { fact: 'tie', parties: [...accepted.filter(({ value }) => value !== '0').keys()] })];
+  const quantityByBuyer = accepted.filter(({ value }) => value !== '0');
+  return [purchaseFact(data, { fact: 'tie', parties: [...quantityByBuyer.keys()] })];
 }
 
 /**
@@ -217,12 +219,12 @@ function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAl
 function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
   const { cost, includesGoods } = memberCostWith(purchase, data);
   if (!includesGoods) return [];
-  return sharesGoods(purchase)
+  return areGoodsBilled(purchase)
     ? savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
     : zeroSavingFacts(purchase, data.enterpriseId, 'REALISED');
 }
 
-const sharesGoods = ({ invoices }: Purchase): boolean =>
+const areGoodsBilled = ({ invoices }: Purchase): boolean =>
   invoices.some(({ allocationId, lines }) => allocationId !== undefined && lines.some(({ kind }) => kind === 'GOODS'));
 
 /** Restates all savings after a baseline was corrected. If it has no price for a member, that saving becomes zero. */
@@ -248,7 +250,7 @@ function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): Reached
   const share = purchase.confirmation?.shares.get(enterprise);
   const { cost, includesGoods, invoicedQuantity } = memberCostOf(purchase, enterprise);
   const receivedQuantity = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
-  const isRealised = includesGoods && sharesGoods(purchase) && receivedQuantity.value !== '0';
+  const isRealised = includesGoods && areGoodsBilled(purchase) && receivedQuantity.value !== '0';
   const stages: ReachedStage[] = [{ stage: 'ESTIMATED', quantity, cost: estimatedCost }];
   if (share) stages.push({ stage: 'CONTRACTED', quantity: share.quantity, cost: share.cost });
   if (isRealised) stages.push({ stage: 'REALISED', quantity: receivedQuantity, cost });

@@ -39,10 +39,13 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         undoes,
         datedAt: data.invoicedAt,
       };
-      const reversals = awaitsApproval
-        ? []
-        : [...postCancellation(supplierParty(supplierId), cancellation), ...postInternalTransfers(data, -1)];
-      return [...reversals, ...continuePurchase(data)];
+      // An invoice that still awaited approval was never posted, so there is nothing to reverse.
+      if (awaitsApproval) return continuePurchase(data);
+      return [
+        ...postCancellation(supplierParty(supplierId), cancellation),
+        ...postInternalTransfers(data, -1),
+        ...continuePurchase(data),
+      ];
     },
     // `goesOn` is set if more members get money back than fit in one append.
     PrepaymentChanged: ({ data }) => {
@@ -124,16 +127,14 @@ const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
     document,
     datedAt: invoice.invoicedAt,
   };
-  return [
-    ...(supplierId === associationBook
-      ? []
-      : postCredit(supplierParty(supplierId), { ...debt, ...foreignAmountField })),
-    ...postInternalTransfers(invoice),
-  ];
+  const isFromAssociation = supplierId === associationBook;
+  if (isFromAssociation) return postInternalTransfers(invoice);
+  const supplierPostings = postCredit(supplierParty(supplierId), { ...debt, ...foreignAmountField });
+  return [...supplierPostings, ...postInternalTransfers(invoice)];
 };
 
 /**
- * Posts an invoice's transfers between the book's own accounts, each from the account `against` to the account `to`. If
+ * Posts an invoice's transfers between the buyer's own accounts, from the account `against` to the account `to`. If
  * the association itself is the supplier, the invoice is its fee, which is posted against its reserve. Tax that the
  * association gets back (`recovered`) is taken out of the purchase's costs. A `sign` of -1 reverses these transfers.
  */
@@ -145,14 +146,17 @@ function postInternalTransfers(invoice: OwedInvoice | VoidedInvoice, sign: 1 | -
     amount: money(sign * minor, currency),
     datedAt,
   });
-  const fee = { itemId: `${id}_fee${suffix}`, ...transferFields(total), against: 'reserve', to: 'action' };
-  const refund = recovered && {
-    itemId: `${id}_tax${suffix}`,
-    ...transferFields(recovered),
-    against: 'action',
-    to: 'tax',
-  };
-  return [...(supplierId === associationBook ? postTransfer(fee) : []), ...(refund ? postTransfer(refund) : [])];
+  const postings: Reaction[] = [];
+  const isFromAssociation = supplierId === associationBook;
+  if (isFromAssociation) {
+    const fee = { itemId: `${id}_fee${suffix}`, ...transferFields(total), against: 'reserve', to: 'action' };
+    postings.push(...postTransfer(fee));
+  }
+  if (recovered) {
+    const taxRefund = { itemId: `${id}_tax${suffix}`, ...transferFields(recovered), against: 'action', to: 'tax' };
+    postings.push(...postTransfer(taxRefund));
+  }
+  return postings;
 }
 
 type VoidedInvoice = RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'];

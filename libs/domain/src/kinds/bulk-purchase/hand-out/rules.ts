@@ -74,8 +74,11 @@ export function sharingAgainEvents(
   if (waitingIds.length === 0) return [];
   // An event has room for 500 lines and 50 invoices. The others follow in the next step.
   const maxLines = Math.min(mostLines(purchase), 100);
-  const fits = (count: number): boolean => countLines(purchase, waitingIds.slice(0, count)) <= maxLines;
-  const invoiceIds = waitingIds.filter((_, index) => index === 0 || fits(index + 1));
+  const invoiceIds = waitingIds.filter((_, index) => {
+    const isFirst = index === 0;
+    const idsUpToThisOne = waitingIds.slice(0, index + 1);
+    return isFirst || countLines(purchase, idsUpToThisOne) <= maxLines;
+  });
   const lastInvoiceId = orThrow(invoiceIds.at(-1), 'the last invoice to share again');
   const salesTax = billedTaxRate(purchase, lastInvoiceId) ?? '0';
   return costAllocationEvents(purchase, invoiceIds, { ...allocationOptions, salesTax });

@@ -1,5 +1,7 @@
 // Shares invoices among the members, by the methods in the terms of the purchase. Example: two members received 30 kg
 // and 70 kg. Freight of 50.00 costs them 15.00 and 35.00 if it is shared by quantity, and 25.00 each if shared equally.
+// A "taker" is a member that received goods. A "pass" shares the lines of one invoice among the takers, or reverses
+// that. The result is the basis of the members' bills.
 import {
   addMoney,
   allocate,
@@ -53,16 +55,22 @@ export interface Allocation {
 }
 
 /** Invoices that are not shared yet, and voided invoices whose costs were not reversed yet. */
-export const unallocatedInvoices = ({ invoices }: Purchase): string[] => [
-  ...invoices
-    .filter(({ allocationId, voided }) => (voided ? allocationId !== undefined : allocationId === undefined))
-    .keys(),
-];
+export function unallocatedInvoices({ invoices }: Purchase): string[] {
+  const pendingById = invoices.filter(({ allocationId, voided }) => {
+    const isShared = allocationId !== undefined;
+    return voided ? isShared : !isShared;
+  });
+  return [...pendingById.keys()];
+}
 
-/** Invoices that were shared by quantities which have changed since. */
-export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
-  ...invoices.filter(({ voided, sharedBefore, sharedBy }) => !voided && sharedBefore && !sharedBy).keys(),
-];
+/**
+ * Lists the invoices that were shared by quantities which have changed since. `sharedBefore` has the old quantities,
+ * and `sharedBy` is absent until the invoice is shared by the new ones.
+ */
+export function invoicesToShareAgain({ invoices }: Purchase): string[] {
+  const outdatedById = invoices.filter(({ voided, sharedBefore, sharedBy }) => !voided && sharedBefore && !sharedBy);
+  return [...outdatedById.keys()];
+}
 
 /**
  * Whether the newly accepted quantity moves shared invoices between the association and the members. The association
@@ -99,7 +107,10 @@ export function allocateInvoices(
   const passes = invoiceIds.flatMap((invoiceId) => planPasses(purchase, invoiceId));
   const linesByMember = new Map<EnterpriseId, AllocatedLine[]>();
   for (const pass of passes) {
-    for (const [id, line] of shareInvoiceLines(purchase, pass)) getOrAdd(linesByMember, id, () => []).push(line);
+    for (const [id, line] of shareInvoiceLines(purchase, pass)) {
+      const memberLines = getOrAdd(linesByMember, id, () => []);
+      memberLines.push(line);
+    }
   }
   const isCorrection = invoiceIds.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // If invoices are only shared again, members whose part stays the same get no bill.
@@ -113,7 +124,8 @@ export function allocateInvoices(
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
   const sharedLines = passes.flatMap((pass) => pass.lines);
   const total = sum(sharedLines.map(({ lineAmount }) => lineAmount));
-  const fee = sum(sharedLines.filter(({ lineId }) => lineId === feeLineId).map(({ lineAmount }) => lineAmount));
+  const feeLines = sharedLines.filter(({ lineId }) => lineId === feeLineId);
+  const fee = sum(feeLines.map(({ lineAmount }) => lineAmount));
   const charged = sum(members.map(({ amount }) => amount));
   const excess = members.length > 0 ? sum(members.map(({ relief }) => relief)) : total;
   return {
@@ -141,17 +153,19 @@ function changesPart(lines: readonly AllocatedLine[]): boolean {
 const feeLineId = 'fee';
 
 /**
- * Lists the passes over one invoice. A pass either shares the invoice's lines (sign 1) or reverses them (sign -1). A
- * new invoice is shared, a voided invoice is reversed, and an invoice whose quantities have changed is reversed and
- * then shared. A reversal uses the members' quantities of the original sharing. The purchase itself has the present
- * ones.
+ * Lists the passes over one invoice. A new invoice is shared, a voided invoice is reversed, and an invoice whose
+ * quantities have changed is reversed and then shared. A reversal uses the members' quantities of the original sharing.
  */
 function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
   const { voided, sharedBy, sharedBefore } = invoice;
-  if (voided) return [linesToShare(purchase, invoiceId, sharedBy ?? sharedBefore ?? purchase, -1)];
-  const takenBack = sharedBefore ? [linesToShare(purchase, invoiceId, sharedBefore, -1)] : [];
-  return [...takenBack, linesToShare(purchase, invoiceId, sharedBy ?? purchase, 1)];
+  const presentQuantities: Accepted = purchase;
+  const share = (quantities: Accepted): Pass => linesToShare(purchase, invoiceId, quantities, 1);
+  const reverse = (quantities: Accepted): Pass => linesToShare(purchase, invoiceId, quantities, -1);
+
+  if (voided) return [reverse(sharedBy ?? sharedBefore ?? presentQuantities)];
+  const reversals = sharedBefore ? [reverse(sharedBefore)] : [];
+  return [...reversals, share(sharedBy ?? presentQuantities)];
 }
 
 /** One sharing of an invoice's lines, or the reversal of one. */
@@ -172,7 +186,8 @@ function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus
   // The fee is a fraction of the cost, rounded like a tax.
   const fee = taxOn(cost, purchase.fee);
   // An invoice of the association itself already is its fee.
-  const hasNoFee = fee.minor === 0 || takers.length === 0 || invoice.supplierId === associationBook;
+  const isFromAssociation = invoice.supplierId === associationBook;
+  const hasNoFee = fee.minor === 0 || takers.length === 0 || isFromAssociation;
   const feeLines = hasNoFee ? [] : [{ lineId: feeLineId, kind: 'FEE' as const, lineAmount: fee }];
   return { invoiceId, takers, surplus, lines: [...lines, ...feeLines] };
 }
@@ -191,11 +206,9 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
     // costs that go by quantity. It does not count as a member.
     if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
     // The parts add up exactly. The purchase and the line determine who gets the odd cents.
-    const shares = allocate(
-      lineAmount,
-      [...weights].map(([id, weight]) => ({ id, weight })),
-      { action, line: `${invoiceId}/${lineId}` },
-    );
+    const tieBreaker = { action, line: `${invoiceId}/${lineId}` };
+    const weightList = [...weights].map(([id, weight]) => ({ id, weight }));
+    const shares = allocate(lineAmount, weightList, tieBreaker);
     const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);
     const totalWeight = weightAsText(Decimal.sum(0, ...weights.values()));
     const commonFields = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };

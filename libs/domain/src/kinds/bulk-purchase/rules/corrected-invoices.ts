@@ -41,6 +41,7 @@ export function findReplacingNumbers({ invoices }: Purchase, invoice: Invoice): 
 
 /** Returns the invoice that is taken back: a voided invoice itself, or the one that a valid credit note reduces. */
 function findTakenBackInvoice(invoices: Purchase['invoices'], invoice: Invoice): Invoice | undefined {
+  // Only a credit note has `credits`, the id of the invoice that it reduces.
   if (invoice.credits === undefined) return invoice.voided ? invoice : undefined;
   return invoice.voided ? undefined : invoices.get(invoice.credits);
 }
@@ -62,10 +63,10 @@ const isAlike = (invoice: Invoice, candidate: Invoice): boolean =>
   candidate.lines.some(({ kind }) => invoice.lines.some((line) => line.kind === kind));
 
 /** The distinct numbers in sorted order. If there are more than an event can hold, the last ones are kept. */
-const listNumbers = (invoices: Purchase['invoices']): string[] =>
-  uniq([...invoices.map(({ number }) => number).values()])
-    .sort()
-    .slice(-mostFormerDocuments);
+function listNumbers(invoices: Purchase['invoices']): string[] {
+  const numbers = [...invoices.values()].map(({ number }) => number);
+  return uniq(numbers).sort().slice(-mostFormerDocuments);
+}
 
 /** The credit notes for an invoice that were not voided. */
 export const findCreditNotes = (invoices: Purchase['invoices'], id: string) =>

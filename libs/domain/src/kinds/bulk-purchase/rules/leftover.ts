@@ -46,7 +46,9 @@ export function withLeftoverGiven(purchase: Purchase, leftover: Leftover): Purch
 export function leftoverEffects(leftover: Leftover, purchase: Purchase): Values {
   const { enterpriseId, quantity } = leftover;
   const isOutdated = findOrder(purchase, enterpriseId) !== undefined || countUnordered(purchase).lt(quantity.value);
-  if (isOutdated || !purchase.accepted || purchase.sharing || !awardedOffer(purchase)) return {};
+  const isDeliveryComplete = purchase.accepted !== undefined;
+  const isEarlierDecisionUnfinished = purchase.sharing !== undefined;
+  if (isOutdated || !isDeliveryComplete || isEarlierDecisionUnfinished || !awardedOffer(purchase)) return {};
   const purchaseAfter = withFollowingOrder(withLeftoverGiven(purchase, leftover));
   return { ...describeCommitment(purchaseAfter, enterpriseId), ...describeSharing(purchaseAfter, enterpriseId) };
 }

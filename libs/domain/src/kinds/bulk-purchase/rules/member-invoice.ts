@@ -40,21 +40,24 @@ export function memberInvoiceMaker(
   const { currency, memberCosts, invoices, deliveries } = purchase;
   const { orderedAt } = requireConfirmation(purchase);
   const deliveredAt = deliveries.reduce<Instant>((last, delivery) => latest(last, delivery.arrivedAt), orderedAt);
-  const billsGoods = invoices.some(
-    ({ voided, allocationId, lines }, id) =>
-      !voided && (allocationId !== undefined || invoiceIds.includes(id)) && lines.some(({ kind }) => kind === 'GOODS'),
-  );
+  const billsGoods = invoices.some(({ voided, allocationId, lines }, id) => {
+    const isShared = allocationId !== undefined || invoiceIds.includes(id);
+    const hasGoods = lines.some(({ kind }) => kind === 'GOODS');
+    return !voided && isShared && hasGoods;
+  });
   return (member: MemberAllocation): MemberInvoice => {
     const { invoicedQuantity = '0', billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
     // This invoice states only the quantity that the member's earlier invoices have not stated. So all its invoices add
     // up to the quantity that it took.
-    const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
+    const billableQuantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0);
+    const quantity = billableQuantity.minus(invoicedQuantity);
     const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
     const taxes = taxRate ? [describeTax(member, taxRate)] : [];
     const total = invoiceTotal(lines, taxes, currency);
     // A credit note that corrects no particular billing names the member's latest one.
-    const corrects =
-      findCorrectedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
+    const isCreditNote = total.minor < 0;
+    const fallbackBillingId = isCreditNote ? billings.at(-1) : undefined;
+    const corrects = findCorrectedBilling(purchase, invoiceIds, billings) ?? fallbackBillingId;
     return {
       billingId,
       ...(corrects && { corrects }),
@@ -83,11 +86,12 @@ function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Mone
   const stands = (billingId: string) =>
     getOrThrow(allocations, billingId).invoiceIds.some((id) => !isTakenBack(invoices, id));
   const { prepaid = [] } = memberCostOf(purchase, member);
-  const usedButNotStated = Math.max(
-    0,
-    sumBy(prepaid, ({ billingId, used, stated }) => used - (stands(billingId) ? stated : 0)),
-  );
-  const minor = Math.min(total.minor, usedButNotStated + purchase.prepayments.get(member, 0));
+  const usedMinor = sumBy(prepaid, ({ used }) => used);
+  const standingBillings = prepaid.filter(({ billingId }) => stands(billingId));
+  const statedMinor = sumBy(standingBillings, ({ stated }) => stated);
+  const usedButNotStated = Math.max(0, usedMinor - statedMinor);
+  const unusedMinor = purchase.prepayments.get(member, 0);
+  const minor = Math.min(total.minor, usedButNotStated + unusedMinor);
   return minor > 0 ? { prepaid: money(minor, total.currency) } : {};
 }
 
@@ -97,22 +101,25 @@ function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Mone
  */
 function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
   // These are the billings that first shared each invoice, or the invoice that it credits.
-  const firstBillingIds = invoiceIds.map((id) => {
-    const { credits, firstAllocationId } = getOrThrow(invoices, id);
-    return [firstAllocationId, credits === undefined ? undefined : getOrThrow(invoices, credits).firstAllocationId];
+  const firstBillingIds = invoiceIds.flatMap((id) => {
+    const invoice = getOrThrow(invoices, id);
+    if (invoice.credits === undefined) return [invoice.firstAllocationId];
+    const creditedInvoice = getOrThrow(invoices, invoice.credits);
+    return [invoice.firstAllocationId, creditedInvoice.firstAllocationId];
   });
-  return firstBillingIds.flat().find((id) => id !== undefined && billings.includes(id));
+  return firstBillingIds.find((id) => id !== undefined && billings.includes(id));
 }
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
 function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
-  const linesByKind = (Object.keys(costKindSchema.words) as Static<typeof costKindSchema>[]).map((kind): BilledLine => {
+  const costKinds = Object.keys(costKindSchema.words) as Static<typeof costKindSchema>[];
+  const linesByKind = costKinds.map((kind): BilledLine => {
     const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
     return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
   });
-  const invoiceLines = [...linesByKind, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
-    (line) => line.minor !== 0 || line.quantity !== undefined,
-  );
+  // Subtracting from zero avoids the value -0.
+  const reliefLine: BilledLine = { kind: 'RELIEF', minor: 0 - relief.minor };
+  const invoiceLines = [...linesByKind, reliefLine].filter((line) => line.minor !== 0 || line.quantity !== undefined);
   // A member's part of a small amount can be nothing.
   if (invoiceLines.length > 0) return invoiceLines;
   return [{ kind: orThrow(lines[0], 'the first line of a member’s part').kind, minor: 0 }];
@@ -125,6 +132,7 @@ function goodsLine({ item: { name, unit }, currency }: Purchase, minor: number, 
   const price = new Decimal(minor).div(10 ** digits).div(quantity);
   // A unit price that is not positive, or absurdly high, is left out.
   const isPlausiblePrice = price.gt(0) && price.lt(1e12);
-  const unitPriceField = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
+  const priceDecimals = Math.min(6, digits + 2);
+  const unitPriceField = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(priceDecimals).toFixed() };
   return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...unitPriceField, minor };
 }

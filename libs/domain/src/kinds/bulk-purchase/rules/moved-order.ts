@@ -36,9 +36,12 @@ export function splitOrder(purchase: Purchase, move: Move) {
 export function findMovedDemand(purchase: Purchase, move: Move) {
   const { demands, delegates } = purchase;
   const split = splitOrder(purchase, move);
-  // The wrong member really asked if its own delegate acted, and the right member if it has a demand.
-  const hasReallyAsked = delegates.has(move.fromEnterpriseId) || demands.has(move.enterpriseId);
-  if (split && (hasReallyAsked || split.rest.value !== '0')) return undefined;
+  if (split) {
+    const movesWholeOrder = split.rest.value === '0';
+    const hasWrongMembersDelegateActed = delegates.has(move.fromEnterpriseId);
+    const hasRightMemberAsked = demands.has(move.enterpriseId);
+    if (!movesWholeOrder || hasWrongMembersDelegateActed || hasRightMemberAsked) return undefined;
+  }
   return demands.get(move.fromEnterpriseId);
 }
 
@@ -61,9 +64,10 @@ export function moveEffects(move: Move, purchase: Purchase): Values {
   const { enterpriseId, fromEnterpriseId } = move;
   const orderedQuantity = findOrder(purchase, fromEnterpriseId)?.quantity.value;
   if (orderedQuantity === undefined) return { quantity: purchase.demands.get(fromEnterpriseId)?.quantity };
-  const isOutdated =
-    findOrder(purchase, enterpriseId) !== undefined || new Decimal(orderedQuantity).lt(move.quantity?.value ?? 0);
-  const split = isOutdated || purchase.sharing ? undefined : splitOrder(purchase, move);
+  const hasRightMemberOrdered = findOrder(purchase, enterpriseId) !== undefined;
+  const isOutdated = hasRightMemberOrdered || new Decimal(orderedQuantity).lt(move.quantity?.value ?? 0);
+  if (isOutdated || purchase.sharing) return {};
+  const split = splitOrder(purchase, move);
   if (!split) return {};
   const purchaseAfter = withFollowingOrder(withMovedOrder(purchase, move));
   const prepayment = isBilledAlready(purchase) ? 0 : calculatePurchasePrepayment(purchase, split.moved);

@@ -64,7 +64,8 @@ function membersWithTooLowMaximum(purchase: Purchase): ReadonlyMap<EnterpriseId,
   const { quantity, members } = committedPool(purchase);
   const { minimumQuantity, minimumMembers } = purchase.terms;
   const isEnough = members >= minimumMembers && quantity.gte(minimumQuantity.value);
-  return isEnough && calculatePurchaseOutlook(purchase).failure === 'THRESHOLD_NOT_MET'
-    ? new Map(listMembersAboveMaximum(purchase, awardedOffer(purchase), new Map(purchase.commitments)))
-    : new Map();
+  const failsOnPrice = isEnough && calculatePurchaseOutlook(purchase).failure === 'THRESHOLD_NOT_MET';
+  if (!failsOnPrice) return new Map();
+  const allCommitments = new Map(purchase.commitments);
+  return new Map(listMembersAboveMaximum(purchase, awardedOffer(purchase), allCommitments));
 }

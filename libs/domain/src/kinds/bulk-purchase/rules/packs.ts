@@ -16,7 +16,9 @@ import { awardedOffer } from './pool';
 /** The size of the packages in which the awarded supplier delivers. Older offers may name one that is not valid. */
 export function supplierPack(purchase: Purchase): string | undefined {
   const pack = awardedOffer(purchase)?.pack;
-  return pack && !quantityRefusal(purchase, pack, 'pack') ? pack.value : undefined;
+  if (!pack) return undefined;
+  const isValidQuantity = quantityRefusal(purchase, pack, 'pack') === undefined;
+  return isValidQuantity ? pack.value : undefined;
 }
 
 /**
@@ -46,14 +48,15 @@ export function inWholePacks(purchase: Purchase, quantity: Decimal): Decimal {
 }
 
 /** The refusal for a quantity that is not valid for the item, too large for one member, or not in whole packages. */
-export const memberQuantityRefusal = (
+export function memberQuantityRefusal(
   purchase: Purchase,
   quantity: Quantity | undefined,
   field: string,
-): Refusal | undefined =>
-  quantityRefusal(purchase, quantity, field) ??
-  largeQuantityRefusal(quantity, field) ??
-  (quantity && packRefusal(purchase, quantity, field));
+): Refusal | undefined {
+  const invalidQuantity = quantityRefusal(purchase, quantity, field) ?? largeQuantityRefusal(quantity, field);
+  if (invalidQuantity) return invalidQuantity;
+  return quantity ? packRefusal(purchase, quantity, field) : undefined;
+}
 
 /** The refusal names the nearest whole numbers of packages. */
 function packRefusal(purchase: Purchase, { value, unit }: Quantity, field: string): Refusal | undefined {
@@ -80,8 +83,11 @@ export function shareGoodsByWeight(purchase: Purchase, goods: Decimal, weights: 
   // Decides who gets more if several members have equal claims. `line` names what is shared: the accepted goods.
   const tieBreaker = { action, line: 'accepted' };
   if (packSize === undefined) return allocateQuantity(goods, weights, item.unitDecimals, tieBreaker);
-  const packs = allocateQuantity(goods.div(packSize).floor(), weights, 0, tieBreaker);
-  const shares = new Map([...packs].map(([id, count]) => [id, count.times(packSize)]));
+
+  const wholePackCount = goods.div(packSize).floor();
+  const noDecimals = 0;
+  const packsByMember = allocateQuantity(wholePackCount, weights, noDecimals, tieBreaker);
+  const shares = new Map([...packsByMember].map(([id, count]) => [id, count.times(packSize)]));
   const requireShare = (id: EnterpriseId): Decimal => orThrow(shares.get(id), 'the share of a member');
   const shortfall = ({ id, weight }: Weights[number]): Decimal => weight.minus(requireShare(id));
   const neediest = weights.reduce((soFar, member) => (shortfall(member).gt(shortfall(soFar)) ? member : soFar));

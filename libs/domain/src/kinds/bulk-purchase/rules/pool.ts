@@ -57,7 +57,8 @@ export function quotedPool(purchase: Purchase, enterprise: EnterpriseId, taken: 
   }
   // `told` is the published step, in percent of the minimum quantity.
   const { progress, terms } = purchase;
-  const publishedQuantity = quantityToDecimal(terms.minimumQuantity).times(Math.max(100, progress.told) / 100);
+  const percentOfMinimum = Math.max(100, progress.told);
+  const publishedQuantity = quantityToDecimal(terms.minimumQuantity).times(percentOfMinimum / 100);
   return {
     quantity: Decimal.max(taken, publishedQuantity),
     members: terms.minimumMembers,

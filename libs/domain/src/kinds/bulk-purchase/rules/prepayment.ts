@@ -94,8 +94,12 @@ export function unpaidMembers({ charges, commitments }: Purchase): EnterpriseId[
  * Whether the member is asked to agree to a higher price. This happens before the order, if members that had not
  * prepaid were left out (`leftOutAt`) and the price rose above this member's maximum.
  */
-export const isAskedAgain = (purchase: Purchase, member: EnterpriseId): boolean =>
-  purchase.leftOutAt !== undefined && !purchase.confirmation && calculatePurchaseOutlook(purchase).released.has(member);
+export function isAskedAgain(purchase: Purchase, member: EnterpriseId): boolean {
+  const wereMembersLeftOut = purchase.leftOutAt !== undefined;
+  if (!wereMembersLeftOut || purchase.confirmation) return false;
+  const membersAboveMaximum = calculatePurchaseOutlook(purchase).released;
+  return membersAboveMaximum.has(member);
+}
 
 /** Until when members can answer if the price now exceeds their maximum. Undefined if it exceeds nobody's. */
 export const answersUntil = (purchase: Purchase): Instant | undefined =>
@@ -104,22 +108,22 @@ export const answersUntil = (purchase: Purchase): Instant | undefined =>
     : undefined;
 
 /** When each member gets back the rest of its prepayment after the purchase was closed. */
-export const restDueDates = ({ closedAt, prepayments }: Purchase): readonly (readonly [EnterpriseId, Instant])[] =>
-  closedAt === undefined
-    ? []
-    : [...prepayments]
-        .filter(([, minor]) => minor > 0)
-        .map(([member]) => [member, daysAfter(closedAt, daysForInvoices)] as const);
+export function restDueDates({ closedAt, prepayments }: Purchase): readonly (readonly [EnterpriseId, Instant])[] {
+  if (closedAt === undefined) return [];
+  const unusedPrepayments = [...prepayments].filter(([, minor]) => minor > 0);
+  return unusedPrepayments.map(([member]) => [member, daysAfter(closedAt, daysForInvoices)] as const);
+}
 
 /** Builds the events that return unused prepayments, if the member buys nothing or no further bill will come. */
 export function restReturnEvents(purchase: Purchase, id: string): BulkPurchaseEvent[] {
-  const membersWithRest = purchase.prepayments.filter((minor) => minor > 0).keySeq();
-  if (membersWithRest.isEmpty()) return [];
+  const restByMember = purchase.prepayments.filter((minor) => minor > 0);
+  if (restByMember.isEmpty()) return [];
   const isOver = purchase.status === 'FAILED' || purchase.status === 'CANCELLED' || isBilled(purchase);
-  const membersToRepay = membersWithRest.filter((member) => isOver || buysNothing(purchase, member)).toArray();
+  const membersToRepay = [...restByMember.keys()].filter((member) => isOver || buysNothing(purchase, member));
   const events = prepaymentReturnEvents(purchase, id, membersToRepay.slice(0, maxMembersPerAppend()));
   const lastEvent = events.at(-1);
-  if (membersToRepay.length <= maxMembersPerAppend() || lastEvent?.type !== 'PrepaymentChanged') return events;
+  const fitsInOneAppend = membersToRepay.length <= maxMembersPerAppend();
+  if (fitsInOneAppend || lastEvent?.type !== 'PrepaymentChanged') return events;
   // An append has a limited size. `goesOn` makes the system repeat this for the other members.
   return [...events.slice(0, -1), { ...lastEvent, data: { ...lastEvent.data, goesOn: true } }];
 }
@@ -129,6 +133,9 @@ const isBilled = (purchase: Purchase): boolean =>
   purchase.accepted !== undefined && unallocatedInvoices(purchase).length === 0 && isInvoicedInFull(purchase);
 
 function buysNothing({ confirmation, commitments, accepted }: Purchase, member: EnterpriseId): boolean {
+  // `confirmation` is the placed order, and `accepted` has the quantity that each member receives.
   if (!confirmation) return !commitments.has(member);
-  return !confirmation.shares.has(member) || accepted?.get(member)?.value === '0';
+  const isInOrder = confirmation.shares.has(member);
+  const receivesNothing = accepted?.get(member)?.value === '0';
+  return !isInOrder || receivesNothing;
 }

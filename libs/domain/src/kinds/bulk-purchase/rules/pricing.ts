@@ -48,7 +48,9 @@ const roundToPayable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() 
  * by the methods in the terms.
  */
 export function poolCost(offer: Priced, { terms, currency, fee: feeRate }: Purchase, quantity: Decimal): PoolCost {
-  const goods = roundToPayable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
+  const unitPrice = estimatedUnitPrice(offer.tiers, quantity);
+  const exactGoods = inMinor(priceTimes(unitPrice, quantity), currency);
+  const goods = roundToPayable(exactGoods);
   const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
   const sumCharges = (charges: Offer['charges']): Decimal => sumDecimalsBy(charges, ({ amount }) => amount.minor);
   const byQuantity = goods.plus(sumCharges(offer.charges.filter((charge) => !isByHead(charge))));
@@ -74,8 +76,11 @@ export const landedPrice = (offer: Priced, purchase: Purchase, quantity: Decimal
  * unit, and none exceeds this amount. Members are shown it, and their maximum prices are compared with it.
  * Example: 100.00 by quantity and 10.00 by head, for 3 members with 1 kg each, give 33.34 + 3.34 = 36.68.
  */
-export const highestShare = ({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal =>
-  byQuantity.times(taken).div(pool.quantity).ceil().plus(byHead.div(pool.members).ceil());
+export function highestShare({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal {
+  const shareByQuantity = byQuantity.times(taken).div(pool.quantity).ceil();
+  const shareByHead = byHead.div(pool.members).ceil();
+  return shareByQuantity.plus(shareByHead);
+}
 
 export const sumQuantities = (quantities: Iterable<Quantity>): Decimal =>
   Decimal.sum(0, ...Array.from(quantities, quantityToDecimal));

@@ -52,14 +52,14 @@ export function nextMemberEvents(purchase: Purchase, { of: subject, told: record
 export function contractEvents(purchase: Purchase, { bound, released }: Outlook): MemberEvents {
   const { purchaseId } = purchase;
   const costOf = shareContractedCosts(purchase, bound);
-  return sortedById([...bound, ...released]).map(([enterpriseId, { quantity, maximumLandedUnitPrice }]) =>
-    bound.has(enterpriseId)
-      ? { type: 'MemberShareConfirmed', data: { purchaseId, enterpriseId, quantity, cost: costOf(enterpriseId) } }
-      : {
-          type: 'CommitmentReleased',
-          data: { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'ABOVE_MAXIMUM_PRICE' },
-        },
-  );
+  const commitments = sortedById([...bound, ...released]);
+  return commitments.map(([enterpriseId, { quantity, maximumLandedUnitPrice }]): BulkPurchaseEvent => {
+    const staysCommitted = bound.has(enterpriseId);
+    if (staysCommitted)
+      return { type: 'MemberShareConfirmed', data: { purchaseId, enterpriseId, quantity, cost: costOf(enterpriseId) } };
+    const reason = 'ABOVE_MAXIMUM_PRICE';
+    return { type: 'CommitmentReleased', data: { purchaseId, enterpriseId, maximumLandedUnitPrice, reason } };
+  });
 }
 
 /**
@@ -68,18 +68,19 @@ export function contractEvents(purchase: Purchase, { bound, released }: Outlook)
  * @param ordered the ordered quantity. It exceeds the members' quantities if a commitment was lowered after its goods
  * had arrived. The association takes the rest.
  */
-export function shareContractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
+export function shareContractedCosts(
+  purchase: Purchase,
+  commitments: Outlook['bound'],
+  ordered = toPool(commitments).quantity,
+) {
   const cost = poolCost(requireAwardedOffer(purchase), purchase, ordered);
   const share = (minor: Decimal, line: string, weights: readonly { id: string; weight: Decimal }[]) =>
     allocate(toMoney(minor, purchase), weights, { action: purchase.purchaseId, line: `contract/${line}` });
-  const quantities = [...parts].map(([id, { quantity }]) => ({ id, weight: quantityToDecimal(quantity) }));
-  const associationWeight = { id: associationBook, weight: ordered.minus(toPool(parts).quantity) };
+  const quantities = [...commitments].map(([id, { quantity }]) => ({ id, weight: quantityToDecimal(quantity) }));
+  const associationQuantity = ordered.minus(toPool(commitments).quantity);
+  const associationWeights = associationQuantity.gt(0) ? [{ id: associationBook, weight: associationQuantity }] : [];
   const equalWeights = quantities.map(({ id }) => ({ id, weight: new Decimal(1) }));
-  const byQuantity = share(
-    cost.byQuantity,
-    'quantity',
-    associationWeight.weight.gt(0) ? [...quantities, associationWeight] : quantities,
-  );
+  const byQuantity = share(cost.byQuantity, 'quantity', [...quantities, ...associationWeights]);
   const byHead = share(cost.byHead, 'head', equalWeights);
   return (id: EnterpriseId) =>
     addMoney(
@@ -93,12 +94,13 @@ export const totalAccepted = ({ deliveries }: Purchase): Decimal =>
   sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
 
 /**
- * What each member gets. The shortage rule PRO_RATA shares the accepted quantity in proportion to the commitments. A
- * hand-out of that quantity replaces the parts of the members that it names.
+ * Calculates what each member gets. The accepted quantity is shared in proportion to the commitments. A hand-out
+ * records what members really took. If it is about this quantity, it replaces the parts of the members that it names.
  */
 export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
   const { item, confirmation, handOut } = purchase;
-  const taken = handOut && accepted.eq(handOut.of.value) ? handOut.taken : undefined;
+  const isHandOutCurrent = handOut !== undefined && accepted.eq(handOut.of.value);
+  const takenByMember = isHandOutCurrent ? handOut.taken : undefined;
   const weights = sortedById(confirmation?.shares ?? []).map(([id, { quantity }]) => ({
     id,
     weight: quantityToDecimal(quantity),
@@ -106,10 +108,8 @@ export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal)
   // Members get at most what they are committed to.
   const committedQuantity = sumDecimalsBy(weights, ({ weight }) => weight);
   const shares = shareGoodsByWeight(purchase, Decimal.min(accepted, committedQuantity), weights);
-  return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
-    id,
-    taken?.get(id) ?? quantityFromDecimal(value, item.unit),
-  ]);
+  const plannedParts = [...shares] as [EnterpriseId, Decimal][];
+  return plannedParts.map(([id, planned]) => [id, takenByMember?.get(id) ?? quantityFromDecimal(planned, item.unit)]);
 }
 
 /** The accepted goods that no member gets. */
@@ -150,17 +150,21 @@ export const allocationEvents = (
   const invoice = getOrThrow(purchase.invoices, orThrow(invoiceIds[0], 'the first invoice of an allocation'));
   // `document` is the number of the supplier's invoice. A charge with the same number as an earlier charge replaces
   // that charge. An invoice that is shared again only adds a difference, so its charge gets no number.
-  const documentField = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
-  const formerDocuments = documentField ? findFormerNumbers(purchase, invoice) : [];
-  const replacedBy = documentField ? findReplacingNumbers(purchase, invoice) : [];
+  const namesInvoice = invoiceIds.length === 1 && !isSharedAgain(invoice);
+  const documentField = namesInvoice && { document: invoice.number };
+  // The numbers of related invoices let a dispute's decision pass from a wrong invoice to its correction.
+  const formerDocuments = namesInvoice ? findFormerNumbers(purchase, invoice) : [];
+  const replacedBy = namesInvoice ? findReplacingNumbers(purchase, invoice) : [];
   const isRevision = invoiceIds.some((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
-  const makeInvoice = invoiced && memberInvoiceMaker(purchase, allocationId, allocation);
+  // `invoiced` is set if members get numbered invoices of their own.
+  const makeInvoice = invoiced ? memberInvoiceMaker(purchase, allocationId, allocation) : undefined;
   return members.map((member, index) => {
     const toChargeId = (idOfAllocation: string): string => partId('charge', idOfAllocation, member.enterpriseId);
     const charge = { chargeId: toChargeId(allocationId), ...(undoes !== undefined && { undoes: toChargeId(undoes) }) };
     const prepaid = prepaidField(purchase, member);
     // The last member's invoice states how many invoices this allocation has.
-    const lastOfField = index === members.length - 1 && { lastOf: members.length };
+    const isLastMember = index === members.length - 1;
+    const lastOfField = isLastMember && { lastOf: members.length };
     const data = {
       purchaseId: purchase.purchaseId,
       allocationId,

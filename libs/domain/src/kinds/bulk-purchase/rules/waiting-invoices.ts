@@ -12,8 +12,11 @@ export const tookTwoPeople = (invoice: Invoice | undefined): boolean =>
 /** If `invoiceId` is a waiting correction, returns the id of the invoice that counts until its approval. */
 export function findStandingOriginal({ invoices }: Purchase, invoiceId: string): string | undefined {
   const correction = invoices.get(invoiceId);
-  const original = invoices.get(correction?.corrects ?? '');
-  return isWaiting(correction) && original && !original.voided ? correction?.corrects : undefined;
+  const originalId = correction?.corrects;
+  if (!isWaiting(correction) || originalId === undefined) return undefined;
+  const original = invoices.get(originalId);
+  const stillCounts = original !== undefined && !original.voided;
+  return stillCounts ? originalId : undefined;
 }
 
 export const findWaitingCorrection = ({ invoices }: Purchase, invoiceId: string): string | undefined =>

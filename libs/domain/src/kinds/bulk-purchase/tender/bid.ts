@@ -12,21 +12,28 @@ export function lateBidRefusal({ status }: Purchase, tender: Tender, now: Instan
   return takesBids(tender, now) ? undefined : refusal('BID_IS_LATE');
 }
 
+/** Sets `exchange`, the rate of the bid's currency. It comes from the invitation, and never from the supplier. */
+function withInvitationsRate(tender: Tender, sent: JsonObject) {
+  const { exchange: _, ...withoutExchange } = sent;
+  const [firstTier] = (sent['tiers'] ?? []) as readonly { readonly unitPrice: { readonly currency: string } | null }[];
+  const bidCurrency = firstTier?.unitPrice?.currency;
+  const foreignCurrency = tender.currencies?.find((allowed) => allowed.currency === bidCurrency);
+  if (!foreignCurrency) return withoutExchange;
+  const { currency: _currency, ...exchange } = foreignCurrency;
+  return { ...withoutExchange, exchange };
+}
+
 /**
  * Checks what a supplier sent, and returns either the bid as it would be recorded or the refusals. A bid in a foreign
  * currency gets the exchange rate that the invitation fixed for that currency.
  */
 export function checkedBid(purchase: Purchase, tender: Tender, sent: JsonObject): Bid | readonly Refusal[] {
-  // `exchange` is the rate of the bid's currency. It comes from the invitation, and never from the supplier.
-  const [firstTier] = (sent['tiers'] ?? []) as readonly { readonly unitPrice: { readonly currency: string } | null }[];
-  const bidCurrency = firstTier?.unitPrice?.currency;
-  const foreignCurrency = tender.currencies?.find((allowed) => allowed.currency === bidCurrency);
-  const { currency, ...exchange } = foreignCurrency ?? {};
-  const { exchange: _, ...withoutExchange } = sent;
-  const bid = currency ? { ...withoutExchange, exchange } : withoutExchange;
+  const bid = withInvitationsRate(tender, sent);
   const invalidFields = inputRefusals(bidSchema, bid);
   if (invalidFields.length > 0) return invalidFields;
   // The offer has to be valid when the bids are opened, which is after the deadline.
-  const offerRefusal = isAnOffer(purchase, { data: bid, now: tender.closesAt } as unknown as Command<Bid>, undefined);
+  const commandAtDeadline = { data: bid, now: tender.closesAt } as unknown as Command<Bid>;
+  const noLookups = undefined;
+  const offerRefusal = isAnOffer(purchase, commandAtDeadline, noLookups);
   return offerRefusal ? [offerRefusal] : (bid as unknown as Bid);
 }

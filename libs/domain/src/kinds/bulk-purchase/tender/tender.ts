@@ -40,5 +40,9 @@ export const isLastDay = ({ closesAt }: Tender, now: Instant): boolean => closes
 export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?.openedByIds.length ?? 0) > 1;
 
 /** Whether the bids have yet to be opened, or some of them are not on record yet. */
-export const areBidsSealed = (tender: Tender | undefined): tender is Tender =>
-  tender !== undefined && !(isOpeningAgreed(tender) && tender.supplierIds.every((id) => tender.opened.includes(id)));
+export function areBidsSealed(tender: Tender | undefined): tender is Tender {
+  if (tender === undefined) return false;
+  if (!isOpeningAgreed(tender)) return true;
+  const areAllOnRecord = tender.supplierIds.every((id) => tender.opened.includes(id));
+  return !areAllOnRecord;
+}

@@ -95,9 +95,9 @@ export function findOrder({ commitments }: Purchase, member: EnterpriseId): Comm
  */
 export function isTakenOut({ commitments, invitations }: Purchase, member: EnterpriseId): boolean {
   const quantity = commitments.get(member)?.quantity;
-  return (
-    quantity !== undefined && quantityToDecimal(quantity).isZero() && invitations.get(member)?.response === 'JOINED'
-  );
+  const isCorrectedToZero = quantity !== undefined && quantityToDecimal(quantity).isZero();
+  const stillCountsAsJoined = invitations.get(member)?.response === 'JOINED';
+  return isCorrectedToZero && stillCountsAsJoined;
 }
 
 export function withCommitment(purchase: Purchase, member: EnterpriseId, commitment: Commitment): Purchase {
@@ -130,12 +130,11 @@ export function withMovedPart(
   const preparedPurchase = withRoomFor(purchase, rightMember);
   if (findOrder(purchase, wrongMember)) return preparedPurchase;
   const { handOut, demands } = purchase;
-  return {
-    ...(demands.has(wrongMember) ? preparedPurchase : withResponse(preparedPurchase, wrongMember, 'NONE')),
-    ...(handOut && {
-      handOut: { ...handOut, taken: handOut.taken.mapKeys((id) => (id === wrongMember ? rightMember : id)) },
-    }),
-  };
+  const hasDemandLeft = demands.has(wrongMember);
+  const movedPurchase = hasDemandLeft ? preparedPurchase : withResponse(preparedPurchase, wrongMember, 'NONE');
+  if (!handOut) return movedPurchase;
+  const taken = handOut.taken.mapKeys((id) => (id === wrongMember ? rightMember : id));
+  return { ...movedPurchase, handOut: { ...handOut, taken } };
 }
 
 /**
@@ -150,14 +149,17 @@ export function withQuantity(
   const quantityOfOthers = minus(purchase.committedQuantity, earlierCommitment.quantity);
   const commitments = purchase.commitments.set(enterpriseId, { ...omit(earlierCommitment, ['released']), quantity });
   const changedPurchase = { ...purchase, commitments, committedQuantity: plus(quantityOfOthers, quantity) };
-  if (!quantityToDecimal(quantity).isZero())
-    return earlierCommitment.released ? withCostsToShareAgain(changedPurchase) : changedPurchase;
-  return {
-    ...withCostsToShareAgain(withWaiver(changedPurchase, enterpriseId, 0)),
-    commitments: purchase.confirmation
+
+  const leavesOrder = quantityToDecimal(quantity).isZero();
+  if (leavesOrder) {
+    const withoutWaiver = withWaiver(changedPurchase, enterpriseId, 0);
+    const remainingCommitments = purchase.confirmation
       ? updateOrThrow(commitments, enterpriseId, { released: true })
-      : commitments.delete(enterpriseId),
-  };
+      : commitments.delete(enterpriseId);
+    return { ...withCostsToShareAgain(withoutWaiver), commitments: remainingCommitments };
+  }
+  const rejoinsOrder = earlierCommitment.released === true;
+  return rejoinsOrder ? withCostsToShareAgain(changedPurchase) : changedPurchase;
 }
 
 export function withCorrectedOrder(
@@ -177,10 +179,11 @@ export function withCorrectedOrder(
 function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purchase {
   const commitment = purchase.commitments.get(enterprise);
   if (!commitment) return purchase;
+  // The waiver ends only while commitments are open. Afterwards, a member replaces its commitment to agree to a higher
+  // price, and keeps its waiver.
+  const areCommitmentsOpen = purchase.thresholdMet === undefined;
   return {
-    // The waiver ends only while commitments are open. Afterwards, a member replaces its commitment to agree to a
-    // higher price, and keeps its waiver.
-    ...(purchase.thresholdMet === undefined ? withWaiver(purchase, enterprise, 0) : purchase),
+    ...(areCommitmentsOpen ? withWaiver(purchase, enterprise, 0) : purchase),
     commitments: purchase.commitments.delete(enterprise),
     committedQuantity: minus(purchase.committedQuantity, commitment.quantity),
   };

@@ -46,5 +46,6 @@ export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
  */
 export function withoutOutdatedHandOut(purchase: Purchase, accepted: Quantity): Purchase {
   const { handOut, ...withoutHandOut } = purchase;
-  return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(withoutHandOut);
+  const isOutdated = handOut !== undefined && handOut.of.value !== accepted.value;
+  return isOutdated ? withCostsToShareAgain(withoutHandOut) : purchase;
 }

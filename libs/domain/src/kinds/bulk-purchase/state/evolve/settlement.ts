@@ -83,7 +83,8 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   MemberCostAllocated: (purchase, { data }) => {
     const { enterpriseId, chargeId, amount, tax, prepaid } = data;
     const prepaidMinor = prepaid?.minor ?? 0;
-    const settled = amount.minor + (tax?.minor ?? 0) - prepaidMinor <= 0;
+    const leftToPay = amount.minor + (tax?.minor ?? 0) - prepaidMinor;
+    const settled = leftToPay <= 0;
     return withoutOnePending({
       ...purchase,
       memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
@@ -120,18 +121,18 @@ export function withDelivery(
   const { deliveryId, quantity, collection, corrects = '', keepsInspection, arrivedAt = occurredAt } = data;
   const correctedDelivery = purchase.deliveries.get(corrects);
   const correctsAcceptedGoods = correctedDelivery !== undefined && hasAcceptedGoods(correctedDelivery);
-  const inheritedFields = keepsInspection ? correctedDelivery : correctsAcceptedGoods && { wasAccepted: true as const };
+  const wasAcceptedField = correctsAcceptedGoods && { wasAccepted: true as const };
+  const inheritedFields = keepsInspection ? correctedDelivery : wasAcceptedField;
+  const delivery = { ...inheritedFields, arrivedAt, quantity, recordedBy };
+
   const otherDeliveries = purchase.deliveries.delete(corrects);
-  const deliveries =
-    quantity.value === '0'
-      ? otherDeliveries
-      : otherDeliveries.set(deliveryId, { ...inheritedFields, arrivedAt, quantity, recordedBy });
-  const incompletePurchase = correctsAcceptedGoods ? withRecount(purchase) : withoutAcceptedGoods(purchase);
-  return {
-    ...(keepsInspection ? purchase : incompletePurchase),
-    ...(collection && { collection }),
-    deliveries,
-  };
+  const withdrawsDelivery = quantity.value === '0';
+  const deliveries = withdrawsDelivery ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
+  const changes = { ...(collection && { collection }), deliveries };
+
+  if (keepsInspection) return { ...purchase, ...changes };
+  if (correctsAcceptedGoods) return { ...withRecount(purchase), ...changes };
+  return { ...withoutAcceptedGoods(purchase), ...changes };
 }
 
 export function withInspection(purchase: Purchase, { deliveryId, accepted, rejected }: Inspection): Purchase {
@@ -159,9 +160,11 @@ export const withoutAcceptedGoods = ({
  */
 function withRecount(purchase: Purchase): Purchase {
   const { acceptedBefore, deliveries, invoices, item } = purchase;
-  if (acceptedBefore || !invoices.some(({ voided, sharedBy }) => !voided && sharedBy !== undefined))
-    return withoutAcceptedGoods(purchase);
-  const accepted = Decimal.sum(0, ...[...deliveries.values()].map(({ inspection }) => inspection?.accepted.value ?? 0));
+  const wereMembersBilled = invoices.some(({ voided, sharedBy }) => !voided && sharedBy !== undefined);
+  const isOldQuantityKept = acceptedBefore !== undefined;
+  if (isOldQuantityKept || !wereMembersBilled) return withoutAcceptedGoods(purchase);
+  const acceptedQuantities = [...deliveries.values()].map(({ inspection }) => inspection?.accepted.value ?? 0);
+  const accepted = Decimal.sum(0, ...acceptedQuantities);
   return { ...withoutAcceptedGoods(purchase), acceptedBefore: quantityFromDecimal(accepted, item.unit) };
 }
 
@@ -171,13 +174,14 @@ export const withInvoice = (purchase: Purchase, id: string, change: Partial<Invo
 });
 
 /** Notes that an invoice or a member's charge was settled, or is open again. */
-export const withSettlement = (
+export function withSettlement(
   purchase: Purchase,
   { itemId, enterpriseId, settled }: Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId'>,
-): Purchase =>
-  enterpriseId === undefined
-    ? withInvoice(purchase, itemId, { settled })
-    : { ...purchase, charges: updateOrThrow(purchase.charges, itemId, { settled }) };
+): Purchase {
+  const isMembersCharge = enterpriseId !== undefined;
+  if (isMembersCharge) return { ...purchase, charges: updateOrThrow(purchase.charges, itemId, { settled }) };
+  return withInvoice(purchase, itemId, { settled });
+}
 
 /**
  * The member's total over all allocations, including this one. `relief` is the part of the cost above the member's
@@ -194,12 +198,14 @@ export function memberCostWith(
     used: prepaid?.minor ?? 0,
     stated: memberInvoice.prepaid.minor,
   };
-  const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
+  const prepaidParts = prepaidPart ? [...(before.prepaid ?? []), prepaidPart] : before.prepaid;
+  const invoiceLines = memberInvoice?.lines ?? [];
+  const quantities = invoiceLines.map(({ quantity }) => quantity).filter((quantity) => quantity !== undefined);
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
-    ...ifSet({ prepaid: prepaidPart ? [...(before.prepaid ?? []), prepaidPart] : before.prepaid }),
+    ...ifSet({ prepaid: prepaidParts }),
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,
     invoicedQuantity: Decimal.sum(before.invoicedQuantity, ...quantities).toFixed(),
