@@ -107,10 +107,11 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
 /** Lists the names of the lines that have costs, and that the new budget removes or gives another price alone. */
 function linesChangedAfterSpending(before: Campaign, { lines, renamed }: Omit<Budgeted, 'assetIds'>): string[] {
   const campaign = withRenamedLines(before, renamed);
-  return campaign.lines
-    .filter(({ name, alone }) => !lines.some((line) => line.name === name && line.alone?.minor === alone?.minor))
-    .filter(({ name }) => campaign.costs.some(({ line }) => line === name))
-    .map(({ name }) => name);
+  const isKeptUnchanged = ({ name, alone }: BudgetLine): boolean =>
+    lines.some((newLine) => newLine.name === name && newLine.alone?.minor === alone?.minor);
+  const hasCosts = ({ name }: BudgetLine): boolean => campaign.costs.some((cost) => cost.line === name);
+  const changedLines = campaign.lines.filter((line) => !isKeptUnchanged(line));
+  return changedLines.filter(hasCosts).map(({ name }) => name);
 }
 
 /**

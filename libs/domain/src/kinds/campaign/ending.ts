@@ -70,10 +70,12 @@ function givesUpRaisedMoney(
 ) {
   const raisedFundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
   if (campaign.status === 'ABSENT' || raisedFundings.length === 0) return false;
-  // A reason means a cancellation. Only the first one gives up the money.
-  if (data.reason !== undefined) return campaign.ended?.reason === undefined;
+  const isCancellation = data.reason !== undefined;
+  const wasCancelledBefore = campaign.ended?.reason !== undefined;
+  if (isCancellation) return !wasCancelledBefore;
   if (campaign.ended) return false;
-  const hasSpentLessThanHalf = 2 * totalSpent(campaign) < sumBy(raisedFundings, totalCalled);
+  const askedOfMembers = sumBy(raisedFundings, totalCalled);
+  const hasSpentLessThanHalf = 2 * totalSpent(campaign) < askedOfMembers;
   return hasSpentLessThanHalf;
 }
 
@@ -93,15 +95,17 @@ export const EndCampaign = needsSecondPerson(
       // The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a
       // lost advance. But a new cost reaches the accounts later than the campaign's own total.
       const recordedCosts = totalSpent(campaign);
-      // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
-      const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
+      // In the accounts, the cost is a negative surplus.
+      const withoutFundersMoney = 0;
+      const postedCosts = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, withoutFundersMoney);
       const spent = money(Math.max(recordedCosts, postedCosts), campaign.currency);
       const fundings = openOrRaisedFundings(funding.state);
       const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
-      const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
+      const isCancellation = data.reason !== undefined;
+      const parts = isCancellation ? [] : computeSavings(campaign, { spent, enterpriseIds }, fundings);
       const fundingIds = fundings.map(({ fundingId }) => fundingId);
       const cancellationFields =
-        data.reason !== undefined &&
+        isCancellation &&
         ifSet({
           openFundingId: findOpenFunding(funding.state)?.fundingId,
           lapsedBudgetId: campaign.proposed?.budgetId,
@@ -129,7 +133,10 @@ function countsSavings(ended: CampaignData<'CampaignEnded'>, addedId: Enterprise
   const hasOtherContributors = openOrRaisedFundings(funding.state).some(({ contributions }) =>
     contributions.some(({ pledged }, enterpriseId) => pledged.minor > 0 && enterpriseId !== addedId),
   );
-  return ended.reason === undefined && (ended.enterpriseIds.length > 0 || !hasOtherContributors);
+  const wasCancelled = ended.reason !== undefined;
+  if (wasCancelled) return false;
+  const namesMembersWithStand = ended.enterpriseIds.length > 0;
+  return namesMembersWithStand || !hasOtherContributors;
 }
 
 /** Does nothing before the campaign has ended, since the end will use the corrected figures anyway. */

@@ -50,13 +50,14 @@ export function computeSavings(
   const comparedPart = (minor: number, memberCount = 1) =>
     new Decimal(minor).times(compared).div(spent.minor).div(memberCount).round().toNumber();
   const borneByMember = borneByMembers(fundings, spent);
-  const subsidy = comparedPart(spent.minor - sum([...borneByMember.values()]), enterpriseIds.length);
-  const otherContributors = [...borneByMember.keys()]
-    .filter((member) => borneByMember.get(member) && !enterpriseIds.includes(member))
-    .sort();
+  const paidByNoMember = spent.minor - sum([...borneByMember.values()]);
+  const subsidy = comparedPart(paidByNoMember, enterpriseIds.length);
+  const hasPaid = (member: EnterpriseId): boolean => (borneByMember.get(member) ?? 0) !== 0;
+  const hadStand = (member: EnterpriseId): boolean => enterpriseIds.includes(member);
+  const otherContributors = [...borneByMember.keys()].filter((member) => hasPaid(member) && !hadStand(member)).sort();
   return [...enterpriseIds, ...otherContributors].map((enterpriseId) => {
     const ownMoney = comparedPart(borneByMember.get(enterpriseId) ?? 0);
-    return enterpriseIds.includes(enterpriseId)
+    return hadStand(enterpriseId)
       ? { enterpriseId, alone: toMoney(alone), cost: toMoney(ownMoney + subsidy), subsidy: toMoney(subsidy) }
       : { enterpriseId, alone: toMoney(0), cost: toMoney(ownMoney), subsidy: toMoney(0) };
   });
@@ -69,7 +70,9 @@ export function computeSavings(
 export function recountEvents(before: Campaign, after: Campaign, known: FundingLookups): CampaignEvent[] {
   const { currency, ended } = before;
   const change = totalSpent(after) - totalSpent(before);
-  if (!ended || (change === 0 && isEqual(comparedSpending(before), comparedSpending(after)))) return [];
+  if (!ended) return [];
+  const areFiguresUnchanged = change === 0 && isEqual(comparedSpending(before), comparedSpending(after));
+  if (areFiguresUnchanged) return [];
   // What the accounts added to the costs at the end, such as a lost advance, still counts.
   const spent = money(Math.max(totalSpent(after), ended.spent.minor + change), currency);
   return [endedAgainEvent(after, { ...ended, spent }, known)];
@@ -80,10 +83,10 @@ export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: 
   const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
   const { campaignId, spent, enterpriseIds } = ended;
   // The reason for a cancellation is stored encrypted, and can't be read here. A fixed text takes its place.
-  const outcome =
-    ended.reason === undefined
-      ? { parts: computeSavings(campaign, ended, fundings) }
-      : { parts: [], reason: 'It was cancelled before.' };
+  const wasCancelled = ended.reason !== undefined;
+  const outcome = wasCancelled
+    ? { parts: [], reason: 'It was cancelled before.' }
+    : { parts: computeSavings(campaign, ended, fundings) };
   const fundingIds = fundings.map(({ fundingId }) => fundingId);
   return { type: 'CampaignEnded', data: { campaignId, spent, fundingIds, enterpriseIds, ...outcome, isRecount: true } };
 }

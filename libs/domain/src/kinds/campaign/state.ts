@@ -122,10 +122,11 @@ export const evolveCampaign = (state: CampaignState, event: RecordedEvent<Campai
   withDelegate(evolveCampaignEvents(state, event), event);
 
 /** What was spent on a budget line so far, in minor units. */
-export const spentOn = ({ costs }: Campaign, name: string): number =>
-  sumBy([...costs.values()], ({ line, amount, awaitsApproval, voided }) =>
-    line === name && !awaitsApproval && !voided ? amount.minor : 0,
-  );
+export function spentOn({ costs }: Campaign, name: string): number {
+  const costsOfLine = [...costs.values()].filter(({ line }) => line === name);
+  const countingCosts = costsOfLine.filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
+  return sumBy(countingCosts, ({ amount }) => amount.minor);
+}
 
 /**
  * Adds up the budget lines that have a price alone and on which money was spent. `alone` is what one member would pay
