@@ -28,10 +28,11 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
       return { fact: 'committed', enterprise, value, binding: false, action: { kind, id }, ...ids };
     }),
   /** Shares that come from a funding have no amount here. The funding's own events state that commitment. */
-  SharesIssued: (_before, { data: { consortiumId: id, enterpriseId: enterprise, chargeId, amount: value } }) =>
-    value
-      ? [{ fact: 'committed', enterprise, value, binding: true, action: { kind, id }, id: `${chargeId}/committed` }]
-      : [],
+  SharesIssued: (_before, { data: { consortiumId, enterpriseId: enterprise, chargeId, amount } }) => {
+    if (amount === undefined) return [];
+    const action = { kind, id: consortiumId };
+    return [{ fact: 'committed', enterprise, value: amount, binding: true, action, id: `${chargeId}/committed` }];
+  },
   SharesCorrected: (
     before,
     { data: { consortiumId: id, enterpriseId: enterprise, chargeId, correctionId, amount } },

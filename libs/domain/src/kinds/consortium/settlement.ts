@@ -105,16 +105,23 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     OfficerElected: changeMandates,
     OfficerDismissed: changeMandates,
   },
-  // This function gets all other events, and reports the new unpaid amount of each item that changed on an account. The
-  // item of a called guarantee is reported as a recovery. Any other item is a charge for shares, or a loan that the
-  // lender has to pay out. An amount that was written off (`lost`) was never paid, so it counts as unpaid.
-  (event) =>
-    itemsWithNewStatus(event, kind).map(({ action: { id: consortiumId, part }, itemId: chargeId, open, lost = 0 }) =>
-      part !== undefined && chargeId === claimItemId(part)
-        ? request('RecordRecovery', { consortiumId, guaranteeId: part, open: open + lost })
-        : request('RecordSharesPaid', { consortiumId, chargeId, open: open + lost }),
-    ),
+  // This function gets all other events.
+  (event) => itemsWithNewStatus(event, kind).map(reportUnpaidAmount),
 );
+
+type ChangedItem = ReturnType<typeof itemsWithNewStatus>[number];
+
+/**
+ * Tells the consortium how much is unpaid of an item that changed on an account. The item is a member's debt from a
+ * called guarantee, a charge for shares, or a loan that the lender has to pay out.
+ */
+function reportUnpaidAmount({ action, itemId, open, lost: writtenOff = 0 }: ChangedItem): Reaction {
+  const { id: consortiumId, part: guaranteeId } = action;
+  const unpaid = open + writtenOff;
+  const isDebtFromGuarantee = guaranteeId !== undefined && itemId === claimItemId(guaranteeId);
+  if (isDebtFromGuarantee) return request('RecordRecovery', { consortiumId, guaranteeId, open: unpaid });
+  return request('RecordSharesPaid', { consortiumId, chargeId: itemId, open: unpaid });
+}
 
 const kind = 'consortium';
 
@@ -192,9 +199,13 @@ function postCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['
   const claimItem = { action: { ...consortiumAction(claim), part: guaranteeId }, amount };
   const memberDebt = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimItemId(guaranteeId), dueAt });
   const paymentItem = { ...claimItem, itemId: `${guaranteeId}_paid` };
-  if (supplierId !== undefined)
-    return [...memberDebt, ...postCredit(supplierParty(supplierId), { ...paymentItem, dueAt })];
-  const inAssociation = (part: string) => ({ ...claimItem, ...inAssociationBook, itemId: `${guaranteeId}_${part}` });
+  const isOwedToSupplier = supplierId !== undefined;
+  if (isOwedToSupplier) return [...memberDebt, ...postCredit(supplierParty(supplierId), { ...paymentItem, dueAt })];
+  const inAssociation = (suffix: string) => ({
+    ...claimItem,
+    ...inAssociationBook,
+    itemId: `${guaranteeId}_${suffix}`,
+  });
   return [
     ...memberDebt,
     ...postCredit(ownAccount(), { ...paymentItem, dueAt }),
@@ -208,12 +219,14 @@ function cancelCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeClaimWit
   const { guaranteeId, enterpriseId, supplierId, companyId, redemptionId } = claim;
   const member = memberParty(enterpriseId);
   const action = { ...consortiumAction(claim), part: guaranteeId };
+  const isOwedToSupplier = supplierId !== undefined;
+  const creditorParty = isOwedToSupplier ? supplierParty(supplierId) : ownAccount();
   const inOwnBook = [
     ...voidItem(member, claimItemId(guaranteeId), { action }),
     ...(redemptionId === undefined ? [] : voidItem(member, redemptionId, { action: consortiumAction(claim) })),
-    ...voidItem(supplierId === undefined ? ownAccount() : supplierParty(supplierId), `${guaranteeId}_paid`, { action }),
+    ...voidItem(creditorParty, `${guaranteeId}_paid`, { action }),
   ];
-  if (supplierId !== undefined) return inOwnBook;
+  if (isOwedToSupplier) return inOwnBook;
   return [
     ...inOwnBook,
     ...voidItem(member, `${guaranteeId}_settled`, { action, ...inAssociationBook }),
@@ -243,7 +256,8 @@ type OfficerEvent = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed
  */
 function changeMandates({ type, data, occurredAt: start }: OfficerEvent): readonly Reaction[] {
   const { enterpriseId, personId, electionId } = data;
-  if (enterpriseId === undefined) return [];
+  const isRegistered = enterpriseId !== undefined;
+  if (!isRegistered) return [];
   const mandateIds = (election: string) => ({ enterpriseId, mandateId: partId('mandate', election, enterpriseId) });
   if (type === 'OfficerDismissed') return [request('TakeMandateBack', mandateIds(electionId))];
   const { replaces, most: spendingLimit } = data;

@@ -6,10 +6,12 @@ import type { AccountEvent, NewItem, Posting } from '../../accounts/events';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { associationBook, bookOf } from '../../framework/streams';
 
-const noteSpending = (consortiumId: string | undefined, spending: Reaction['data']): Reaction[] =>
-  consortiumId === undefined || consortiumId === associationBook
-    ? []
-    : [{ type: 'NoteSpending', data: { consortiumId, ...spending } }];
+/** Sends the spending to the consortium that owns the book. A consortium's book has the id of the consortium. */
+function noteSpending(book: string | undefined, spending: Reaction['data']): Reaction[] {
+  const isAssociationsBook = book === undefined || book === associationBook;
+  if (isAssociationsBook) return [];
+  return [{ type: 'NoteSpending', data: { consortiumId: book, ...spending } }];
+}
 
 /**
  * Returns an item's amount as spending: above zero if the book's owner pays money or comes to owe it. An obligation's
@@ -19,18 +21,25 @@ const outgoingAmount = ({ kind, amount }: NewItem): Money =>
   money(kind === 'OBLIGATION' ? -amount.minor : amount.minor, amount.currency);
 
 /** Whether an item belongs to no joint action, and is booked to a category of income or expense. */
-const isOwnEntry = ({ kind, action, against, to = against }: NewItem): boolean =>
-  !action && (kind === 'TRANSFER' || kind === 'OBLIGATION') && categoryOfAccount(to) !== undefined;
+function isOwnEntry({ kind, action: jointAction, against, to }: NewItem): boolean {
+  if (jointAction) return false;
+  if (kind !== 'TRANSFER' && kind !== 'OBLIGATION') return false;
+  const account = to ?? against;
+  return categoryOfAccount(account) !== undefined;
+}
 
 /** Notes a posted own entry as billed. An entry that `undoes` an expense lowers what was billed for that expense. */
 function noteOwnEntry(posting: Posting, { occurredAt }: RecordedEvent): Reaction[] {
-  const { book, itemId, undoes, against, to = against, paidAt, datedAt, aboveLimit } = posting;
+  const { book, itemId, undoes, against, to, paidAt, datedAt, aboveLimit } = posting;
   const amount = outgoingAmount(posting);
   const billedSpending = { stage: 'BILLED', amount, spentAt: paidAt ?? datedAt ?? occurredAt };
-  if (amount.minor < 0) return undoes === undefined ? [] : noteSpending(book, { on: undoes, ...billedSpending });
-  // Reversed income is no spending.
-  const isSpent = undoes === undefined || to?.startsWith('expense');
-  return isSpent ? noteSpending(book, { on: itemId, ...billedSpending, ...ifSet({ aboveLimit }) }) : [];
+  const isReversal = undoes !== undefined;
+  const isIncoming = amount.minor < 0;
+  if (isIncoming) return isReversal ? noteSpending(book, { on: undoes, ...billedSpending }) : [];
+  const account = to ?? against;
+  const reversesIncome = isReversal && !account?.startsWith('expense');
+  if (reversesIncome) return [];
+  return noteSpending(book, { on: itemId, ...billedSpending, ...ifSet({ aboveLimit }) });
 }
 
 /**
@@ -40,16 +49,23 @@ function noteOwnEntry(posting: Posting, { occurredAt }: RecordedEvent): Reaction
 function noteJointAction(posting: Posting): Reaction[] {
   const { book, party, kind, action, against, undoes } = posting;
   const amount = outgoingAmount(posting);
-  const isCounted = kind === 'PAYMENT' || (kind === 'OBLIGATION' && party.kind !== 'MEMBER');
-  if (!action || !isJointAction(action) || action.kind === 'consortium' || !isCounted) return [];
-  // Spending is outgoing, and its reversal is not. Anything else is income, or the reversal of income.
+  if (!action || !isJointAction(action) || action.kind === 'consortium') return [];
+  const isAdvance = kind === 'PAYMENT';
+  const isBill = kind === 'OBLIGATION' && party.kind !== 'MEMBER';
+  if (!isAdvance && !isBill) return [];
+
   const isOutgoing = amount.minor > 0;
   const isReversal = undoes !== undefined;
-  if (isOutgoing === isReversal) return [];
-  if (kind === 'PAYMENT') return noteSpending(book, { on: action.id, stage: 'ADVANCED', amount });
+  const isIncome = !isOutgoing && !isReversal;
+  const reversesIncome = isOutgoing && isReversal;
+  if (isIncome || reversesIncome) return [];
+  if (isAdvance) return noteSpending(book, { on: action.id, stage: 'ADVANCED', amount });
+
   // A production run of a shared asset is checked against the limit alone, so its cost is noted under the run's id.
-  const runId = action.kind === 'sharedAsset' && against === undefined ? action.part : undefined;
-  return noteSpending(book, { on: runId ?? action.id, stage: against === 'asset' ? 'ACQUIRED' : 'BILLED', amount });
+  const isCostOfRun = action.kind === 'sharedAsset' && against === undefined;
+  const runId = isCostOfRun ? action.part : undefined;
+  const stage = against === 'asset' ? 'ACQUIRED' : 'BILLED';
+  return noteSpending(book, { on: runId ?? action.id, stage, amount });
 }
 
 /** What the events of a purchase or a round say about its order. A cancellation has no amount. */
@@ -95,6 +111,7 @@ export const spendingProcess = defineProcessManager<AccountEvent>(
         ...ifSet({ replaces: data.replaces }),
       });
     },
+    // A note without an amount says that nothing is ordered any more.
     ItemRejected: ({ data }) => noteSpending(data.book, { on: data.itemId, stage: 'ORDERED' }),
     ItemPosted: (event) => (isOwnEntry(event.data) ? noteOwnEntry(event.data, event) : noteJointAction(event.data)),
   },

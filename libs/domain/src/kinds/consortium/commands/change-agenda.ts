@@ -37,6 +37,7 @@ const maxAgendaItems = 50;
 
 const listMotions = (items: Items): Motion[] => items.map(({ motion }) => motion);
 const isExcess = ({ subject }: Motion): boolean => subject === 'APPROVE_EXCESS';
+/** Returns the id of the meeting that has this item. For an unknown item it returns '', which no meeting has. */
 const findMeetingId = ({ meetings }: Consortium, itemId: string): string =>
   meetings.findKey(({ items }) => items.has(itemId)) ?? '';
 
@@ -121,10 +122,10 @@ export const CorrectAgendaItem = consortiumCommand({
   description:
     'An officer or a coordinator corrects a motion before its meeting begins. Anything but a lower amount needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
   fields: { itemId, motion: described(motionSchema, 'The whole motion, as it should be.') },
-  lookups: ({ association, data }) => ({
-    ...lookUpNamed(association, [data.motion ?? []].flat()),
-    ...withAssociation({ association, data }),
-  }),
+  lookups: ({ association, data }) => {
+    const motions = data.motion ? [data.motion] : [];
+    return { ...lookUpNamed(association, motions), ...withAssociation({ association, data }) };
+  },
   allowed: [isNotClusterAgent],
   rules: [
     isOfficerOrCoordinator,

@@ -16,12 +16,12 @@ interface Payee {
   readonly isPaidDirectly: boolean;
 }
 
-/**
- * Finds the founders' bills that name the wrong payee. A bill `isHeld` if the association collects the money. So a held
- * bill is wrong if founders should pay directly, and any other bill is wrong if they should not.
- */
+/** Finds the founders' bills that name the wrong payee. A bill `isHeld` if the association collects the money. */
 const findWrongCharges = ({ charges }: Consortium, { isPaidDirectly }: Payee) =>
-  charges.filter(({ isCorrectable, shares, isHeld }) => isCorrectable && shares > 0 && isHeld === isPaidDirectly);
+  charges.filter(({ isCorrectable, shares, isHeld }) => {
+    const shouldBeHeld = !isPaidDirectly;
+    return isCorrectable && shares > 0 && isHeld !== shouldBeHeld;
+  });
 
 const awaitsRegistration: ConsortiumRule = ({ status, enterpriseId }) => {
   if (status !== 'FOUNDED') return refusal('NOT_FOUNDED');
@@ -31,7 +31,8 @@ const awaitsRegistration: ConsortiumRule = ({ status, enterpriseId }) => {
 const hasUnpaidWrongCharges: ConsortiumRule<Payee> = (consortium, { data }) => {
   const charges = findWrongCharges(consortium, data);
   if (charges.isEmpty()) return refusal('SAME_PAYEE');
-  return charges.some(({ amount, open }) => open.minor < amount.minor) ? refusal('FOUNDERS_HAVE_PAID') : undefined;
+  const isAnythingPaid = charges.some(({ amount, open }) => open.minor < amount.minor);
+  return isAnythingPaid ? refusal('FOUNDERS_HAVE_PAID') : undefined;
 };
 
 export const CorrectFoundersPayee = needsSecondPerson(

@@ -89,7 +89,9 @@ const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpr
   if (charges.length === 0 || consortium.status !== 'FOUNDED') return refusal('SHARES_STAND');
   const currentShares = consortium.shares.get(enterpriseId, 0);
   if (shares === currentShares) return refusal('SAME_SHARES');
-  return currentShares - shares > sumBy(charges, (charge) => charge.shares) ? refusal('SHARES_STAND') : undefined;
+  const sharesToRemove = currentShares - shares;
+  const removableShares = sumBy(charges, (charge) => charge.shares);
+  return sharesToRemove > removableShares ? refusal('SHARES_STAND') : undefined;
 };
 
 /** Checks the corrected number against the statutes: the largest holding, the least capital, and the guarantee fund. */
@@ -97,11 +99,13 @@ const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { data }) => {
   const holdings = consortium.shares.set(data.enterpriseId, data.shares);
   // These events are only tried out and never stored, so any id will do.
   const loweringEvents = billLoweringEvents(consortium, data, 'trial');
-  if (loweringEvents.length === 0) return holdingRefusal(consortium, holdings, data.enterpriseId);
+  const addsShares = loweringEvents.length === 0;
+  if (addsShares) return holdingRefusal(consortium, holdings, data.enterpriseId);
+  const noAddedGuarantee = 0;
   return (
     capitalRefusal(consortium, holdings) ??
     holdingRefusal(consortium, holdings) ??
-    leverageRefusal(applyCorrections(consortium, loweringEvents), 0)
+    leverageRefusal(applyCorrections(consortium, loweringEvents), noAddedGuarantee)
   );
 };
 
@@ -125,7 +129,8 @@ export const CorrectShares = memberConsortiumCommand({
       data: { ...event.data, consent: data.consent },
     });
     const loweringEvents = billLoweringEvents(consortium, data, decisionId).map(withConsent);
-    if (loweringEvents.length === 0) return accept(withConsent(addedSharesEvent(consortium, data, decisionId, now)));
+    const addsShares = loweringEvents.length === 0;
+    if (addsShares) return accept(withConsent(addedSharesEvent(consortium, data, decisionId, now)));
     return accept<ConsortiumEvent>(
       ...loweringEvents,
       ...correctedVotesEvents(applyCorrections(consortium, loweringEvents), data.enterpriseId),

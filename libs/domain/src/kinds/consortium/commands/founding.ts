@@ -147,7 +147,8 @@ export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups,
   ],
   decide: ({ data }, consortium, known) => {
     const drafted = draftedStatutes(consortium, data, known);
-    if (data.rules.length === 0 && !drafted.exchange && !drafted.law) return accept();
+    const changesNothing = data.rules.length === 0 && !drafted.exchange && !drafted.law;
+    if (changesNothing) return accept();
     const isHarmless = !drafted.law && !isDisadvantage(consortium, { ...consortium, ...drafted });
     const newVersion = { consortiumId: data.consortiumId, version: consortium.version + 1 };
     return accept({
@@ -160,8 +161,14 @@ export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups,
 /** Nobody signs statutes that lack a rule which votes need. */
 const areStatutesComplete: ConsortiumRule = (consortium) => incompleteRefusal(consortium);
 
-const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> = ({ signatures, version }, { data }) =>
-  !data.corrects && signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
+const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> = (
+  { signatures, version },
+  { data },
+) => {
+  if (data.corrects) return undefined;
+  const signedVersion = signatures.get(data.enterpriseId)?.version;
+  return signedVersion === version ? refusal('SIGNED_ALREADY') : undefined;
+};
 
 /** Refuses a founder above the largest number of members. After the founding, the admission checks that limit. */
 const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium, { data }) => {

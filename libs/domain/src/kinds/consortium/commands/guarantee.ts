@@ -73,8 +73,9 @@ export const RecordGuaranteedDebt = consortiumCommand({
 const fitsTheEarlierDebt: ConsortiumRule<OutstandingDebt & ByEnterprise> = (consortium, { data }) => {
   const currentGuarantee = consortium.guarantees.get(data.guaranteeId);
   const earlierGuarantee = consortium.earlierGuarantees?.get(data.guaranteeId);
-  if (earlierGuarantee?.enterpriseId !== data.enterpriseId || currentGuarantee?.claimed)
-    return noSuch('guarantee', 'guaranteeId');
+  if (earlierGuarantee?.enterpriseId !== data.enterpriseId) return noSuch('guarantee', 'guaranteeId');
+  const wasCalled = currentGuarantee?.claimed !== undefined;
+  if (wasCalled) return noSuch('guarantee', 'guaranteeId');
   const invalidAmount = moneyRefusal(consortium, data.debt, 'debt');
   if (invalidAmount) return invalidAmount;
   if (data.debt.minor > earlierGuarantee.debt.minor) return refusal('DEBT_ROSE', { debt: earlierGuarantee.debt });
@@ -98,17 +99,19 @@ const correctGuaranteedDebt = consortiumCommand({
   decide: ({ data: { enterpriseId: _, ...data } }) => accept({ type: 'GuaranteedDebtCorrected', data }),
 });
 
+const inEveryCase = () => true;
+
 /** Wraps a command, so that it takes effect only once another officer or coordinator has approved it. */
 export const needsSecondOfficer = <Data, Known extends Record<string, StreamState>, Event extends DomainEvent>(
   definition: CommandDefinition<Data, ConsortiumState, Known, Event>,
 ) =>
-  needsSecondPerson(
-    definition,
-    () => true,
-    (command, state, known) =>
-      isNotClusterAgent(command, state, known) ??
-      (state.status === 'ABSENT' ? noSuch('consortium') : isOfficerOrCoordinator(state, command, known)),
-  );
+  needsSecondPerson(definition, inEveryCase, (command, state, known) => {
+    // These are the checks on the person who approves.
+    const agentRefusal = isNotClusterAgent(command, state, known);
+    if (agentRefusal) return agentRefusal;
+    if (state.status === 'ABSENT') return noSuch('consortium');
+    return isOfficerOrCoordinator(state, command, known);
+  });
 
 export const CorrectGuaranteedDebt = needsSecondOfficer(correctGuaranteedDebt);
 
@@ -144,12 +147,12 @@ export const RecordRecovery = consortiumCommand({
   allowedWhenClosed: true,
   decide: ({ data }, { guarantees, currency }, known: CausingAccountLookups) => {
     const owedBefore = guarantees.get(data.guaranteeId)?.claimed;
-    const amount = money((owedBefore?.minor ?? 0) - data.open, currency);
-    const recovery = { ...data, amount, open: money(data.open, currency) };
+    const repaid = money((owedBefore?.minor ?? 0) - data.open, currency);
+    const recovery = { ...data, amount: repaid, open: money(data.open, currency) };
     // The member's debt to the consortium is an item on its account. If that item has changed since it caused this
     // command, another command reports the newer amount.
     const isUpToDate = isStillTrue(known, claimItemId(data.guaranteeId), { open: data.open });
-    const isNew = owedBefore && amount.minor !== 0 && isUpToDate;
+    const isNew = owedBefore !== undefined && repaid.minor !== 0 && isUpToDate;
     return isNew ? accept({ type: 'GuaranteeRecovered', data: recovery }) : accept();
   },
 });

@@ -48,9 +48,10 @@ const canLeave: ConsortiumRule<ByEnterprise & { readonly stays?: true }> = (cons
   if (!shares.has(enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
   const isRegistered = consortium.enterpriseId !== undefined;
   if (!isRegistered) return refusal('NOT_REGISTERED');
-  // Without the contribution of this member, the consortium may not have enough money for its guarantees. The 0 means
-  // that no guarantee is added.
-  return leaving.has(enterpriseId) ? refusal('LEAVING_ALREADY') : leverageRefusal(consortium, 0, enterpriseId);
+  if (leaving.has(enterpriseId)) return refusal('LEAVING_ALREADY');
+  // Without the contribution of this member, the consortium may not have enough money for its guarantees.
+  const noAddedGuarantee = 0;
+  return leverageRefusal(consortium, noAddedGuarantee, enterpriseId);
 };
 
 export const LeaveConsortium = memberConsortiumCommand({

@@ -38,7 +38,7 @@ export const MoveMeeting = consortiumCommand({
   decide: ({ data }, { meetings }) => {
     const currentDetails = pick(getOrThrow(meetings, data.meetingId), ['title', 'startsAt', 'endsAt']);
     const newDetails = { ...currentDetails, ...data };
-    const isUnchanged = isEqual(newDetails, { ...data, ...currentDetails });
+    const isUnchanged = isEqual(pick(newDetails, ['title', 'startsAt', 'endsAt']), currentDetails);
     return isUnchanged ? accept() : accept({ type: 'MeetingMoved', data: newDetails });
   },
 });

@@ -54,7 +54,8 @@ function excessEvents({ consortiumId, spending, excesses }: Consortium, note: No
   const excessWhenEntered = spending?.byThing.get(itemId)?.excess ?? 0;
   const excessMinor = Math.max(aboveLimit?.minor ?? 0, excessWhenEntered);
   const excess = { consortiumId, itemId, amount: money(excessMinor, amount.currency), spentAt };
-  return excessMinor > 0 && !notedExcess ? [{ type: 'ExcessNoted', data: excess }] : [];
+  const isNewExcess = excessMinor > 0 && notedExcess === undefined;
+  return isNewExcess ? [{ type: 'ExcessNoted', data: excess }] : [];
 }
 
 /** Repeating this command changes nothing. */

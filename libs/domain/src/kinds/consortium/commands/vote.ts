@@ -31,8 +31,9 @@ interface ProxyData extends ByEnterprise {
 const canBeRepresented: ConsortiumRule<ProxyData> = ({ meetings, shares }, { data, now }) => {
   const meeting = meetings.get(data.meetingId);
   if (!meeting) return noSuch('meeting', 'meetingId');
-  // During the meeting, proxies can still be given until the votes are counted.
-  if (meeting.endsAt <= now) return refusal('MEETING_BEGAN');
+  // Proxies can still be given during the meeting. The refusal MEETING_BEGAN is also used for a meeting that is over.
+  const isOver = meeting.endsAt <= now;
+  if (isOver) return refusal('MEETING_BEGAN');
   if (!shares.has(data.enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
   // Without a holder, the member withdraws its proxy.
   if (data.holderId === undefined) return undefined;
@@ -45,8 +46,10 @@ const proxyWillCount: ConsortiumRule<ProxyData> = (consortium, { data: { meeting
   // `proxies` maps each represented member to its holder. A holder can't be represented itself.
   const { proxies, opened } = getOrThrow(consortium.meetings, meetingId);
   if (holderId === undefined) return undefined;
-  if (proxies.has(holderId)) return refusal('PROXY_HANDED_ON');
-  if (proxies.includes(enterpriseId)) return refusal('HOLDS_PROXIES');
+  const isHolderRepresented = proxies.has(holderId);
+  if (isHolderRepresented) return refusal('PROXY_HANDED_ON');
+  const representsOthers = proxies.some((holder) => holder === enterpriseId);
+  if (representsOthers) return refusal('HOLDS_PROXIES');
   // Once the meeting has begun, the statutes apply as they were at its beginning.
   const limit = requireStatutesRule(opened?.statutes ?? consortium, 'PROXIES');
   const otherProxies = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
@@ -150,10 +153,12 @@ export const ReportVotes = consortiumCommand({
 
 /** The item on an agenda for which tellers reported this count, if it is not confirmed yet. */
 const findReportedItem = ({ meetings }: Consortium, { reportId }: { readonly reportId: string }) => {
-  const items = meetings
-    .entrySeq()
-    .flatMap(([meetingId, meeting]) => [...meeting.items].map(([id, item]) => ({ meetingId, itemId: id, ...item })));
-  return items.find((item) => item.report?.reportId === reportId && !isCounted(item));
+  for (const [meetingId, meeting] of meetings) {
+    for (const [id, item] of meeting.items) {
+      if (item.report?.reportId === reportId && !isCounted(item)) return { meetingId, itemId: id, ...item };
+    }
+  }
+  return undefined;
 };
 
 const requireReportedItem = (consortium: Consortium, data: { readonly reportId: string }) =>

@@ -16,7 +16,9 @@ import { freeSeats } from './votes';
 export function withNetAssets(consortium: Consortium, motion: Motion): Motion {
   const { bookSurplus, currency } = consortium;
   if (bookSurplus === undefined || motion.subject !== 'APPROVE_ACCOUNTS') return motion;
-  return { amount: money(Math.max(0, bookSurplus + shareCapital(consortium).minor), currency), ...motion };
+  const netAssets = money(Math.max(0, bookSurplus + shareCapital(consortium).minor), currency);
+  // The motion's own amount, if it has one, overwrites the net assets.
+  return { amount: netAssets, ...motion };
 }
 
 /** Gives the motions the ids `<prefix>_01`, `<prefix>_02`, and so on. */
@@ -76,7 +78,9 @@ export function withItemAdded(items: readonly ListedItem[], added: ListedItem): 
  */
 function asksNoMore(announced: Motion, motion: Motion): boolean {
   if (!announced.amount || !motion.amount || motion.subject === 'APPROVE_ACCOUNTS') return isEqual(announced, motion);
-  return motion.amount.minor <= announced.amount.minor && isEqual(announced, { ...motion, amount: announced.amount });
+  if (motion.amount.minor > announced.amount.minor) return false;
+  const withAnnouncedAmount = { ...motion, amount: announced.amount };
+  return isEqual(announced, withAnnouncedAmount);
 }
 
 /**

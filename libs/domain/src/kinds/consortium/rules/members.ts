@@ -19,8 +19,10 @@ export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boole
   paidShares(consortium, enterprise) === consortium.shares.get(enterprise);
 
 /** Counts a member's votes. It has one vote for each paid share if the statutes say so, and otherwise one vote. */
-export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
-  ruleValue(requireStatutesRule(consortium, 'VOTES_BY_SHARES')) > 0 ? paidShares(consortium, enterprise) : 1;
+export function countVotes(consortium: Consortium, enterprise: EnterpriseId): number {
+  const votesGoByShares = ruleValue(requireStatutesRule(consortium, 'VOTES_BY_SHARES')) > 0;
+  return votesGoByShares ? paidShares(consortium, enterprise) : 1;
+}
 
 /**
  * Lists the founders with their signatures. A signature counts only for the version `signedFrom` or a later one. That
@@ -88,11 +90,10 @@ export function holdingRefusal(
 export function capitalRefusal(consortium: Consortium, holdings: Iterable<Holding>): Refusal | undefined {
   const leastCapitalRule = ruleOn(consortium, 'LEAST_CAPITAL');
   const capital = sharePrice(consortium).minor * countShares([...holdings]);
-  return leastCapitalRule && capital < calculateRuleAmount(leastCapitalRule, consortium).minor
-    ? refusal('CAPITAL_TOO_SMALL', {
-        least: calculateRuleAmount(leastCapitalRule, consortium),
-        clause: leastCapitalRule.clause,
-      })
+  if (!leastCapitalRule) return undefined;
+  const leastCapital = calculateRuleAmount(leastCapitalRule, consortium);
+  return capital < leastCapital.minor
+    ? refusal('CAPITAL_TOO_SMALL', { least: leastCapital, clause: leastCapitalRule.clause })
     : undefined;
 }
 

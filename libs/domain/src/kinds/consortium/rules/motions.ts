@@ -21,8 +21,11 @@ type Field = Exclude<keyof Motion, 'subject'>;
  * Whether a motion may leave out a field that its kind takes. A guarantee without a supplier covers a debt to the
  * association. A motion to spend needs only its amount.
  */
-const isOptional = (subject: Subject, field: Field): boolean =>
-  (subject === 'GUARANTEE' && field === 'supplierId') || (subject === 'SPEND' && field !== 'amount');
+function isOptional(subject: Subject, field: Field): boolean {
+  if (subject === 'GUARANTEE') return field === 'supplierId';
+  if (subject === 'SPEND') return field !== 'amount';
+  return false;
+}
 
 /** A check is named after what must be true. It returns a refusal if this is not true. */
 type Check = (consortium: Consortium, motion: Motion, now: Instant) => Refusal | undefined;
@@ -98,9 +101,9 @@ const hasValidAmount = [isAboveZero, isInItsCurrency];
 const canCallCapital: Check = ({ status, calledUntil }, motion, now) => {
   if (status === 'DISSOLVING') return refusal('CONSORTIUM_OVER');
   if (requireMotionField(motion, 'closesAt') <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
-  return calledUntil && calledUntil > now
-    ? refusal('CAPITAL_CALL_OPEN', { until: calledUntil.slice(0, 10) })
-    : undefined;
+  if (calledUntil === undefined || calledUntil <= now) return undefined;
+  const lastDay = calledUntil.slice(0, 'YYYY-MM-DD'.length);
+  return refusal('CAPITAL_CALL_OPEN', { until: lastDay });
 };
 
 const isDueLater: Check = (_consortium, motion, now) =>
@@ -111,7 +114,8 @@ const endsLater: Check = (_consortium, { endsAt }, now) =>
 
 const namesOnePayee: Check = (_consortium, { purpose, supplierId, payee }) => {
   if (supplierId && payee) return inputRefusal('payee', 'must be left out if a supplier is chosen');
-  return purpose && !supplierId && !payee ? inputRefusal('payee', 'must be given if no supplier is chosen') : undefined;
+  const namesNobody = !supplierId && !payee;
+  return purpose && namesNobody ? inputRefusal('payee', 'must be given if no supplier is chosen') : undefined;
 };
 
 /** A dissolving consortium pays out the net assets in its last accounts. So these can't be higher than in its books. */
@@ -135,7 +139,10 @@ const canBeGuaranteed: Check = (consortium, motion) => {
 };
 
 /** The guarantee fund without the member's capital must still be large enough for all guarantees. */
-const canBeExcluded: Check = (consortium, { enterpriseId }) => leverageRefusal(consortium, 0, enterpriseId);
+const canBeExcluded: Check = (consortium, { enterpriseId }) => {
+  const noAddedGuarantee = 0;
+  return leverageRefusal(consortium, noAddedGuarantee, enterpriseId);
+};
 
 const byMeetingAtAnyTime = { byMeetingOnly: true, alsoUnregistered: true } as const;
 
@@ -168,12 +175,15 @@ const kinds: Readonly<Record<Subject, Kind>> = {
 export function motionRefusal(consortium: Consortium, motion: Motion, now: Instant): Refusal | undefined {
   const { subject, ...fields } = motion;
   const { takes, checks = [], alsoUnregistered } = kinds[subject];
-  const hasRightFields =
-    Object.keys(fields).every((field) => takes.includes(field as Field)) &&
-    takes.every((field) => fields[field] !== undefined || isOptional(subject, field));
-  if (!hasRightFields) return refusal('WRONG_MOTION', { subject, fields: takes.join(' and ') || 'no field' });
-  const isTooEarly = consortium.enterpriseId === undefined && !alsoUnregistered;
-  return isTooEarly ? refusal('NOT_REGISTERED') : findFirstRefusal(checks, (check) => check(consortium, motion, now));
+  const hasUnknownField = Object.keys(fields).some((field) => !takes.includes(field as Field));
+  const lacksField = takes.some((field) => fields[field] === undefined && !isOptional(subject, field));
+  if (hasUnknownField || lacksField) {
+    const expectedFields = takes.length > 0 ? takes.join(' and ') : 'no field';
+    return refusal('WRONG_MOTION', { subject, fields: expectedFields });
+  }
+  const isRegistered = consortium.enterpriseId !== undefined;
+  if (!isRegistered && !alsoUnregistered) return refusal('NOT_REGISTERED');
+  return findFirstRefusal(checks, (check) => check(consortium, motion, now));
 }
 
 /**
@@ -187,5 +197,6 @@ export function reservedRefusal(consortium: Consortium, { subject, amount }: Mot
   if (isWithinLimit) return undefined;
   const isBudgetedExpense = subject === 'SPEND' && amount && consortium.budget;
   if (isBudgetedExpense && amount.minor <= leftOfBudget(consortium).minor) return undefined;
-  return refusal('RESERVED', { clause: (limit ?? requireStatutesRule(consortium, 'MAJORITY', subject)).clause });
+  const citedRule = limit ?? requireStatutesRule(consortium, 'MAJORITY', subject);
+  return refusal('RESERVED', { clause: citedRule.clause });
 }

@@ -70,13 +70,14 @@ function countWithRequirements(consortium: Consortium, meeting: Meeting, item: I
   const electorate = sum([...findElectorate(consortium, meeting, item).values()]);
   const votesCast = votesFor + votesAgainst;
   const quorum = requireStatutesRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
+  const atLeastOneVote = 1;
   return {
     electorate,
     present: votesCast + abstained,
     votesFor,
     votesAgainst,
     abstained,
-    quorum: requiredVotes(quorum, electorate, 1),
+    quorum: requiredVotes(quorum, electorate, atLeastOneVote),
     majority: requiredMajority(meeting, item, votesCast),
   };
 }
@@ -152,8 +153,11 @@ function findRivals(consortium: Consortium, meeting: Meeting, { motion: election
 /** Decides a motion that has its majority. In an election, the free seats go to the candidates with the most votes. */
 function outcomeAgainstRivals(consortium: Consortium, meeting: Meeting, item: Item, votesFor: number): Outcome {
   if (item.motion.subject !== 'ELECT') return 'PASSED';
-  if (rivalsFillAllSeats(consortium, meeting, item, (rival) => rival.votesFor > votesFor)) return 'OUTVOTED';
-  return rivalsFillAllSeats(consortium, meeting, item, (rival) => rival.votesFor >= votesFor) ? 'TIED' : 'PASSED';
+  const hasMoreVotes = (rival: Count) => rival.votesFor > votesFor;
+  const hasAtLeastAsManyVotes = (rival: Count) => rival.votesFor >= votesFor;
+  if (rivalsFillAllSeats(consortium, meeting, item, hasMoreVotes)) return 'OUTVOTED';
+  if (rivalsFillAllSeats(consortium, meeting, item, hasAtLeastAsManyVotes)) return 'TIED';
+  return 'PASSED';
 }
 
 /** Whether all free seats go to other candidates that have enough votes and for which `isAhead` is true. */
@@ -165,10 +169,10 @@ function rivalsFillAllSeats(
 ): boolean {
   const rivals = findRivals(consortium, meeting, item);
   const candidates = new Set([item, ...rivals].map(({ motion }) => motion.personId));
-  const counts = rivals
-    .map((rival) => rival.result ?? countWithRequirements(consortium, meeting, rival))
-    .filter(isElectable);
-  return counts.filter(isAhead).length >= freeSeats(consortium, requireMotionField(item.motion, 'office'), candidates);
+  const rivalCounts = rivals.map((rival) => rival.result ?? countWithRequirements(consortium, meeting, rival));
+  const rivalsAhead = rivalCounts.filter(isElectable).filter(isAhead);
+  const office = requireMotionField(item.motion, 'office');
+  return rivalsAhead.length >= freeSeats(consortium, office, candidates);
 }
 
 /** Dismisses a member of the board who was not elected again, if rivals have enough votes to fill all seats. */
@@ -176,7 +180,8 @@ function boardDismissalEvents(consortium: Consortium, meeting: Meeting, item: It
   const { office, personId } = item.motion;
   if (office !== 'BOARD' || personId === undefined) return [];
   const isOnBoard = consortium.officers.get(personId)?.office === 'BOARD';
-  const losesSeat = isOnBoard && rivalsFillAllSeats(consortium, meeting, item, () => true);
+  const everyRivalIsAhead = () => true;
+  const losesSeat = isOnBoard && rivalsFillAllSeats(consortium, meeting, item, everyRivalIsAhead);
   return losesSeat ? [officerDismissedEvent(consortium, personId)] : [];
 }
 
@@ -229,7 +234,8 @@ export function outcomeOfCount(consortium: Consortium, meeting: Meeting, item: I
   const relatedItems = meeting.items.filter(
     (candidate) => group && findDecisionGroup(candidate) === group && candidate !== item,
   );
-  const isSettled = item.motion.office ? relatedItems.every(isCounted) : relatedItems.isEmpty();
+  const isElection = item.motion.office !== undefined;
+  const isSettled = isElection ? relatedItems.every(isCounted) : relatedItems.isEmpty();
   return isSettled ? outcome : 'ENOUGH_VOTES';
 }
 

@@ -5,13 +5,17 @@ import type { ConsortiumEvent } from '../events';
 import type { Consortium } from './consortium';
 
 /**
- * Lists the member's bills (charges) whose number of shares can be corrected. The key for sorting puts bills of which
- * nothing is paid first, and orders the bills by their ids otherwise.
+ * Lists the member's bills (charges) whose number of shares can be corrected. Bills of which nothing is paid come
+ * first. Otherwise they are in the order of their ids.
  */
 export const correctableCharges = ({ charges }: Consortium, id: EnterpriseId) =>
   charges
     .filter(({ enterpriseId, isCorrectable }) => isCorrectable && enterpriseId === id)
-    .sortBy(({ amount, open }, chargeId) => `${open.minor === amount.minor ? 0 : 1} ${chargeId}`);
+    .sortBy(({ amount, open }, chargeId) => {
+      const isNothingPaid = open.minor === amount.minor;
+      const rank = isNothingPaid ? 0 : 1;
+      return `${rank} ${chargeId}`;
+    });
 
 /**
  * Marks a member's shares as no longer correctable, because accounts, a payout or a transfer rest on their number.

@@ -1,4 +1,5 @@
-// Makes the state of a consortium from its events.
+// Makes the state of a consortium from its events. Commands are decided on this state. A "charge" is a member's bill
+// for shares, which `isHeld` if the association collects the money. To "redeem" shares is to pay them back.
 import { Map, OrderedMap } from 'immutable';
 import { addMoney, ifSet, money, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';
@@ -83,10 +84,11 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   SharesIssued: (consortium, { data }) => {
     const { enterpriseId, shares, chargeId, called, held } = data;
     const amount = data.amount ?? multiplyMoney(sharePrice(consortium), shares);
-    const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount, isCorrectable: !called };
+    const isFromFunding = called !== undefined;
+    const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount, isCorrectable: !isFromFunding };
     return {
-      // Shares from a funding (`called`) need no signature, so they leave a signature for other shares in place.
-      ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
+      // Shares from a funding need no signature, so they leave a signature for other shares in place.
+      ...(isFromFunding ? consortium : withoutSignature(consortium, enterpriseId)),
       shares: shares > 0 ? consortium.shares.update(enterpriseId, 0, (before) => before + shares) : consortium.shares,
       charges: consortium.charges.set(chargeId, charge),
     };
@@ -115,33 +117,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     leaving: consortium.leaving.set(enterpriseId, leavesAt),
   }),
   LeaveWithdrawn: (consortium, { data }) => ({ ...consortium, leaving: consortium.leaving.delete(data.enterpriseId) }),
-  SharesRedeemed: (consortium, { data: { enterpriseId, redemptionId, cause, unpaid, amount } }) => ({
-    ...consortium,
-    // The consortium pays this member's debt. The lost shares are remembered, in case the claim is withdrawn.
-    ...(cause === 'DEFAULTED' && {
-      forfeit: {
-        enterpriseId,
-        redemptionId,
-        shares: consortium.shares.get(enterpriseId, 0),
-        wasUnpaid: unpaid.length > 0,
-        leavesAt: consortium.leaving.get(enterpriseId),
-      },
-    }),
-    // Each unpaid charge is lowered to what was paid of it. It is not removed, since that payment can still bounce.
-    charges: unpaid.reduce(
-      (charges, { chargeId, paid }) =>
-        updateOrThrow(charges, chargeId, { amount: paid, open: money(0, paid.currency) }),
-      withFinalShares(consortium, enterpriseId).charges,
-    ),
-    shares: consortium.shares.delete(enterpriseId),
-    leaving: consortium.leaving.delete(enterpriseId),
-    redeemed: consortium.redeemed.set(redemptionId, {
-      enterpriseId,
-      amount,
-      // Shares that a founder has not paid for are left out.
-      shares: sharesWithValue(consortium, enterpriseId),
-    }),
-  }),
+  SharesRedeemed: withRedeemedShares,
   RedemptionCorrected: unchanged,
   AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) =>
     withApprovedAccounts(withFinalShares(consortium), approved),
@@ -184,6 +160,37 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 /** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
 export const evolveConsortium = withUnconfirmedCommands(evolveConsortiumEvents);
 
+/** Removes a member's shares, and remembers what it was paid for them until the next accounts. */
+function withRedeemedShares(consortium: Consortium, { data }: RecordedConsortiumEvent<'SharesRedeemed'>): Consortium {
+  const { enterpriseId, redemptionId, cause, unpaid, amount } = data;
+
+  // Each unpaid charge is lowered to what was paid of it. It is not removed, since that payment can still bounce.
+  let { charges } = withFinalShares(consortium, enterpriseId);
+  for (const { chargeId, paid } of unpaid)
+    charges = updateOrThrow(charges, chargeId, { amount: paid, open: money(0, paid.currency) });
+
+  // If the consortium pays this member's debt, the lost shares are remembered, in case the claim is withdrawn.
+  const hasDefaulted = cause === 'DEFAULTED';
+  const forfeit = {
+    enterpriseId,
+    redemptionId,
+    shares: consortium.shares.get(enterpriseId, 0),
+    wasUnpaid: unpaid.length > 0,
+    leavesAt: consortium.leaving.get(enterpriseId),
+  };
+
+  // `sharesWithValue` leaves out the shares that a founder has not paid for.
+  const redemption = { enterpriseId, amount, shares: sharesWithValue(consortium, enterpriseId) };
+  return {
+    ...consortium,
+    ...(hasDefaulted && { forfeit }),
+    charges,
+    shares: consortium.shares.delete(enterpriseId),
+    leaving: consortium.leaving.delete(enterpriseId),
+    redeemed: consortium.redeemed.set(redemptionId, redemption),
+  };
+}
+
 function withDecision(
   consortium: Consortium,
   { data, recordedAt }: RecordedConsortiumEvent<'DecisionTaken'>,
@@ -214,8 +221,9 @@ function withDecision(
  */
 function withApproved(approved: Consortium['approved'], { assetId, purchaseId, actionId, amount }: Motion) {
   const spentOn = assetId ?? purchaseId ?? actionId;
-  const isMore = spentOn !== undefined && amount && amount.minor > (approved.get(spentOn)?.minor ?? 0);
-  return isMore ? approved.set(spentOn, amount) : approved;
+  if (spentOn === undefined || !amount) return approved;
+  const approvedBefore = approved.get(spentOn)?.minor ?? 0;
+  return amount.minor > approvedBefore ? approved.set(spentOn, amount) : approved;
 }
 
 const loanFrom = (motion: Motion): Loan => ({
