@@ -70,6 +70,9 @@ export function sumCorrectedAdvances(saleBefore: Sale, saleAfter: Sale) {
 
 /** Returns the refusal if a consortium owns the sale and higher advances would exceed its limit on spending. */
 export function correctedAdvancesRefusal(saleBefore: Sale, saleAfter: Sale, known: AssociationLookups) {
-  const sums = ownerRisksAdvances(saleAfter) && sumCorrectedAdvances(saleBefore, saleAfter);
-  return sums ? saleSpendingRefusal(saleAfter, sums.after.minor - sums.before.minor, known) : undefined;
+  if (!ownerRisksAdvances(saleAfter)) return undefined;
+  const sums = sumCorrectedAdvances(saleBefore, saleAfter);
+  if (!sums) return undefined;
+  const addedSpending = sums.after.minor - sums.before.minor;
+  return saleSpendingRefusal(saleAfter, addedSpending, known);
 }

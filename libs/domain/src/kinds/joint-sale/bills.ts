@@ -26,12 +26,14 @@ type BuyerPrices = PriceList & Pick<Contract, 'buyerId'>;
  * is left of it after the buyer's deduction, in the sale's currency.
  */
 export function calculateLotBill(sale: Sale, grade: string, contract: BuyerPrices, result: LotResult) {
-  const { accepted, deduction, exchange: rate } = result;
+  const { accepted, deduction, exchange: rateOfResult } = result;
   const price = contract.prices.find((gradePrice) => gradePrice.grade === grade)?.unitPrice;
   const nothing = money(0, listCurrency(sale, contract));
   const worth = price && accepted ? amountAt(price, accepted) : nothing;
-  const exchange = contract.exchange && (rate ?? contract.exchange);
-  const owed = toBookCurrency(moneyToDecimal(worth).minus(moneyToDecimal(deduction ?? nothing)), exchange);
+  const isInForeignCurrency = contract.exchange !== undefined;
+  const exchange = isInForeignCurrency ? (rateOfResult ?? contract.exchange) : undefined;
+  const afterDeduction = moneyToDecimal(worth).minus(moneyToDecimal(deduction ?? nothing));
+  const owed = toBookCurrency(afterDeduction, exchange);
   return { worth, owed, buyerId: contract.buyerId };
 }
 
@@ -68,10 +70,12 @@ export const lotsAfterCorrectedContract = (sale: Sale, newContract: Contract): S
  * correction has no price for the lot's grade, or if the buyer's deduction is too high or in another currency.
  */
 function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: Lot): Money | undefined {
-  if (!result || !correctedContract?.prices.some((price) => price.grade === grade)) return undefined;
+  if (!result || !correctedContract) return undefined;
+  const hasPrice = correctedContract.prices.some((price) => price.grade === grade);
+  if (!hasPrice) return undefined;
   const { worth, owed } = calculateLotBill(sale, grade, correctedContract, result);
-  const fits = owed.gte(0) && (result.deduction ?? worth).currency === worth.currency;
-  return fits ? roundMoney(owed, sale.currency) : undefined;
+  const isDeductionInSameCurrency = !result.deduction || result.deduction.currency === worth.currency;
+  return owed.gte(0) && isDeductionInSameCurrency ? roundMoney(owed, sale.currency) : undefined;
 }
 
 /** The lots whose bills would change if the contract were corrected to these terms. */
@@ -107,7 +111,8 @@ export function billAgain(billing: Billing, bill: ReturnType<typeof listCorrecte
   const { saleId, id, dueAt } = billing;
   const { lotId, lot, buyerId, before, amount } = bill;
   const reversalEvents = takeBackFromWrongBuyer(billing, lotId, lot);
-  const difference = reversalEvents.length > 0 ? amount : subtractMoney(amount, before);
+  const isNewBuyer = reversalEvents.length > 0;
+  const difference = isNewBuyer ? amount : subtractMoney(amount, before);
   const data = { saleId, lotId, buyerId, amount, difference, chargeId: partId('charge', id, lotId), dueAt };
   return [...reversalEvents, { type: 'SaleLotBilledAgain', data } satisfies JointSaleEvent];
 }

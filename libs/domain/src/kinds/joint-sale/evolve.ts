@@ -92,14 +92,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     ...sale,
     lots: updateOrThrow(sale.lots, lotId, { reference }),
   }),
-  // `exchange` is the rate if the buyer pays in another currency.
-  SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
-    const { result: _, contract: billed, correctedContract, ...lot } = getOrThrow(sale.lots, lotId);
-    const contract = correctedContract ?? billed ?? sale.contract;
-    const result = accepted && { accepted, amount, ...ifSet({ deduction, exchange }) };
-    const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, ...ifSet({ contract }) }) });
-    return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
-  },
+  SaleLotJudged: (sale, { data }) => withLotResult(sale, data),
   SaleLotBilledAgain: (sale, { data }) => withNewBill(sale, data),
   SaleAdvanceCorrected: (sale, { data }) => {
     const { deliveryId, advance, amount, creditId } = data;
@@ -142,14 +135,17 @@ export const evolveJointSale = withUnconfirmedCommands(
  * it, unless its deadline has passed too or it asks for no more goods.
  */
 function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContracted'>, contractedAt: Instant): Sale {
+  // `askedIds` are the members that are asked whether they keep their promise by the new deadline.
   const { askedIds, ...contract } = data;
+  const isDeadlinePast = contract.deliveryDueAt <= contractedAt;
+  const staysEnded = sale.ended && (isDeadlinePast || asksForNoMoreGoods(sale, contract));
   return {
     ...sale,
     ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
     ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
     contract,
     contractedAt,
-    ended: sale.ended && (contract.deliveryDueAt <= contractedAt || asksForNoMoreGoods(sale, contract)),
+    ended: staysEnded,
     gatePricesThen: { contracted: findComparedPrices(sale, contract) },
   };
 }
@@ -170,7 +166,8 @@ function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
 /** Says for each asked member whether it must agree to the moved deadline, or may only withdraw. */
 function standingsAfterMove(sale: Sale, { deliveryDueAt, askedIds }: SaleData<'SaleDateMoved'>) {
   const { contract, dateStandings: before = Map() } = sale;
-  const standing = contract && deliveryDueAt < contract.deliveryDueAt ? 'MUST_AGREE' : 'MAY_WITHDRAW';
+  const isMovedEarlier = contract !== undefined && deliveryDueAt < contract.deliveryDueAt;
+  const standing = isMovedEarlier ? 'MUST_AGREE' : 'MAY_WITHDRAW';
   // A member that has not agreed to an earlier deadline is not bound by the next one either.
   const newStandings = Map(
     askedIds.map((id) => [id, before.get(id) === 'MUST_AGREE' ? 'MUST_AGREE' : standing] as const),
@@ -214,6 +211,20 @@ function withAdvance(
   return withOpenItem({ ...withoutSharedProceeds(sale), credits }, creditId, ofMembers, amount);
 }
 
+/** Stores how much of a lot the buyer accepted, and the contract by which the lot is billed. */
+function withLotResult(sale: Sale, data: SaleData<'SaleLotJudged'>): Sale {
+  // `exchange` is the rate if the buyer pays in another currency.
+  const { lotId, accepted, deduction, exchange, amount, difference, chargeId } = data;
+  const { result: _, contract: billedContract, correctedContract, ...unjudgedLot } = getOrThrow(sale.lots, lotId);
+  const contract = correctedContract ?? billedContract ?? sale.contract;
+  const isResultWithdrawn = accepted === undefined;
+  const lot = isResultWithdrawn
+    ? unjudgedLot
+    : { ...unjudgedLot, result: { accepted, amount, ...ifSet({ deduction, exchange }) }, ...ifSet({ contract }) };
+  const lots = sale.lots.set(lotId, lot);
+  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+}
+
 /**
  * Stores the new amount of a lot's bill, and makes the corrected contract the lot's contract. An event that only takes
  * the bill back from the wrong buyer leaves the corrected contract waiting.
@@ -221,7 +232,8 @@ function withAdvance(
 function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId }: SaleData<'SaleLotBilledAgain'>) {
   const lot = getOrThrow(sale.lots, lotId);
   const { correctedContract, ...rest } = lot;
-  const billed = correctedContract?.buyerId === buyerId ? { ...rest, contract: correctedContract } : lot;
+  const billsCorrectedBuyer = correctedContract?.buyerId === buyerId;
+  const billed = billsCorrectedBuyer ? { ...rest, contract: correctedContract } : lot;
   const lots = sale.lots.set(lotId, { ...billed, ...(lot.result && { result: { ...lot.result, amount } }) });
   return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
 }
@@ -230,8 +242,11 @@ function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId 
 const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
 
 /** Notes an item that was posted to an account and is open. Items of zero are not posted. */
-const withOpenItem = (sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale =>
-  minor === 0 ? sale : withItemStatus(sale, itemId, purpose, false);
+function withOpenItem(sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale {
+  if (minor === 0) return sale;
+  const settled = false;
+  return withItemStatus(sale, itemId, purpose, settled);
+}
 
 function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: boolean): Sale {
   const wasOpen = sale.items.get(itemId)?.settled === false;
@@ -244,6 +259,8 @@ function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: bo
 /** Notes who replaces a cost after a sharing. If the cost was large, that person can't share the proceeds again. */
 function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {
   const replacedCost = sale.costs.get(costId);
-  if (!replacedCost || !sale.credits.some(({ share }) => share !== undefined)) return sale;
+  if (!replacedCost) return sale;
+  const wereProceedsShared = sale.credits.some(({ share }) => share !== undefined);
+  if (!wereProceedsShared) return sale;
   return { ...sale, replacedCosts: [...(sale.replacedCosts ?? []), { ...replacedCost, by }] };
 }

@@ -126,10 +126,10 @@ function promiseFacts(
 function tieFacts(sale: Sale): NewFact[] {
   const deliverers = new Set([...sale.deliveries.values()].map(({ enterpriseId }) => enterpriseId));
   const parties = [...deliverers].sort();
-  const isTiedWrongly = latestShares(sale).some(
+  const namedWrongMember = latestShares(sale).some(
     ({ enterpriseId, isFinal, quantity }) => isFinal && quantity.value !== '0' && !deliverers.has(enterpriseId),
   );
-  if (isTiedWrongly) return [saleFact(sale, { fact: 'tie', parties, isCorrection: true })];
+  if (namedWrongMember) return [saleFact(sale, { fact: 'tie', parties, isCorrection: true })];
   return parties.length > 1 ? [saleFact(sale, { fact: 'tie', parties })] : [];
 }
 
@@ -148,7 +148,9 @@ const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Ga
 /** Sets the gains to zero if the buyer's payment is returned after the sharing, until the buyer pays again. */
 function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
   const isPaid = isComplete(sale);
-  if (!sale.shared?.isFinal || isPaid === isComplete(requireExisting(before))) return [];
+  if (!sale.shared?.isFinal) return [];
+  const wasPaid = isComplete(requireExisting(before));
+  if (isPaid === wasPaid) return [];
   const nothing = money(0, sale.currency);
   const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
   return latestShares(sale).flatMap((share) => {
@@ -186,7 +188,9 @@ function gainFacts(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[]
   const costs = expectedCosts(sale, prices);
   return [...sale.promises.keys()].map((id) => {
     const { due, ...gain } = promisedGain(sale, id, prices);
-    return gainFact({ ...gain, due: money(due.minor - (costs.get(id)?.toNumber() ?? 0), due.currency) }, stage);
+    const costsOfMember = costs.get(id)?.toNumber() ?? 0;
+    const dueAfterCosts = money(due.minor - costsOfMember, due.currency);
+    return gainFact({ ...gain, due: dueAfterCosts }, stage);
   });
 }
 
@@ -243,7 +247,8 @@ function deliveryObligation(
     (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= dueAt,
   );
   // A neutral outcome counts neither for nor against the member's reliability.
-  const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && timelyDeliveries.length === 0);
+  const tookNoPart = quantity.value === '0' && timelyDeliveries.length === 0;
+  const isNeutral = isReleased(sale, enterprise) || tookNoPart;
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral
     ? neutral

@@ -36,8 +36,12 @@ export const isComplete = (sale: Sale): boolean =>
 export function salePhase(sale: Sale): JointSalePhase {
   if (sale.status === 'CANCELLED') return 'CANCELLED';
   if (!sale.contract) return 'OPEN';
-  if (!isJudged(sale)) return sale.deliveries.isEmpty() && !sale.ended ? 'CONTRACTED' : 'COLLECTING';
-  if (!isComplete(sale) || sale.lots.some(({ correctedContract }) => !!correctedContract)) return 'DELIVERED';
-  if (!sale.shared?.isFinal || isOpen(sale, ofMembers)) return 'PAID';
-  return sale.open.every((count) => count === 0) ? 'CLOSED' : 'PAID_OUT';
+  const awaitsFirstDelivery = sale.deliveries.isEmpty() && !sale.ended;
+  if (!isJudged(sale)) return awaitsFirstDelivery ? 'CONTRACTED' : 'COLLECTING';
+  const awaitsCorrectedBill = sale.lots.some(({ correctedContract }) => correctedContract !== undefined);
+  if (!isComplete(sale) || awaitsCorrectedBill) return 'DELIVERED';
+  const areMembersPaid = sale.shared?.isFinal === true && !isOpen(sale, ofMembers);
+  if (!areMembersPaid) return 'PAID';
+  const isEverythingPaid = sale.open.every((openItemCount) => openItemCount === 0);
+  return isEverythingPaid ? 'CLOSED' : 'PAID_OUT';
 }

@@ -63,8 +63,11 @@ export function gradesRefusal(
 }
 
 /** The currency of all prices in a list. A list in another currency than the sale's has an `exchange` rate. */
-export const listCurrency = ({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency =>
-  (exchange && prices[0]?.unitPrice.currency) ?? currency;
+export function listCurrency({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency {
+  if (!exchange) return currency;
+  const [firstPrice] = prices;
+  return firstPrice?.unitPrice.currency ?? currency;
+}
 
 /**
  * Makes the rule that checks a price list. Each price must be valid in the list's currency, and once it is converted.

@@ -26,7 +26,7 @@ import {
 } from './rules';
 import { creditedTo, type Cost, type Credit, type Delivery, type Lot, type Sale } from './state';
 
-/** An amount or a quantity for each member. */
+/** An amount or a quantity for each member. One member's entry is its "part". */
 type Parts = ReadonlyMap<EnterpriseId, Decimal>;
 type Part = readonly [EnterpriseId, Decimal];
 
@@ -179,8 +179,11 @@ export const isGainOutdated = (sale: Sale): boolean =>
     return share !== undefined && share.alone.minor !== alone.minor;
   });
 
-export const hasSomethingToShare = (sale: Sale): boolean =>
-  (isComplete(sale) && !sale.shared?.isFinal) ||
-  isGainOutdated(sale) ||
-  sale.shared?.isRejected === true ||
-  listShares(sale).some(({ amount }) => amount.minor !== 0);
+/** Whether sharing the proceeds now would credit a member anything, or would give a verifier a new gain to check. */
+export function hasSomethingToShare(sale: Sale): boolean {
+  const awaitsFinalSharing = isComplete(sale) && !sale.shared?.isFinal;
+  if (awaitsFinalSharing) return true;
+  const needsNewGain = isGainOutdated(sale) || sale.shared?.isRejected === true;
+  if (needsNewGain) return true;
+  return listShares(sale).some(({ amount }) => amount.minor !== 0);
+}

@@ -1,5 +1,5 @@
 // Lists the steps that people should take next in a sale.
-import type { Instant } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
 import type { Sale } from './state';
@@ -16,29 +16,41 @@ export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
 
 function stepsBeforeContract(sale: Sale, now: Instant) {
   const { offers, promises } = sale;
-  // An offer is of no use once it has expired, or if it is below the least price of every member.
-  const hasOffer = offers.some(
-    (offer) =>
-      offer.expiresAt > now && offer.deliveryDueAt > now && (promises.isEmpty() || poolValue(sale, offer).minor > 0),
-  );
+  const hasUsableOffer = offers.some((offer) => {
+    const isStillValid = offer.expiresAt > now && offer.deliveryDueAt > now;
+    if (!isStillValid) return false;
+    if (promises.isEmpty()) return true;
+    const meetsLeastPriceOfAnyMember = poolValue(sale, offer).minor > 0;
+    return meetsLeastPriceOfAnyMember;
+  });
+  // "Gate prices" are what traders pay a member that sells alone.
   return [
     !hasAllGatePrices(sale) && 'noteGatePrices',
-    hasOffer ? 'proposeSaleContract' : 'recordSaleOffer',
+    hasUsableOffer ? 'proposeSaleContract' : 'recordSaleOffer',
     promises.isEmpty() && 'promiseToSell',
   ];
 }
 
 function stepsUnderContract(sale: Sale) {
-  const { ended, deliveries, lots, words: unconfirmed } = sale;
-  const shortMembers = ended ? [] : findShortMembers(sale);
+  const { ended: haveDeliveriesEnded, deliveries, lots, words: unconfirmedCommands } = sale;
+  const isAllConfirmed = unconfirmedCommands.isEmpty();
+  const awaitsConfirmation = (member: EnterpriseId) =>
+    unconfirmedCommands.some(({ enterpriseId }) => enterpriseId === member);
+  const membersYetToDeliver = haveDeliveriesEnded ? [] : findShortMembers(sale);
+
+  const canCloseDeliveries = !haveDeliveriesEnded && membersYetToDeliver.length === 0 && isAllConfirmed;
+  const hasLotToBill = lots.some(({ result, correctedContract }) => !result || correctedContract !== undefined);
+  // A delivery that waits for confirmation is not recorded again.
+  const hasDeliveryToRecord = membersYetToDeliver.some((member) => !awaitsConfirmation(member));
+  // A lot waits for those confirmations, so that it is complete.
+  const hasLotToSend = isAllConfirmed && deliveries.some((_delivery, id) => !isSent(sale, id));
+  const hasUnpaidItems = sale.open.some((openItemCount) => openItemCount > 0);
   return [
-    !ended && shortMembers.length === 0 && unconfirmed.isEmpty() && 'closeSaleDeliveries',
-    lots.some(({ result, correctedContract }) => !result || !!correctedContract) && 'recordSaleLotResult',
+    canCloseDeliveries && 'closeSaleDeliveries',
+    hasLotToBill && 'recordSaleLotResult',
     hasSomethingToShare(sale) && 'shareSaleProceeds',
-    // A delivery that waits for confirmation is not recorded again.
-    shortMembers.some((id) => !unconfirmed.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',
-    // A lot waits for those confirmations, so that it is complete.
-    unconfirmed.isEmpty() && deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
-    sale.open.some((count) => count > 0) && 'enterPayments',
+    hasDeliveryToRecord && 'recordSaleDelivery',
+    hasLotToSend && 'sendSaleLot',
+    hasUnpaidItems && 'enterPayments',
   ];
 }

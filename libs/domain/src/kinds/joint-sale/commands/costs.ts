@@ -37,17 +37,20 @@ const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId
 };
 
 /** `corrects` must name a recorded cost, and can't be given together with `costId`. */
-const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: string }> = ({ costs }, { data }) =>
-  data.corrects === undefined || (costs.has(data.corrects) && data.costId === undefined)
-    ? undefined
-    : noSuch('cost', 'corrects');
+const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: string }> = ({ costs }, { data }) => {
+  if (data.corrects === undefined) return undefined;
+  const alsoReplacesACost = data.costId !== undefined;
+  if (alsoReplacesACost || !costs.has(data.corrects)) return noSuch('cost', 'corrects');
+  return undefined;
+};
 
 type NewCost = Pick<Cost, 'amount' | 'supplierId'> & { readonly costId?: string; readonly corrects?: string };
 
 /** A consortium that owns the sale's book has a limit on spending. Only costs that are owed to a supplier count. */
 const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, known) => {
   const owedFor = (cost?: NewCost): number => (cost?.supplierId ? cost.amount.minor : 0);
-  const replacedCost = sale.costs.get(data.corrects ?? data.costId ?? '');
+  const replacedId = data.corrects ?? data.costId;
+  const replacedCost = replacedId === undefined ? undefined : sale.costs.get(replacedId);
   return saleSpendingRefusal(sale, owedFor(data) - owedFor(replacedCost), known);
 };
 
@@ -81,12 +84,14 @@ export const RecordSaleCost = saleCommand({
   rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount'), ownerMaySpend],
   decide: (command, { costs, currency }, known) => {
     const { id, data } = command;
-    const wrongCost = costs.get(data.corrects ?? '');
+    const { costId: replacedId, dueAt: _dueAt, corrects, ...cost } = data;
+    const wrongCost = corrects === undefined ? undefined : costs.get(corrects);
     const isSameCreditor = wrongCost?.supplierId === data.supplierId;
     // A correction keeps the cost's id. If the creditor changes, the wrong cost is removed and a new one is recorded.
     const keptId = isSameCreditor ? wrongCost?.costId : undefined;
-    const { costId = keptId ?? newSaleCostId(id), dueAt: _dueAt, corrects: _corrects, ...cost } = data;
-    const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
+    const costId = replacedId ?? keptId ?? newSaleCostId(id);
+    const earlierAmount = costs.get(costId)?.amount ?? money(0, currency);
+    const difference = subtractMoney(cost.amount, earlierAmount);
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
     const removal = wrongCost && !isSameCreditor ? [removedEvent(data.saleId, wrongCost)] : [];

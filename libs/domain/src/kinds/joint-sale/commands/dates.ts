@@ -26,7 +26,9 @@ const moveSaleDate = saleCommand({
   },
 });
 
-export const MoveSaleDate = needsSecondPerson(moveSaleDate, () => true, mayApproveContracts);
+const inEveryCase = () => true;
+
+export const MoveSaleDate = needsSecondPerson(moveSaleDate, inEveryCase, mayApproveContracts);
 
 const isAsked: SaleRule<ByEnterprise & { readonly keepsPromise: boolean }> = ({ dateStandings, ended }, { data }) => {
   if (!dateStandings?.has(data.enterpriseId)) return refusal('DATE_NOT_MOVED');

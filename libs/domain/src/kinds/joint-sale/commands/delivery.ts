@@ -84,8 +84,10 @@ const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, cor
 const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
   if (data.corrects === undefined) return undefined;
   const wrongDelivery = deliveries.get(data.corrects);
-  const isFound = wrongDelivery && (wrongDelivery.enterpriseId === data.enterpriseId || data.quantity.value !== '0');
-  return isFound ? undefined : noSuch('delivery', 'corrects');
+  if (!wrongDelivery) return noSuch('delivery', 'corrects');
+  const isRemoval = data.quantity.value === '0';
+  const namesOtherMember = wrongDelivery.enterpriseId !== data.enterpriseId;
+  return isRemoval && namesOtherMember ? noSuch('delivery', 'corrects') : undefined;
 };
 
 /**
@@ -111,11 +113,10 @@ type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> 
 function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: Weighed): boolean {
   const wrongDelivery = sale.deliveries.get(corrects);
   if (!wrongDelivery) return false;
+  const movesToThisMember = wrongDelivery.enterpriseId !== enterpriseId;
+  if (movesToThisMember) return true;
   const isJudged = findLotWithDelivery(sale, corrects)?.lot.result !== undefined;
-  return (
-    wrongDelivery.enterpriseId !== enterpriseId ||
-    (isJudged && new Decimal(quantity.value).gt(wrongDelivery.quantity.value))
-  );
+  return isJudged && new Decimal(quantity.value).gt(wrongDelivery.quantity.value);
 }
 
 /**
@@ -144,19 +145,24 @@ type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'credi
 
 /**
  * Builds the event of a delivery. For a correction, its amount is only the change of the advance.
- * @param part makes the ids distinct if one command records several deliveries
+ * @param idSuffix makes the ids distinct if one command records several deliveries
  */
-export function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing, part = ''): JointSaleEvent {
+export function deliveredEvent(
+  sale: Sale,
+  { id }: Pick<Command, 'id'>,
+  weighing: Weighing,
+  idSuffix = '',
+): JointSaleEvent {
   const wrongDelivery = sale.deliveries.get(weighing.corrects ?? '');
   const earlierAdvance = wrongDelivery?.advance ?? money(0, sale.currency);
   const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
   const undoneCredit = amount.minor < 0 && ifSet({ undoes: wrongDelivery?.creditId });
-  const advanceCredit = { amount, creditId: newId('credit', id, part), ...undoneCredit };
+  const advanceCredit = { amount, creditId: newId('credit', id, idSuffix), ...undoneCredit };
   // A corrected weight keeps the plots, unless the correction names others.
   const origin = wrongDelivery?.plots && { plots: [...wrongDelivery.plots] };
   return {
     type: 'SaleDelivered',
-    data: { ...origin, ...weighing, deliveryId: newId('delivery', id, part), ...advanceCredit },
+    data: { ...origin, ...weighing, deliveryId: newId('delivery', id, idSuffix), ...advanceCredit },
   };
 }
 
@@ -208,8 +214,8 @@ export const RecordSaleDelivery = memberSaleCommand({
   decide: (command, sale) => {
     const { corrects = '', ...weighing } = command.data;
     const wrongDelivery = sale.deliveries.get(corrects);
-    if (!wrongDelivery || wrongDelivery.enterpriseId === weighing.enterpriseId)
-      return accept(deliveredEvent(sale, command, command.data));
+    const movesToOtherMember = wrongDelivery !== undefined && wrongDelivery.enterpriseId !== weighing.enterpriseId;
+    if (!movesToOtherMember) return accept(deliveredEvent(sale, command, command.data));
     return accept(
       deliveredEvent(sale, command, { ...weighing, movedFrom: corrects }),
       removedEvent(corrects, wrongDelivery, weighing),

@@ -89,10 +89,11 @@ const canBeSent: SaleRule<Sending> = (sale, { data }) => {
  * Refuses second weights from a person who acts for a selling member, if the terms share the proceeds by those weights.
  * A higher weight for one member is then a loss for the others in the lot.
  */
-const isWeighedByOthers: SaleRule<Sending> = (sale, command, known) =>
-  sale.terms.countedWeight === 'SECOND' && command.data.deliveries.some(({ quantity }) => quantity)
-    ? isNoDelegate(sale, command, known)
-    : undefined;
+const isWeighedByOthers: SaleRule<Sending> = (sale, command, known) => {
+  if (sale.terms.countedWeight !== 'SECOND') return undefined;
+  const hasSecondWeights = command.data.deliveries.some(({ quantity }) => quantity !== undefined);
+  return hasSecondWeights ? isNoDelegate(sale, command, known) : undefined;
+};
 
 export const SendSaleLot = saleCommand({
   type: 'SendSaleLot',
@@ -107,7 +108,8 @@ export const SendSaleLot = saleCommand({
   rules: [canBeSent, isWeighedByOthers],
   decide: ({ id, data }, sale) => {
     const { saleId, lotId = newLotId(id), reference } = data;
-    return sale.lots.get(lotId)?.result
+    const isJudged = sale.lots.get(lotId)?.result !== undefined;
+    return isJudged
       ? accept({ type: 'SaleWaybillCorrected', data: { saleId, lotId, reference } })
       : accept({ type: 'SaleLotSent', data: { ...data, lotId, deliveries: listLatestWeights(sale, data) } });
   },
@@ -155,8 +157,9 @@ export const RecordSaleLotResult = saleCommand({
     const amount = roundMoney(owed, sale.currency);
     const dueAt = daysAfter(now, getRules(association).paymentDueDays);
     const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
-    // If this buyer was billed for the lot before, it is charged only the change.
-    const difference = lot.result && reversalEvents.length === 0 ? subtractMoney(amount, lot.result.amount) : amount;
+    const isNewBuyer = reversalEvents.length > 0;
+    const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
+    const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
     const charge = { buyerId, amount, chargeId: newId('charge', id), difference, dueAt };
     return accept(...reversalEvents, { type: 'SaleLotJudged', data: { ...data, ...charge } });
   },

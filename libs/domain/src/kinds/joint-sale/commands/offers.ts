@@ -39,8 +39,10 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
 /** An offer's dates must be in the future, unless it withdraws an offer or corrects only the contract's prices. */
 const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, { data, now }) => {
   // An offer can be withdrawn after it has expired.
-  if (data.prices.length === 0) return undefined;
-  if (data.corrects === data.buyerId && changesOnlyPrices(sale, data)) return undefined;
+  const isWithdrawal = data.prices.length === 0;
+  if (isWithdrawal) return undefined;
+  const correctsSameBuyer = data.corrects === data.buyerId;
+  if (correctsSameBuyer && changesOnlyPrices(sale, data)) return undefined;
   if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
   return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
 };
@@ -57,7 +59,8 @@ const canCorrectOffer: SaleRule<PriceList & { readonly corrects?: string }, Asso
   const { corrects } = command.data;
   if (corrects === undefined) return undefined;
   if (!sale.offers.has(corrects)) return noSuch('offer', 'corrects');
-  if ((sale.proposed ?? sale.contract)?.buyerId !== corrects) return undefined;
+  const latestContract = sale.proposed ?? sale.contract;
+  if (latestContract?.buyerId !== corrects) return undefined;
   const value = new Decimal(poolValue(sale, command.data).minor);
   return firstRefusal(coordinatorsOnly, command, sale, known) ?? amountRefusal(value, 'prices');
 };
@@ -79,17 +82,20 @@ function proposeAgain(
   { id, data }: Command<{ readonly corrects?: string }>,
 ): JointSaleEvent[] {
   const { saleId, proposed, contract } = sale;
-  if (data.corrects === undefined || (proposed ?? contract)?.buyerId !== data.corrects) return [];
+  const wrongOfferBuyerId = data.corrects;
+  const latestContract = proposed ?? contract;
+  if (wrongOfferBuyerId === undefined || latestContract?.buyerId !== wrongOfferBuyerId) return [];
   const reason = 'The offer was corrected.';
   // The new proposal corrects the approved contract. If it replaces a waiting proposal, it corrects whatever that
   // proposal corrected, which may be nothing.
-  const corrects = proposed ? proposed.corrects : contract?.contractId;
+  const correctedContractId = proposed ? proposed.corrects : contract?.contractId;
   const isApprovedAlready = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
   const needsNewContract = !isApprovedAlready && poolValue(sale, offer).minor > 0;
   const events: JointSaleEvent[] = [];
   if (proposed)
     events.push({ type: 'SaleContractRejected', data: { saleId, contractId: proposed.contractId, reason } });
-  if (needsNewContract) events.push(contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason));
+  if (needsNewContract)
+    events.push(contractProposedEvent(sale, { ...offer, ...ifSet({ corrects: correctedContractId }) }, id, reason));
   return events;
 }
 
@@ -130,9 +136,12 @@ const verifierRoleRefusal = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER')
  * stays unverified.
  */
 const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) => {
-  const hasImpartialOfficer = listOfficers(known, command.now).some(
-    (actor) => !isDelegate(sale, actor) && !verifierRoleRefusal({ ...command, actor }, sale, known),
-  );
+  const hasImpartialOfficer = listOfficers(known, command.now).some((officer) => {
+    const actsForSeller = isDelegate(sale, officer);
+    if (actsForSeller) return false;
+    const hasRoleToVerify = verifierRoleRefusal({ ...command, actor: officer }, sale, known) === undefined;
+    return hasRoleToVerify;
+  });
   return hasImpartialOfficer ? isNoDelegate(sale, command, known) : undefined;
 };
 
@@ -159,7 +168,8 @@ export const NoteGatePrices = saleCommand({
   allowed: [requiresRole('VERIFIER')],
   rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ needsEveryGrade: true }), correctsNotedPrices],
   decide: ({ data: { wrongNotedAt: corrects, ...data } }, { gatePrices, offers, proposed, contract }) => {
-    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (corrects ?? data.notedAt));
+    const replacedDate = corrects ?? data.notedAt;
+    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === replacedDate);
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
     const correctionMark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
     return accept({ type: 'GatePricesNoted', data: { ...data, ...ifSet({ corrects }), ...correctionMark } });

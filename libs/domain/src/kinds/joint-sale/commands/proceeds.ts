@@ -45,8 +45,8 @@ function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
   const { currency, terms } = sale;
   const uncoveredMinor = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
   const fromBuyer = terms.advancesFrom === 'BUYER' ? uncoveredMinor : 0;
-  const fromReserve =
-    terms.advancesFrom === 'RESERVE' ? Math.min(uncoveredMinor, Math.max(0, freeReserve(account.state))) : 0;
+  const availableReserve = () => Math.max(0, freeReserve(account.state));
+  const fromReserve = terms.advancesFrom === 'RESERVE' ? Math.min(uncoveredMinor, availableReserve()) : 0;
   return {
     fromBuyer: money(fromBuyer, currency),
     fromReserve: money(fromReserve, currency),
@@ -82,12 +82,17 @@ export const ShareSaleProceeds = saleCommand({
 });
 
 /**
- * Refuses to verify a gain if the sale has changed since the proceeds were shared. Such a change removes `sale.shared`.
- * So the latest sharing is recognised by the `share` in the members' credits, which stays.
+ * Whether this is the latest sharing, and a final one. `sale.shared` can't tell, because a change of the sale removes
+ * it. Each member's credit keeps its latest `share`.
  */
+const isLatestFinalSharing = (credits: Sale['credits'], shareId: string): boolean =>
+  credits.some(({ share }) => share?.isFinal === true && share.shareId === shareId);
+
+/** Refuses to verify a gain if the sale or the traders' prices have changed since the proceeds were shared. */
 const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
-  const isLatest = sale.credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
-  return isLatest && (!sale.shared || isGainOutdated(sale)) ? refusal('GAIN_OUTDATED') : undefined;
+  if (!isLatestFinalSharing(sale.credits, data.shareId)) return undefined;
+  const hasSaleChanged = sale.shared === undefined;
+  return hasSaleChanged || isGainOutdated(sale) ? refusal('GAIN_OUTDATED') : undefined;
 };
 
 const isProposedByAnother: SaleRule<{ readonly shareId: string }> = ({ shared }, { actor, data }) => {
@@ -109,8 +114,9 @@ export const VerifySaleGain = saleCommand({
 
 /** The gain must be that of the latest final sharing, and be undecided. It can be rejected even if it is outdated. */
 const gainWaits: SaleRule<{ readonly shareId: string }> = ({ credits, shared }, { data }) => {
-  const isLatest = credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
-  return isLatest && !shared?.isVerified && !shared?.isRejected ? undefined : noSuch('gain', 'shareId');
+  if (!isLatestFinalSharing(credits, data.shareId)) return noSuch('gain', 'shareId');
+  const isDecided = shared?.isVerified || shared?.isRejected;
+  return isDecided ? noSuch('gain', 'shareId') : undefined;
 };
 
 export const RejectSaleGain = saleCommand({

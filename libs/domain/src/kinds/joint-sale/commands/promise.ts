@@ -97,9 +97,11 @@ export const PromiseToSell = memberSaleCommand({
   // could be worth any amount, so it exceeds every limit.
   worth: ({ promised }, sale) => {
     const prices = gatePricesNow(sale);
-    const amounts = promised.map(({ grade, quantity, leastPrice }) =>
-      Decimal.max(leastPrice?.amount ?? 0, findGradePrice(prices, grade) ?? Infinity).times(quantity.value),
-    );
+    const amounts = promised.map(({ grade, quantity, leastPrice }) => {
+      const tradersPrice = findGradePrice(prices, grade) ?? Infinity;
+      const unitPrice = Decimal.max(leastPrice?.amount ?? 0, tradersPrice);
+      return unitPrice.times(quantity.value);
+    });
     return inMinor(Decimal.sum(0, ...amounts), sale.currency);
   },
   allowed: [requiresMembership],
@@ -135,8 +137,8 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
     // promise stays.
     const isContractedSince = contractedAt !== undefined && contractedAt > leftAt;
     const isBound = contract && (isContractedSince || findBindingPromises(sale, contract, enterpriseId).length > 0);
-    const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
-    return isOpen ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
+    const canLapse = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
+    return canLapse ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
   },
   // A promise on a signed paper that still waits for confirmation is rejected too.
   rejects: ({ command }) => command === PromiseToSell.type,

@@ -29,14 +29,15 @@ const hasValidMeasure: SaleRule<CorrectedTerms> = (sale, { data: { target, unitD
 
 const hasValidGrades: SaleRule<CorrectedTerms> = ({ terms, promises, contract }, { data: { grades } }) => {
   const formerNames = compact(grades.map(({ formerName }) => formerName));
-  const areKnown =
-    uniq(formerNames).length === formerNames.length && formerNames.every((name) => terms.grades.includes(name));
-  if (!areKnown) return inputRefusal('grades', 'must have each present grade at most once as a former name');
-  if (uniq(grades.map(({ name }) => name)).length < grades.length)
-    return inputRefusal('grades', 'must have different names');
+  const repeatsFormerName = uniq(formerNames).length < formerNames.length;
+  const hasUnknownFormerName = formerNames.some((name) => !terms.grades.includes(name));
+  if (repeatsFormerName || hasUnknownFormerName)
+    return inputRefusal('grades', 'must have each present grade at most once as a former name');
+  const repeatsName = uniq(grades.map(({ name }) => name)).length < grades.length;
+  if (repeatsName) return inputRefusal('grades', 'must have different names');
   // Otherwise prices and promises could move from one grade to another while the list of names stays.
-  if (grades.some(({ name, formerName }) => name !== formerName && terms.grades.includes(name)))
-    return inputRefusal('grades', 'must not give a grade the present name of another one');
+  const takesNameOfAnother = grades.some(({ name, formerName }) => name !== formerName && terms.grades.includes(name));
+  if (takesNameOfAnother) return inputRefusal('grades', 'must not give a grade the present name of another one');
   const addsOrRemovesGrades = formerNames.length < grades.length || formerNames.length < terms.grades.length;
   if (contract && addsOrRemovesGrades) return refusal('GRADES_AGREED');
   const promiseOfRemovedGrade = [...promises.values()].flat().find(({ grade }) => !formerNames.includes(grade));
@@ -62,11 +63,12 @@ const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
   const hasUnconfirmedDelivery = sale.words.some(({ command }) => command === 'RecordSaleDelivery');
   if (sale.deliveries.isEmpty() && !hasUnconfirmedDelivery) return undefined;
   const correctedSale = withCorrectedTerms(sale, data);
-  const canChangeAdvanceSource = sale.borne === 0 && (ownerRisksAdvances(sale) || !ownerRisksAdvances(correctedSale));
-  const field = sharingTerms.find(
-    (term) => correctedSale.terms[term] !== sale.terms[term] && !(term === 'advancesFrom' && canChangeAdvanceSource),
-  );
-  return field && refusal('TERM_RELIED_ON', { field });
+  const addsRiskForOwner = !ownerRisksAdvances(sale) && ownerRisksAdvances(correctedSale);
+  const isLossBorneAlready = sale.borne !== 0;
+  const canChangeAdvanceSource = !isLossBorneAlready && !addsRiskForOwner;
+  const changedTerms = sharingTerms.filter((term) => correctedSale.terms[term] !== sale.terms[term]);
+  const refusedTerm = changedTerms.find((term) => term !== 'advancesFrom' || !canChangeAdvanceSource);
+  return refusedTerm === undefined ? undefined : refusal('TERM_RELIED_ON', { field: refusedTerm });
 };
 
 /** If a consortium owns the sale, corrected advances must stay within its limit on spending. */
@@ -79,8 +81,10 @@ const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { d
  */
 function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
   if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
-  const progressEvent = progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn);
-  return progressEvent.data.progress === progress.told ? [] : [progressEvent];
+  const promisedQuantity = sumGradedQuantities([...promises.values()].flat());
+  const progressEvent = progressPublished(promisedQuantity, terms.target, openedIn);
+  const isPublishedAlready = progressEvent.data.progress === progress.told;
+  return isPublishedAlready ? [] : [progressEvent];
 }
 
 const correctSaleTerms = saleCommand({
