@@ -21,10 +21,11 @@ export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => da
 function deadlines(state: RoundState): Deadline[] {
   if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }, ...phoneOrderDeadlines(state)];
   if (state.status !== 'OPEN') return [];
+  const hasMinimumOrder = (state.terms.minimumOrder?.minor ?? 0) !== 0;
   return [
     { name: 'baskets', due: state.closesAt },
     ...phoneOrderDeadlines(state),
-    ...(state.terms.minimumOrder?.minor ? progressDeadlines(state) : []),
+    ...(hasMinimumOrder ? progressDeadlines(state) : []),
   ];
 }
 

@@ -17,7 +17,9 @@ export const byArticle = <Line extends { readonly article: string }>(lines: read
 
 /** A member that takes goods without having ordered gets an empty basket with the next number. */
 export function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
-  if (round.baskets.get(enterpriseId)?.number) return round;
+  const earlierNumber = round.baskets.get(enterpriseId)?.number ?? 0;
+  const hasNumberedBasket = earlierNumber > 0;
+  if (hasNumberedBasket) return round;
   const number = round.numbered + 1;
   const baskets = round.baskets.set(enterpriseId, { enterpriseId, number, lines: [], goods: 0, limit: 0 });
   return { ...round, baskets, numbered: number };
@@ -36,13 +38,15 @@ export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>
   const changedLines = lines.filter(
     ({ article, quantity }) => quantity !== getTakenQuantity(round, enterpriseId, article),
   );
-  return withFigureRecorder({ ...round, handOuts, isUnbilled: true }, [...byArticle(changedLines).keys()], by);
+  const changedCodes = [...byArticle(changedLines).keys()];
+  return withFigureRecorder({ ...round, handOuts, isUnbilled: true }, changedCodes, by);
 }
 
 export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
   const { enterpriseId, lines } = data;
   const newEntries = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
   const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(newEntries) ?? newEntries);
+  // `extras` are the articles that are not on the price list, or have another price.
   const unlistedCodes = [...newEntries.keys()].filter((code) => round.extras?.has(code));
   return { ...withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
 }

@@ -1,7 +1,7 @@
 // How each event changes the state of a round. Members' baskets become one order, whose articles are then allotted:
 // each member gets its share of an article. These shares are the "plan". They are allotted again after the receipt if
 // other quantities arrive. A "paper" is a supplier's invoice or credit note. A "waiver" is an amount that a member need
-// not pay ahead.
+// not pay ahead. The `words` are commands from signed papers or by phone that wait for confirmation.
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
@@ -54,7 +54,8 @@ import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 /** Sets a member's basket. It gets the next number when it first has lines, and keeps that number from then on. */
 function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
   const earlierNumber = round.baskets.get(basket.enterpriseId)?.number ?? 0;
-  const number = earlierNumber === 0 && basket.lines.length > 0 ? round.numbered + 1 : earlierNumber;
+  const needsNumber = earlierNumber === 0 && basket.lines.length > 0;
+  const number = needsNumber ? round.numbered + 1 : earlierNumber;
   const baskets = round.baskets.set(basket.enterpriseId, {
     ...basket,
     number,
@@ -103,7 +104,8 @@ export function withAllotment(round: Round, data: RoundData<'ArticleAllotted'>):
   const plan = othersStay && earlierPlan ? earlierPlan.merge(quantities) : quantities;
   // `allotting` is absent after the correction of a basket, because all its articles are allotted in one append.
   const { articles = [], done = 0 } = round.allotting ?? {};
-  const allotting = done + 1 < articles.length ? { of: stage, articles, done: done + 1 } : undefined;
+  const hasMoreArticles = done + 1 < articles.length;
+  const allotting = hasMoreArticles ? { of: stage, articles, done: done + 1 } : undefined;
   if (stage === 'ORDER') return { ...round, allotted: round.allotted.set(article, plan), allotting };
   const handOuts = raiseHandOuts(round, article, quantities);
   return { ...round, replanned: round.replanned.set(article, plan), allotting, handOuts };
@@ -210,7 +212,8 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     const withNewWaiver = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
     const basket = { enterpriseId, lines, goods: goods.minor, limit: limit.minor, ...ifSet({ byPhone }) };
     const next = withBasket(withNewWaiver, basket, event.eventId);
-    if (round.order) return withoutPlan(next, enterpriseId);
+    const isOrderPlaced = round.order !== undefined;
+    if (isOrderPlaced) return withoutPlan(next, enterpriseId);
     // Only a changed amount counts towards publishing the progress. Otherwise a step could be published after just one
     // member has really changed its part.
     const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);

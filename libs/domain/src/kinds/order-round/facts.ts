@@ -29,7 +29,8 @@ function committedFacts(
   const earlierBasket = requireExisting(before).baskets.get(enterprise);
   const basket = after.baskets.get(enterprise);
   const binding = isInOrder(basket);
-  if (!binding && !earlierBasket?.statedIn) return [];
+  const hasEarlierCommitment = earlierBasket?.statedIn !== undefined;
+  if (!binding && !hasEarlierCommitment) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
   const ids = factIds('committed', eventId, earlierBasket?.statedIn);
   return [roundFact(after, { fact: 'committed', enterprise, quantity: basketQuantity(1), value, binding, ...ids })];
@@ -41,7 +42,8 @@ function committedFacts(
  */
 function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData<'RoundMemberBilled'>): NewFact[] {
   const { covered, alone, saving } = sums;
-  if (covered === 0 && !round.bills.get(enterprise)?.sums.covered) return [];
+  const coveredBefore = round.bills.get(enterprise)?.sums.covered ?? 0;
+  if (covered === 0 && coveredBefore === 0) return [];
   const { basis, currency } = round;
   const baseline = { baseline: versionIdOf(round), basis, class: baselineClass[basis] };
   const costs = { baselineCost: money(alone, currency), jointCost: money(alone - saving, currency) };
@@ -84,10 +86,11 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     ];
   },
   // A tie connects the members that took goods. It is stated once, with the first invoices.
-  RoundBilled: (_before, { data: { members } }, round) =>
-    round.bills.isEmpty() && members.length > 0
-      ? [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })]
-      : [],
+  RoundBilled: (_before, { data: { members } }, round) => {
+    const isFirstBilling = round.bills.isEmpty();
+    if (!isFirstBilling || members.length === 0) return [];
+    return [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })];
+  },
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
   ...withoutFacts(
     'OrderRoundOpened',

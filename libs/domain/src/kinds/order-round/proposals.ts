@@ -98,20 +98,20 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
       approve: 'ConfirmOrderRoundWord',
       reject: 'TurnDownOrderRoundWord',
     }),
-    RoundInvoiceRecorded: ({ roundId, invoiceId, supplierId, total, grounds }) =>
-      grounds.length === 0
-        ? undefined
-        : {
-            id: invoiceId,
-            kind: 'INVOICE',
-            subjectId: roundId,
-            roundId,
-            supplierId,
-            amount: absoluteAmount(total),
-            data: { roundId, invoiceId },
-            approve: 'ApproveRoundInvoice',
-            reject: 'VoidRoundInvoice',
-          },
+    RoundInvoiceRecorded: ({ roundId, invoiceId, supplierId, total, grounds: reasonsForApproval }) => {
+      if (reasonsForApproval.length === 0) return undefined;
+      return {
+        id: invoiceId,
+        kind: 'INVOICE',
+        subjectId: roundId,
+        roundId,
+        supplierId,
+        amount: absoluteAmount(total),
+        data: { roundId, invoiceId },
+        approve: 'ApproveRoundInvoice',
+        reject: 'VoidRoundInvoice',
+      };
+    },
   },
   changes: {
     PhoneOrderRecorded: savedBasket,
@@ -131,10 +131,11 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   changesOfPapers: {
     SetBasket: {
       ...savedBasket,
-      effects: ({ enterpriseId, lines }, round) => ({
-        version: undefined,
-        ...(Array.isArray(lines) && lines.length === 0 && describeEmptiedBasket(round, enterpriseId as EnterpriseId)),
-      }),
+      effects: ({ enterpriseId, lines }, round) => {
+        const emptiesBasket = Array.isArray(lines) && lines.length === 0;
+        const emptiedBasket = emptiesBasket ? describeEmptiedBasket(round, enterpriseId as EnterpriseId) : {};
+        return { version: undefined, ...emptiedBasket };
+      },
     },
     // The API lists the lines with their prices, which the round's state does not contain.
     AnswerNewPrices: { effects: () => ({ version: undefined, accepts: undefined }) },

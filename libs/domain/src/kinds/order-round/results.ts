@@ -1,5 +1,3 @@
-// Translates a round into the facts behind members' results: who got goods (`tookPart`), when (`happened`), and what
-// each bill is compared with (`compared`).
 import { sumMinor, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -46,8 +44,12 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
  */
 function calculateFurtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
   const sumKind = (wantedKind: string) => sumMinor(lines.filter(({ kind }) => kind === wantedKind));
-  const furtherRelief = -sumKind('RELIEF') - Math.max(0, sumKind('OTHER')) - sumKind('SUPPLIER_TAX');
-  return furtherRelief > 0 && covered > 0 ? Math.round(furtherRelief * (covered / goods)) : 0;
+  const relief = -sumKind('RELIEF');
+  const sharedCharges = Math.max(0, sumKind('OTHER'));
+  const furtherRelief = relief - sharedCharges - sumKind('SUPPLIER_TAX');
+  if (furtherRelief <= 0 || covered <= 0) return 0;
+  const shareOfComparedGoods = covered / goods;
+  return Math.round(furtherRelief * shareOfComparedGoods);
 }
 
 const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });

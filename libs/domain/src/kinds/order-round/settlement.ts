@@ -75,7 +75,8 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
   };
   // A refund for empties is posted as an item of its own. As a correction of the bill, it would be offset against what
   // a dispute has taken off that bill.
-  if (data.isForEmpties ?? hasOnlyEmpties(memberInvoice)) return postDebt(member, debt);
+  const isRefundForEmpties = data.isForEmpties ?? hasOnlyEmpties(memberInvoice);
+  if (isRefundForEmpties) return postDebt(member, debt);
   const isRevision = corrects !== undefined;
   const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });

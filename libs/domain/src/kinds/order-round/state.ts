@@ -177,10 +177,10 @@ export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;
 
 /** Whether repriced baskets, allotments or members' invoices remain to be recorded. */
-export const isBusy = ({ repricing, allotting, billing }: Round): boolean =>
-  repricing !== undefined ||
-  allotting !== undefined ||
-  (billing !== undefined && billing.done < billing.members.length);
+export function isBusy({ repricing, allotting, billing }: Round): boolean {
+  const isStillBilling = billing !== undefined && billing.done < billing.members.length;
+  return repricing !== undefined || allotting !== undefined || isStillBilling;
+}
 
 export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean =>
   status === 'CANCELLED' || status === 'FAILED';
@@ -199,8 +199,11 @@ export function withLeftOut(round: Round, members: readonly EnterpriseId[]): Rou
 }
 
 /** Whether a paper is an invoice of the round's supplier for goods. An invoice with only free lines is not. */
-export const isForGoods = ({ supplierId }: Round, { owed, lines, freeLines }: SupplierInvoice): boolean =>
-  owed.supplierId === supplierId && !owed.credits && (lines.length > 0 || !freeLines);
+export function isForGoods({ supplierId }: Round, { owed, lines, freeLines }: SupplierInvoice): boolean {
+  const isCreditNote = owed.credits !== undefined;
+  const hasOnlyFreeLines = lines.length === 0 && freeLines !== undefined;
+  return owed.supplierId === supplierId && !isCreditNote && !hasOnlyFreeLines;
+}
 
 /** Adds a paper. If goods came late, the next invoice for goods is the one for them. */
 export function withPaper(round: Round, paper: SupplierInvoice): Round {
