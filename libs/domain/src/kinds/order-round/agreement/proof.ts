@@ -55,17 +55,21 @@ const isProvenBy = ({ priceAlone, unit }: Article, provenArticle: Article | unde
 function findEarlierProof({ association, now, data }: Proposal, state: AgreementState, known: Lookups) {
   const provenVersion = findProvenVersion(state);
   const { provenList } = known;
+  if (!provenVersion?.proof) return undefined;
+  const provenListStream = priceListStream(association, provenVersion.proof.priceListId);
   // Another list was looked up if the agreement changed in the same moment.
-  if (!provenVersion?.proof || provenList?.stream !== priceListStream(association, provenVersion.proof.priceListId))
-    return undefined;
+  if (provenList?.stream !== provenListStream) return undefined;
+
   const isExtended = data.terms.expiresAt > provenVersion.terms.expiresAt;
   if (isExtended && daysAfter(provenVersion.proof.quotedAt, oldestDaysToExtend) < now) return undefined;
   const provenArticles = articlesOf({ priceList: provenList });
   const articlesWithPriceAlone = articlesOf(known).filter(({ priceAlone }) => priceAlone !== undefined);
-  const unprovenCodes = [
-    ...articlesWithPriceAlone.filterNot((article, code) => isProvenBy(article, provenArticles.get(code))).keys(),
-  ];
-  if (unprovenCodes.length === articlesWithPriceAlone.size || unprovenCodes.length > mostUnproven) return undefined;
+  const unprovenByCode = articlesWithPriceAlone.filter(
+    (article, code) => !isProvenBy(article, provenArticles.get(code)),
+  );
+  const unprovenCodes = [...unprovenByCode.keys()];
+  const provesNothing = unprovenCodes.length === articlesWithPriceAlone.size;
+  if (provesNothing || unprovenCodes.length > mostUnproven) return undefined;
   return { earlierProof: provenVersion.proof, ...(unprovenCodes.length > 0 && { unprovenArticles: unprovenCodes }) };
 }
 

@@ -143,13 +143,14 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
   decide: (command, state, known) => {
     const { data } = command;
     const { directAwardLimit, awardApprovals } = getRules(known.association);
+    // One approval is enough in a consortium, since its members limit what each round may cost.
+    const belongsToConsortium = known.owner !== undefined;
+    const needsOneApproval = belongsToConsortium || data.terms.ceiling.minor <= directAwardLimit.minor;
     const version = {
       agreementId: agreementIdOf(data.supplierId, bookOfCommand(data)),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
       ...basisFields(command, state, known),
-      // `known.owner` is set if the agreement belongs to a consortium. One approval is enough there, since the
-      // consortium's members limit what each round may cost.
-      approvalsNeeded: known.owner || data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
+      approvalsNeeded: needsOneApproval ? 1 : awardApprovals,
     };
     return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });
   },

@@ -61,8 +61,11 @@ export const shownVersionField = {
  * Refuses a basket if the round has taken newer prices than the member saw. A confirmed paper needs no check, since a
  * round can't take newer prices that would change a waiting paper.
  */
-export const isAtShownPrices: RoundRule<OnBehalf & { readonly version?: number }> = (round, { data }) =>
-  data.confirmed || (data.version ?? round.version) === round.version ? undefined : refusal('PRICES_CHANGED');
+export const isAtShownPrices: RoundRule<OnBehalf & { readonly version?: number }> = (round, { data }) => {
+  if (data.confirmed) return undefined;
+  const shownVersion = data.version ?? round.version;
+  return shownVersion === round.version ? undefined : refusal('PRICES_CHANGED');
+};
 
 export type BasketRule = RoundRule<
   OnBehalf & { readonly enterpriseId: EnterpriseId; readonly lines: readonly BasketLine[] },
@@ -85,16 +88,20 @@ function lineRefusal(
   const wantedMillionths = millionths(quantity);
   const acceptedMillionths = millionths(most);
   const stepSize = millionths(step);
-  if (wantedMillionths % stepSize !== 0n || acceptedMillionths % stepSize !== 0n) {
-    const field = `${linePath}.${wantedMillionths % stepSize === 0n ? 'most' : 'quantity'}`;
+  const wantsWholeSteps = wantedMillionths % stepSize === 0n;
+  const acceptsWholeSteps = acceptedMillionths % stepSize === 0n;
+  if (!wantsWholeSteps || !acceptsWholeSteps) {
+    const field = `${linePath}.${wantsWholeSteps ? 'most' : 'quantity'}`;
     return refusal('NOT_WHOLE_STEPS', { code, name, step: { value: step, unit }, field });
   }
   if (acceptedMillionths < wantedMillionths)
     return refusal('MOST_BELOW_QUANTITY', { code, name, field: `${linePath}.most` });
-  return (
-    largeQuantityRefusal({ value: most, unit }, `${linePath}.quantity`) ??
-    (priceAlone && partRefusal(minorAt(priceAlone, most), `${linePath}.quantity`))
-  );
+  const sizeRefusal = largeQuantityRefusal({ value: most, unit }, `${linePath}.quantity`);
+  if (sizeRefusal) return sizeRefusal;
+  if (!priceAlone) return undefined;
+  // The cost of buying alone is summed up for the savings, so it must not be too large either.
+  const costOfBuyingAlone = minorAt(priceAlone, most);
+  return partRefusal(costOfBuyingAlone, `${linePath}.quantity`);
 }
 
 /** The refusal for lines that no basket can have. */
@@ -128,9 +135,10 @@ const isOpenOrEmptiedByOfficer: BasketRule = (round, command, known) => {
   if (!isByOfficerAfterOrder || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
   const basket = round.baskets.get(command.data.enterpriseId);
   if (!isInOrder(basket)) return refusal('NO_BASKET');
-  const hasGoods =
-    round.receipt && [...listTakenQuantities(round, basket).values()].some((quantity) => quantity !== '0');
-  if (hasGoods) return refusal('BASKET_HAS_GOODS');
+  if (round.receipt) {
+    const takenQuantities = [...listTakenQuantities(round, basket).values()];
+    if (takenQuantities.some((quantity) => quantity !== '0')) return refusal('BASKET_HAS_GOODS');
+  }
   return notInOwnMatter(round, command, known) ?? isNotBusy(round, command, known);
 };
 
@@ -151,8 +159,9 @@ export function basketSetEvent(round: Round, basket: EnteredBasket, now: Instant
   const { enterpriseId, consent, byPhone } = basket;
   const { lines, ...value } = pricedBasket(round, articlesOf(known), basket.lines);
   // A waiver is the amount that a member with a good record of payments need not pay ahead.
-  const waiver =
-    isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known);
+  const waiver = isWaivedByRecord(round)
+    ? waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known)
+    : {};
   return {
     type: 'BasketSet',
     data: { roundId, enterpriseId, lines, consent, ...ifSet({ byPhone }), ...value, ...waiver },

@@ -36,8 +36,8 @@ const billingFields = {
  */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
   if (!awaitsInvoice(round, getRoundArticles(round, known))) return undefined;
-  // `billing.awaited` is set if the last billing was made without the invoice too.
-  const mayBillWithoutInvoice = data.isBeforeInvoice || round.hasLateGoods || round.billing?.awaited;
+  const wasBilledWithoutInvoice = round.billing?.awaited !== undefined;
+  const mayBillWithoutInvoice = data.isBeforeInvoice || round.hasLateGoods || wasBilledWithoutInvoice;
   if (!mayBillWithoutInvoice) return refusal('INVOICE_MISSING');
   return requireReceipt(round).recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
@@ -49,10 +49,12 @@ const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { 
 const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
   if (!exceedsAgreed(round, getRoundArticles(round, known), invoiceTolerance)) return undefined;
+  // Credit notes are skipped. They have the id of their invoice in `credits`.
   const lastInvoice = round.invoices.findLast(({ owed }) => !owed.credits);
   if (lastInvoice?.approval !== 'GIVEN') return refusal('INVOICE_ABOVE_RECEIPT');
   // The invoice's approver did not see a later count of the goods. So the person who counted again must not bill.
-  return round.receipt?.isRecounted && round.receipt.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
+  const hasRecounted = round.receipt?.isRecounted && round.receipt.recordedBy === actor;
+  return hasRecounted ? refusal('SAME_PERSON') : undefined;
 };
 
 /** The person who bills must not have recorded any of the hand-outs or empties that are billed now. */

@@ -42,7 +42,8 @@ export function entriesToConfirm({ handOuts, empties }: Round, treasurers: Reado
   const unbilled = [...listUnbilled(handOuts, { isEmpties: false }), ...listUnbilled(empties, { isEmpties: true })];
   const entries = unbilled.filter(({ by }) => treasurers.has(by));
   const recorders = new Set(entries.map(({ by }) => by));
-  return recorders.size === treasurers.size ? entries : [];
+  const hasEveryTreasurerRecorded = recorders.size === treasurers.size;
+  return hasEveryTreasurerRecorded ? entries : [];
 }
 
 /**
@@ -51,9 +52,11 @@ export function entriesToConfirm({ handOuts, empties }: Round, treasurers: Reado
  */
 const areRecordedByOthers: RoundRule<{ readonly entries: readonly Entry[] }> = (round, { actor, data }) =>
   findFirstRefusal(data.entries, ({ enterpriseId, article, quantity, isEmpties }) => {
-    const recordedEntry = (isEmpties ? round.empties : round.handOuts)?.get(enterpriseId)?.get(article);
-    const by = recordedEntry?.quantity === quantity ? recordedEntry.by : undefined;
-    return secondPersonRefusal(actor, by ? { by } : refusal('HAND_OUT_CHANGED'));
+    const entriesByMember = isEmpties ? round.empties : round.handOuts;
+    const recordedEntry = entriesByMember?.get(enterpriseId)?.get(article);
+    // An entry names its recorder (`by`) only until it is billed.
+    if (!recordedEntry?.by || recordedEntry.quantity !== quantity) return refusal('HAND_OUT_CHANGED');
+    return secondPersonRefusal(actor, { by: recordedEntry.by });
   });
 
 const toLines = (entries: readonly Entry[]) => entries.map(({ article, quantity }) => ({ article, quantity }));

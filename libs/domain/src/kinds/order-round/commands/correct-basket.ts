@@ -41,19 +41,21 @@ const isInPlacedOrder: CorrectionRule = ({ order, baskets }, { data }) => {
   return isInOrder(baskets.get(data.enterpriseId)) ? undefined : refusal('NO_BASKET');
 };
 
-/**
- * Whether the events that share these articles anew fit in one append to the log. The size of an append is counted in
- * lines of an invoice. Each article is shared twice, as ordered and as received. Four shares are as large as one line,
- * so each basket adds half a line. The article's second event adds four lines.
- */
+// One append to the log has a limited size, which is counted in lines of an invoice. A changed article is shared twice,
+// as ordered and as received. Four shares are as large as one line, so each basket adds half a line.
+const appendSizePerBasket = 0.5;
+const appendSizeOfSecondEvent = 4;
+
+/** Whether the events that share these articles anew fit in one append to the log. */
 function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
-  const linesByArticle = groupBy(
-    listCountingBaskets(round).flatMap(({ lines }) => lines),
-    ({ article }) => article,
-  );
-  return (
-    takeItemsForOneAppend(codes, (code) => (linesByArticle.get(code)?.length ?? 0) / 2 + 4).length === codes.length
-  );
+  const basketLines = listCountingBaskets(round).flatMap(({ lines }) => lines);
+  const linesByArticle = groupBy(basketLines, ({ article }) => article);
+  const estimateSize = (code: string): number => {
+    const basketCount = linesByArticle.get(code)?.length ?? 0;
+    return basketCount * appendSizePerBasket + appendSizeOfSecondEvent;
+  };
+  const codesThatFit = takeItemsForOneAppend(codes, estimateSize);
+  return codesThatFit.length === codes.length;
 }
 
 /** The corrected basket must be valid, have lines, and differ from the present one. */
@@ -72,14 +74,17 @@ const isValidAndDifferent: CorrectionRule = (round, { data }, known) => {
  */
 const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
   const { enterpriseId: member } = data;
-  const acceptedQuantities = listAcceptedQuantities(
-    withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member),
-  );
+  const correction = withoutEmptyLines(data);
+  const correctedBasket = withCorrectedLines(round, correction).baskets.get(member);
+  const acceptedQuantities = listAcceptedQuantities(correctedBasket);
   if (!isPlanFixed(round)) return undefined;
-  return findFirstRefusal(listChangedArticles(round, withoutEmptyLines(data)), (code) => {
+  return findFirstRefusal(listChangedArticles(round, correction), (code) => {
     const article = getOrThrow(articlesOf(known), code);
-    const isCovered = heaviestFor(article, acceptedQuantities.get(code) ?? '0').gte(plannedFor(round, member, code));
-    if (isCovered || round.handOuts.get(member)?.has(code)) return undefined;
+    // Weighed goods may be a little heavier than the basket says.
+    const mostAccepted = heaviestFor(article, acceptedQuantities.get(code) ?? '0');
+    const isCovered = mostAccepted.gte(plannedFor(round, member, code));
+    const isHandedOut = round.handOuts.get(member)?.has(code);
+    if (isCovered || isHandedOut) return undefined;
     return refusal('BASKET_BELOW_GOODS', { code, name: article.name });
   });
 };
@@ -93,7 +98,8 @@ const sumNetCost = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>)
 const leavesValidOrder: CorrectionRule = (round, { data, now }, known) => {
   const order = calculateCorrectedOrder(round, articlesOf(known), withoutEmptyLines(data));
   if (order.lines.length === 0) return refusal('NOTHING_STAYS_ORDERED');
-  if (sumNetCost(order) <= sumNetCost(round.order ?? order)) return undefined;
+  const costsMore = round.order && sumNetCost(order) > sumNetCost(round.order);
+  if (!costsMore) return undefined;
   const agreement = requireExisting((known as typeof known & AgreementLookups).agreement.state);
   // The corrected order replaces the present one, which must not count towards the agreement's ceiling as well.
   const agreementWithoutRound = { ...agreement, orders: agreement.orders.delete(round.roundId) };

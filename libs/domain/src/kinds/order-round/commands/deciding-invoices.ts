@@ -1,6 +1,6 @@
 // Approves and voids the suppliers' invoices and credit notes ("papers") of an order round. A paper's `approval` is
 // AWAITED while it waits for a second person, and GIVEN afterwards. Its `owed` has its id, its supplier and its amount.
-// If the paper corrects a wrong one, `replaces` names that one.
+// A credit note names its invoice in `owed.credits`. If a paper corrects a wrong one, `replaces` names that one.
 import { takeRightWhile } from 'es-toolkit';
 import { accept, described, optional, orThrow } from '@jointly/kernel';
 import { getRules, mayKeepBooks, mayVoidInvoice, undoneByTwo } from '../../../authority';
@@ -53,7 +53,8 @@ export const ApproveRoundInvoice = roundCommand({
 const isTheLastInvoice: InvoiceRule = (round, { data }) => {
   const paper = findInvoice(round, data.invoiceId);
   if (!paper) return noInvoice;
-  return [...standingPapers(round).values()].includes(paper) ? undefined : refusal('CREDITED');
+  const latestPaperOfEachInvoice = [...standingPapers(round).values()];
+  return latestPaperOfEachInvoice.includes(paper) ? undefined : refusal('CREDITED');
 };
 
 /**
@@ -64,11 +65,16 @@ const isNotReliedOn: InvoiceRule = (round, { data: { invoiceId } }, known) => {
   const articles = getRoundArticles(round, known);
   const roundWithoutPaper = withoutPaper(round, invoiceId);
   const laterPapers = takeRightWhile(round.invoices, ({ owed }) => owed.invoiceId !== invoiceId);
-  const isReliedOn =
-    laterPapers.some(({ owed, approval }) => !owed.credits && approval !== 'GIVEN') &&
-    calculateInvoicedExcess(roundWithoutPaper, articles) > calculateInvoicedExcess(round, articles) &&
-    exceedsAgreed(roundWithoutPaper, articles, getRules(known.association).invoiceTolerance);
-  return isReliedOn ? refusal('RELIED_ON') : undefined;
+  const laterInvoices = laterPapers.filter(({ owed }) => !owed.credits);
+  const areAllApproved = laterInvoices.every(({ approval }) => approval === 'GIVEN');
+  if (areAllApproved) return undefined;
+
+  // The excess is what the papers ask for beyond the agreed amount.
+  const excessWithoutPaper = calculateInvoicedExcess(roundWithoutPaper, articles);
+  const presentExcess = calculateInvoicedExcess(round, articles);
+  if (excessWithoutPaper <= presentExcess) return undefined;
+  const { invoiceTolerance } = getRules(known.association);
+  return exceedsAgreed(roundWithoutPaper, articles, invoiceTolerance) ? refusal('RELIED_ON') : undefined;
 };
 
 /**
@@ -77,7 +83,8 @@ const isNotReliedOn: InvoiceRule = (round, { data: { invoiceId } }, known) => {
  */
 const noOtherCorrectionWaits: InvoiceRule = ({ invoices }, { data }) => {
   const lastPaper = invoices.at(-1);
-  return lastPaper?.replaces && lastPaper.owed.invoiceId !== data.invoiceId ? refusal('CORRECTION_WAITS') : undefined;
+  const isOtherCorrectionWaiting = lastPaper?.replaces && lastPaper.owed.invoiceId !== data.invoiceId;
+  return isOtherCorrectionWaiting ? refusal('CORRECTION_WAITS') : undefined;
 };
 
 export const canBeVoided: InvoiceRule = (round, command, known) =>

@@ -1,5 +1,6 @@
 // A member returns empties, such as bottles or crates, and gets their deposit back with the next billing. The empties
-// may come from this round or from earlier rounds of the same supply agreement.
+// may come from this round or from earlier rounds of the same supply agreement. An "extra" is an article of one round
+// that is not on its price list, or has another price.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, optional, refuse, type Command } from '@jointly/kernel';
@@ -47,19 +48,22 @@ type Empties = FieldValues<typeof emptiesFields>;
 type EmptiesRule = RoundRule<Empties, MemberLookups>;
 
 /** An enterprise with a numbered basket can return empties even after it has left. Any other must be a member. */
-const mayTakePart: EmptiesRule = (round, command, known) =>
-  round.baskets.get(command.data.enterpriseId)?.number
-    ? undefined
-    : (requiresMembership(command, round, known) ?? roomRefusal(round, [command.data]));
+const mayTakePart: EmptiesRule = (round, command, known) => {
+  const basket = round.baskets.get(command.data.enterpriseId);
+  if (basket?.number) return undefined;
+  return requiresMembership(command, round, known) ?? roomRefusal(round, [command.data]);
+};
 
 const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFromEarlierRounds } }, known) => {
-  const codes = uniq([...(round.empties?.get(enterpriseId)?.keys() ?? []), ...lines.map(({ article }) => article)]);
+  const earlierCodes = round.empties?.get(enterpriseId)?.keys() ?? [];
+  const codes = uniq([...earlierCodes, ...lines.map(({ article }) => article)]);
   if (codes.length > mostArticles)
     return refusal('HAND_OUT_TOO_LONG', { most: mostArticles, each: mostArticles, field: 'lines' });
   return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, article, field) => {
     const { code, name, deposit } = article;
-    // An extra with `basedOn` is a listed article at another price. Its empties are returned under the listed code.
-    if (!deposit || round.extras?.get(code)?.basedOn) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
+    // The empties of a listed article at another price are returned under the listed code.
+    const isListedAtOtherPrice = round.extras?.get(code)?.basedOn !== undefined;
+    if (!deposit || isListedAtOtherPrice) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
     if (!isFromEarlierRounds && new Decimal(quantity).gt(takenAtAnyPrice(round, enterpriseId, code)))
       return refusal('MORE_EMPTIES_THAN_TAKEN', { name });
     return (
@@ -72,10 +76,9 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
 const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
   const nearbyRounds = listNearbyRounds(round, known);
   return linesRefusal(getRoundArticles(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
-    const most = Decimal.max(
-      calculateHeldEmpties(round, nearbyRounds, enterpriseId, code),
-      getReturnedEmpties(round, enterpriseId, code),
-    );
+    const returnable = calculateHeldEmpties(round, nearbyRounds, enterpriseId, code);
+    const recordedEarlier = getReturnedEmpties(round, enterpriseId, code);
+    const most = Decimal.max(returnable, recordedEarlier);
     const heldQuantity = { value: most.toFixed(), unit };
     return most.lt(quantity)
       ? refusal('MORE_EMPTIES_THAN_HELD', { name, held: heldQuantity, field: `${field}.quantity` })
@@ -95,7 +98,7 @@ export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typ
     'A coordinator or an inspector records the empties that a member returned, at most what it got with a deposit in this round and the 26 before it, and has not returned. Another person bills it, and the member gets the deposit back. It takes two people.',
   fields: emptiesFields,
   lookups: withRoundMember,
-  // Only the decision reads the other rounds, so that a page need not load them to offer the form.
+  // `data` is absent if a page only asks whether to offer the form. The other rounds need not be loaded for that.
   lookupsOf: (round, association, data) => (data ? nearbyRoundStreams(round, association) : {}),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, mayTakePart],

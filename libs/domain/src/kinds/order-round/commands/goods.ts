@@ -31,10 +31,11 @@ const isOrdered: RoundRule = (round) => {
  * The person who sends the command must not have recorded an invoice that no second person has seen. Otherwise one
  * person could record an invoice, and then the goods that justify it.
  */
-export const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
-  invoices.some(({ recordedBy, approval, isSeenByTwo }) => recordedBy === actor && !approval && !isSeenByTwo)
-    ? refusal('SAME_PERSON')
-    : undefined;
+export const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) => {
+  const ownInvoices = invoices.filter(({ recordedBy }) => recordedBy === actor);
+  const hasUncheckedInvoice = ownInvoices.some(({ approval, isSeenByTwo }) => !approval && !isSeenByTwo);
+  return hasUncheckedInvoice ? refusal('SAME_PERSON') : undefined;
+};
 
 const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
   round,
@@ -49,11 +50,11 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
  * were handed out or billed, the plan is fixed. Only articles that were short and came late are shared again then.
  */
 function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Articles): string[] {
-  // An article came late if less of it had arrived than was ordered, and the new count is higher.
-  const cameLate = (code: string): boolean =>
-    Decimal.min(getOrderedQuantity(roundBefore, code), getReceivedQuantity(roundAfter, code)).gt(
-      getReceivedQuantity(roundBefore, code),
-    );
+  const cameLate = (code: string): boolean => {
+    const countBefore = new Decimal(getReceivedQuantity(roundBefore, code));
+    const wasShort = countBefore.lt(getOrderedQuantity(roundBefore, code));
+    return wasShort && countBefore.lt(getReceivedQuantity(roundAfter, code));
+  };
   // A surplus of counted goods is not shared, but a higher weight is.
   const quantityToShare = (round: Round, code: string): Decimal => {
     const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : getOrderedQuantity(round, code);
@@ -61,7 +62,9 @@ function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Artic
   };
   const hasChanged = (code: string): boolean =>
     !quantityToShare(roundBefore, code).eq(quantityToShare(roundAfter, code));
-  return [...requireOrder(roundBefore).lines.keys()].filter(isPlanFixed(roundBefore) ? cameLate : hasChanged).sort();
+  const orderedCodes = [...requireOrder(roundBefore).lines.keys()];
+  const needsNewPlan = isPlanFixed(roundBefore) ? cameLate : hasChanged;
+  return orderedCodes.filter(needsNewPlan).sort();
 }
 
 export const RecordRoundReceipt = roundCommand({
@@ -89,6 +92,7 @@ export const RecordRoundReceipt = roundCommand({
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
     const roundWithReceipt = { ...round, receipt: { receivedAt, recordedBy, differences } };
     const replanned = articlesToReplan(round, roundWithReceipt, articlesOf(known));
+    // `allotting` names the articles that wait to be shared. None of them is done yet.
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
       { type: 'RoundReceiptRecorded', data: { ...data, supplierId: round.supplierId, lines, replanned } },

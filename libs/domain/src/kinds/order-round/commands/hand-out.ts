@@ -129,8 +129,9 @@ const hasValidLines: HandOutRule = (round, { data }, known) =>
 const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, known) => {
   if (!isAdded) return undefined;
   const takenByCode = sumTakenQuantities(round);
-  // `sharesCharges` is true for goods of this round's delivery. The receipt does not count goods from the shelf.
-  const addedLines = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
+  // The receipt counts only the goods of this round's delivery, which are those that share its charges.
+  const isOfDelivery = ({ article }: ArticleQuantity) => sharesCharges(round, article);
+  const addedLines = members.flatMap(({ lines }) => lines).filter(isOfDelivery);
   for (const { article, quantity } of addedLines)
     takenByCode.set(article, Decimal.sum(quantity, takenByCode.get(article) ?? 0));
   return findFirstRefusal(addedLines, ({ article }) =>
@@ -163,7 +164,9 @@ export function handOutEvents(round: Round, data: HandOut, known: RoundLookups):
   const articles = getRoundArticles(round, known);
   return listWholeTakings(round, data).flatMap(({ enterpriseId, lines }) => {
     // Among several members, the evidence counts only for those that need a slip.
-    const isSigned = !!evidence && (members.length === 1 || !!findLineToSign(round, articles, enterpriseId, lines));
+    const needsSlip = () => findLineToSign(round, articles, enterpriseId, lines) !== undefined;
+    const isOnlyMember = members.length === 1;
+    const isSigned = evidence !== undefined && (isOnlyMember || needsSlip());
     const events = takingEvents(round, articles, { enterpriseId, lines, isSigned, evidence, isAdded });
     // `reliesOn` names the lookups that an event depends on. It leaves out the enterprises of the other members.
     return events.map((event) => ({ ...event, reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`] }));

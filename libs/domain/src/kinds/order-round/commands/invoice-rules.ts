@@ -1,6 +1,6 @@
 // The rules that a supplier's invoice or credit note (a "paper") has to meet before it is recorded. A "free line" is a
 // line that is no article, such as packaging or a discount.
-import { compact, sumBy } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import { usedNumberRefusal } from '../../../accounts/rules/supplier-invoice';
 import { supplierIsActive } from '../../../authority';
@@ -40,14 +40,15 @@ const canBeCorrected: InvoiceRule = (round, command, known) => {
   // Rules also run before a form is filled in, to find out whether to offer it. `data` then throws if a missing field
   // is read. A plain copy returns undefined instead.
   const { corrects: invoiceId } = { ...command.data };
-  const voidingRefusal =
-    invoiceId === undefined ? undefined : canBeVoided(round, { ...command, data: { invoiceId } }, known);
+  if (invoiceId === undefined) return undefined;
+  const voidingRefusal = canBeVoided(round, { ...command, data: { invoiceId } }, known);
   return voidingRefusal && { ...voidingRefusal, field: 'corrects' };
 };
 
 const hasKnownSender: InvoiceRule = (round, command, known) => {
   const { credits, supplierId = round.supplierId } = command.data;
-  if (credits !== undefined) return findCredited(round, command.data) ? undefined : noSuch('invoice', 'credits');
+  const isCreditNote = credits !== undefined;
+  if (isCreditNote) return findCredited(round, command.data) ? undefined : noSuch('invoice', 'credits');
   return supplierId === round.supplierId ? undefined : supplierIsActive(command, round, known);
 };
 
@@ -59,6 +60,7 @@ const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const papersOfSender = round.invoices
     .map(({ owed }) => owed)
     .filter(({ supplierId }) => supplierId === findSender(round, data));
+  // `isPart` means that the paper covers several rounds.
   const isNewPart = data.isPart && papersOfSender.every(({ number }) => number !== data.number);
   const { counted: owedPaper, waiting: waitingPaper } = findReplaced(round, data);
   const keepsNumber = compact([owedPaper, waitingPaper]).some(
@@ -88,10 +90,8 @@ const hasValidLines: InvoiceRule = (round, { data }, known) =>
 /** All invoices of the round, with this paper, must add up to an amount that is not too large. */
 const hasValidSum: InvoiceRule = (round, { data }, known) => {
   const { after: invoiceAfterPaper } = readPaper(round, getRoundArticles(round, known), data);
-  return amountRefusal(
-    new Decimal(sumBy([combineRecordedInvoices(round), invoiceAfterPaper], calculateInvoiceNet)),
-    'lines',
-  );
+  const netSum = calculateInvoiceNet(combineRecordedInvoices(round)) + calculateInvoiceNet(invoiceAfterPaper);
+  return amountRefusal(new Decimal(netSum), 'lines');
 };
 
 const hasValidFigures: InvoiceRule = (round, command, known) => {
@@ -116,15 +116,22 @@ const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
     after: invoiceAfterPaper,
     grossChange,
   } = readPaper(round, getRoundArticles(round, known), data);
-  if (creditedInvoice && (grossChange >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
-  const isEmpty = grossChange === 0 && !invoiceAfterPaper.freeLines && round.invoices.length > 0;
-  if (isEmpty && !awaitsInvoice(round, getRoundArticles(round, known))) return refusal('ROUND_INVOICED');
+  const lowersInvoice = grossChange < 0 && data.total.minor !== 0;
+  if (creditedInvoice && !lowersInvoice) return refusal('CREDIT_NOT_LOWER');
+
+  const chargesNothing = grossChange === 0 && !invoiceAfterPaper.freeLines;
+  const isEmptyFurtherInvoice = chargesNothing && round.invoices.length > 0;
+  if (isEmptyFurtherInvoice && !awaitsInvoice(round, getRoundArticles(round, known))) return refusal('ROUND_INVOICED');
+
   // Each taxed line may be off by one minor unit. A credit note has only the lines that it changes, and the freight.
+  const changedLinesAndFreight = data.lines.length + 1;
+  const freeLineCount = data.freeLines?.length ?? 0;
   const roundingTolerance = creditedInvoice
-    ? Math.min(countTaxedLines(round, creditedInvoice), data.lines.length + 1) + (data.freeLines?.length ?? 0)
+    ? Math.min(countTaxedLines(round, creditedInvoice), changedLinesAndFreight) + freeLineCount
     : countTaxedLines(round, invoiceAfterPaper);
-  if (Math.abs(data.total.minor - Math.abs(grossChange)) <= roundingTolerance) return undefined;
-  return refusal('WRONG_TOTAL', { sum: money(Math.abs(grossChange), round.currency) });
+  const sumOfLines = Math.abs(grossChange);
+  if (Math.abs(data.total.minor - sumOfLines) <= roundingTolerance) return undefined;
+  return refusal('WRONG_TOTAL', { sum: money(sumOfLines, round.currency) });
 };
 
 /** Applies a rule to the round as it would be once the corrected paper is voided. */

@@ -50,9 +50,10 @@ function buildOwed(
   const { terms, salesTax, currency } = round;
   // The amounts of a credit note are negative.
   const total = grossChange < 0 ? 0 - data.total.minor : data.total.minor;
-  // An association that is registered for tax gets the tax back. The tax is the total less the change of the net
-  // amount.
-  const recoveredTax = salesTax === undefined ? 0 : total - calculateInvoiceNet(after) + calculateInvoiceNet(before);
+  // An association that is registered for tax gets the tax back.
+  const isRegisteredForTax = salesTax !== undefined;
+  const netChange = calculateInvoiceNet(after) - calculateInvoiceNet(before);
+  const recoveredTax = isRegisteredForTax ? total - netChange : 0;
   return {
     invoicedAt: correctedPaper?.owed.invoicedAt ?? now,
     dueAt: correctedPaper?.owed.dueAt ?? dueByTerms(terms.payment, requireReceipt(round).receivedAt, now),
@@ -84,7 +85,7 @@ function recordingEvents(
   const events: RoundEvent[] = [];
   if (waitingPaper) events.push(paperVoidedEvent(waitingPaper, replacedReason));
   if (owedPaper && !needsApproval) events.push(paperVoidedEvent(owedPaper, replacedReason));
-  const pendingCorrection = owedPaper && needsApproval && { corrects: owedPaper.owed.invoiceId };
+  const pendingCorrection = owedPaper && needsApproval ? { corrects: owedPaper.owed.invoiceId } : {};
   events.push({ type: 'RoundInvoiceRecorded', data: { ...paper, ...pendingCorrection, evidence } });
   return events;
 }
@@ -110,7 +111,9 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
     const articles = getRoundArticles(round, known);
     const reading = readPaper(round, articles, data);
     const { credited, after: invoice } = reading;
-    const owed = buildOwed(round, command, reading, replacedPapers.waiting ?? replacedPapers.counted);
+    // A corrected paper either waits for approval, or is counted as owed already.
+    const correctedPaper = replacedPapers.waiting ?? replacedPapers.counted;
+    const owed = buildOwed(round, command, reading, correctedPaper);
 
     const roundWithPaper = withPaper(round, { ...invoice, owed, recordedBy: recorder });
     const spendingRefusal = roundSpendingRefusal(presentRound, roundWithPaper, known);

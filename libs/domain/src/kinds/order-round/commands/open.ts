@@ -57,10 +57,11 @@ const hasAgreedPrices: Rule = ({ data, now }, _state, { agreement: { state } }) 
 };
 
 /** The round with this number must not exist yet, and the round before it must exist. */
-const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) =>
-  status === 'ABSENT' && (data.number === 1 || previous.state.status !== 'ABSENT')
-    ? undefined
-    : refusal('NOT_THE_NEXT_ROUND');
+const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) => {
+  if (status !== 'ABSENT') return refusal('NOT_THE_NEXT_ROUND');
+  const isFirstRound = data.number === 1;
+  return isFirstRound || previous.state.status !== 'ABSENT' ? undefined : refusal('NOT_THE_NEXT_ROUND');
+};
 
 const openingRules = [bookOwnerCanAct, clusterExists, hasAgreedPrices, hasTheNextNumber];
 
@@ -79,8 +80,9 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee = '0', salesTax = '0' } = rules;
-    // `known.owner` is set if the round belongs to a consortium. The association takes a fee only in its own rounds.
-    const fee = known.owner ? '0' : purchaseFee;
+    // The association takes a fee only in its own rounds.
+    const belongsToConsortium = known.owner !== undefined;
+    const fee = belongsToConsortium ? '0' : purchaseFee;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
     const { version, priceListId, terms, basis, unprovenArticles } = orThrow(
       approved,
@@ -113,9 +115,11 @@ export const OpenDueRound = defineCommand<Opening, RoundState, Lookups, RoundEve
   description: 'The system opens a round that repeats, with the collection of the last one.',
   policies: [systemOnly],
   decide: (command, state, known) => {
-    if (firstRefusal(openingRules, command, state, known)) return accept();
+    const canOpen = firstRefusal(openingRules, command, state, known) === undefined;
+    if (!canOpen) return accept();
     const { state: previousRound } = known.previous;
-    const collection = previousRound.status !== 'ABSENT' && ifSet(pick(previousRound, ['pickUp', 'deliveryAddress']));
+    const collection =
+      previousRound.status === 'ABSENT' ? {} : ifSet(pick(previousRound, ['pickUp', 'deliveryAddress']));
     return OpenOrderRound.decide({ ...command, data: { ...collection, ...command.data } }, state, known);
   },
 });

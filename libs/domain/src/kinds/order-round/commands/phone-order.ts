@@ -27,11 +27,12 @@ export const isByPhone = ({ said: input }: UnconfirmedCommand): boolean => input
 
 /** An order by phone never replaces a basket that the member entered or signed, even an empty or unconfirmed one. */
 const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
-  const hasPaper = words.some(
+  const hasUnconfirmedPaper = words.some(
     (unconfirmedCommand) => unconfirmedCommand.enterpriseId === enterpriseId && !isByPhone(unconfirmedCommand),
   );
   const basket = baskets.get(enterpriseId);
-  return hasPaper || (basket && !basket.byPhone) ? refusal('MEMBER_HAS_ANSWERED') : undefined;
+  const hasOwnBasket = basket !== undefined && !basket.byPhone;
+  return hasUnconfirmedPaper || hasOwnBasket ? refusal('MEMBER_HAS_ANSWERED') : undefined;
 };
 
 const phoneOrderFields = {
@@ -79,8 +80,14 @@ export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typ
 });
 
 /** Lists when the waiting orders by phone become binding. Each deadline is named after the id of its order. */
-export const phoneOrderDeadlines = ({ words, phoneOrdersBindAt }: Round): Deadline[] =>
-  [...(phoneOrdersBindAt ?? [])].flatMap(([name, due]) => (words.has(name) ? { name, due } : []));
+export function phoneOrderDeadlines({ words, phoneOrdersBindAt }: Round): Deadline[] {
+  const deadlines: Deadline[] = [];
+  for (const [wordId, bindsAt] of phoneOrdersBindAt ?? []) {
+    const isStillWaiting = words.has(wordId);
+    if (isStillWaiting) deadlines.push({ name: wordId, due: bindsAt });
+  }
+  return deadlines;
+}
 
 /** Builds the event that makes an order by phone the member's basket, after nobody has rejected it in time. */
 export function unopposedOrder({ words }: Round, wordId: string): RoundEvent {

@@ -41,7 +41,11 @@ const longestPickUp = 200;
  */
 function collectionWith(round: Round, enteredPlaces: readonly EnteredPlace[]) {
   const onlyPlace = enteredPlaces.length === 1 ? enteredPlaces[0] : undefined;
-  if (!onlyPlace) return ifSet({ places: withPlaceIds(round, enteredPlaces), pickUp: round.places && round.pickUp });
+  if (!onlyPlace) {
+    const hadSeveralPlaces = round.places !== undefined;
+    const pickUp = hadSeveralPlaces ? round.pickUp : undefined;
+    return ifSet({ places: withPlaceIds(round, enteredPlaces), pickUp });
+  }
   const description = describePlace(onlyPlace);
   return { pickUp: description.length <= longestPickUp ? description : (onlyPlace.details ?? onlyPlace.name) };
 }
@@ -84,7 +88,8 @@ const isMember: ChoiceRule = (round, command, known) => requiresMembership(comma
 /** The enterprise must have a basket or be a member. So a member that has left still collects what it ordered. */
 const takesPart: ChoiceRule = (round, command, known) => {
   const { state } = known.enterprise;
-  return 'enterpriseId' in state && round.baskets.has(state.enterpriseId) ? undefined : isMember(round, command, known);
+  const hasBasket = 'enterpriseId' in state && round.baskets.has(state.enterpriseId);
+  return hasBasket ? undefined : isMember(round, command, known);
 };
 
 const goodsAreAwaited: ChoiceRule = ({ receipt }) => (receipt ? refusal('PLACE_FIXED') : undefined);

@@ -1,4 +1,5 @@
-// A supplier's price list. It is imported in parts, can be used once it is complete, and never changes.
+// A supplier's price list. It is imported in parts, can be used once it is complete, and never changes. A list
+// belongs to one "book", which means to the association or to one of its consortia.
 import { Type, type Static } from '@sinclair/typebox';
 import { OrderedMap } from 'immutable';
 import {

@@ -37,11 +37,11 @@ const hasPossibleDates: RhythmRule = (_agreement, { data: { closesAt, everyWeeks
  * The input must name an existing cluster, unless the agreement has a round whose cluster the next one can take over.
  */
 const hasCluster: RhythmRule = ({ agreementId }, { association, data: { clusterId } }, known) => {
-  const source = clusterId
-    ? clusterStream(association, clusterId)
-    : orderRoundStream(association, roundIdOf(agreementId, 1));
+  const firstRoundStream = orderRoundStream(association, roundIdOf(agreementId, 1));
+  const source = clusterId ? clusterStream(association, clusterId) : firstRoundStream;
   const lookedUp = lookUpFurther<Absent | { readonly status: string }>(known, { source });
-  if (lookedUp['source']?.state.status !== 'ABSENT') return undefined;
+  const isSourceMissing = lookedUp['source']?.state.status === 'ABSENT';
+  if (!isSourceMissing) return undefined;
   return clusterId ? noSuch('cluster', 'clusterId') : refusal('FIRST_ROUND_NEEDS_CLUSTER');
 };
 
@@ -83,10 +83,13 @@ const isComingDate: ActionRule<Agreement, { readonly closesAt: Instant }> = ({ r
   if (!rhythm) return refusal('ROUNDS_DO_NOT_REPEAT');
   const { closesAt } = data;
   if (closesAt > daysAfter(now, daysAhead)) return refusal('RHYTHM_TOO_FAR_AHEAD');
+  if (closesAt <= now) return refusal('NOT_A_COMING_DATE');
   // The date is in the rhythm if it is the first one after the millisecond before it.
-  const isInRhythm = closesAt > now && datesAfter(rhythm, later(closesAt, -1)).next().value.closesAt === closesAt;
-  if (!isInRhythm) return refusal('NOT_A_COMING_DATE');
-  return rhythm.lastDue && closesAt <= rhythm.lastDue.closesAt ? refusal('ROUND_OPENED_ALREADY') : undefined;
+  const millisecondBefore = later(closesAt, -1);
+  const nextDates = datesAfter(rhythm, millisecondBefore).next().value;
+  if (nextDates.closesAt !== closesAt) return refusal('NOT_A_COMING_DATE');
+  const hasFallenDue = rhythm.lastDue && closesAt <= rhythm.lastDue.closesAt;
+  return hasFallenDue ? refusal('ROUND_OPENED_ALREADY') : undefined;
 };
 
 const onComingDate = {

@@ -1,5 +1,6 @@
 // Opens a repeating round whose time has come. This takes two commands, which the process at the end of the file sends.
 // `NumberDueRound` first gives the round a number, since the round's id follows from it. `OpenDueRound` then opens it.
+// The agreement's "rhythm" is the schedule of its rounds, and `rhythm.lastDue` is the round whose time came last.
 import { range } from 'es-toolkit';
 import { accept, ifSet, lookUpFurther, type AssociationId } from '@jointly/kernel';
 import { bookOwnerCanAct, type AssociationLookups } from '../../../authority';
@@ -44,12 +45,14 @@ export const NumberDueRound = command({
     const { rhythm, agreementId } = agreement;
     if (!rhythm?.lastDue?.isWaiting || rhythm.lastDue.closesAt !== data.closesAt) return accept();
     // The rhythm stops if, for example, its consortium is being dissolved.
-    const ownerRefusal = bookOwnerCanAct(request, agreement, known);
-    if (ownerRefusal) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
+    const canOwnerAct = bookOwnerCanAct(request, agreement, known) === undefined;
+    if (!canOwnerAct) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
     const rounds = lookUpNewestRounds(agreement, association, known);
     // A round `standsFor` a date if it was opened for the same week, or was moved to the same day.
-    if (rounds.some((round) => round.status !== 'CANCELLED' && standsFor(round, data, rhythm.timeZone)))
-      return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'WEEK_HAS_ROUND' } });
+    const hasRoundAlready = rounds.some(
+      (round) => round.status !== 'CANCELLED' && standsFor(round, data, rhythm.timeZone),
+    );
+    if (hasRoundAlready) return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'WEEK_HAS_ROUND' } });
     if (data.closesAt <= now) return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'TOO_LATE' } });
     const lastRound = rounds.at(-1);
     const clusterId = lastRound?.clusterId ?? rhythm.clusterId;
