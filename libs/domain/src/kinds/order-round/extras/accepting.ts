@@ -34,26 +34,27 @@ export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, 
   return findFirstRefusal(listOpenFigures(round, known), (figure) => {
     if (!accepts) return unacceptedRefusal(figure);
     if (!accepts.includes(figure.key)) return refusal('FIGURES_CHANGED');
-    return staysOpen(figure, actor) ? refusal('SAME_PERSON') : undefined;
+    const needsAnotherPerson = staysOpen(figure, actor);
+    return needsAnotherPerson ? refusal('SAME_PERSON') : undefined;
   });
 };
 
-/** The event `RoundFigureAccepted` can list at most this many firms. */
-const mostOwnFirms = 20;
+/** The event `RoundFigureAccepted` can list at most this many enterprises in `ownFirmIds`. */
+const mostListedEnterprises = 20;
 
 /**
- * Finds the officers' own firms among the members that get goods at this price. A firm is an officer's own if that
- * officer recorded the figure, and acts or has acted for the firm.
+ * Finds the members that get goods at this price, and for which one of its recorders acts or has acted. The event names
+ * them, since an officer may have favoured their own enterprise.
  */
-function findOwnFirms(round: Round, figure: RoundFigure, { association }: Command, known: RoundLookups) {
+function findEnterprisesOfRecorders(round: Round, figure: RoundFigure, { association }: Command, known: RoundLookups) {
   const extra = round.extras?.get(figure.article.code);
   if (!extra || figure.kind !== 'PRICE') return [];
   const streams = new Map(figure.takers.map(({ enterpriseId: id }) => [id, enterpriseStream(association, id)]));
-  const firms = lookUpFurther<EnterpriseState>(known, Object.fromEntries(streams));
+  const enterprises = lookUpFurther<EnterpriseState>(known, Object.fromEntries(streams));
   const officers = [extra.recordedBy, ...figure.recorders];
-  const isOwn = (firm: EnterpriseState = { status: 'ABSENT' }) =>
-    officers.some((officer) => everMandated(firm, officer));
-  return [...streams.keys()].filter((id) => isOwn(firms[id]?.state)).slice(0, mostOwnFirms);
+  const isOfRecorder = (enterprise: EnterpriseState = { status: 'ABSENT' }) =>
+    officers.some((officer) => everMandated(enterprise, officer));
+  return [...streams.keys()].filter((id) => isOfRecorder(enterprises[id]?.state)).slice(0, mostListedEnterprises);
 }
 
 /**
@@ -68,7 +69,7 @@ export const acceptanceEvents = (round: Round, command: Command<Accepting>, know
       const goods = { article: article.code, name: article.name, unit: article.unit, ...ifSet({ listPrice }) };
       const people = {
         acceptedById: command.actor,
-        ownFirmIds: findOwnFirms(round, figure, command, known),
+        ownFirmIds: findEnterprisesOfRecorders(round, figure, command, known),
       };
       return {
         type: 'RoundFigureAccepted',

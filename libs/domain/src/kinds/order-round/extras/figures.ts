@@ -83,15 +83,22 @@ function buildPriceFigure(
   };
 }
 
+/** Lists the articles of this round's delivery of which members take more than arrived, each with what they take. */
+function listOverdrawnArticles(round: Round, articles: Articles) {
+  return [...sumTakenQuantities(round)].filter(([code, taken]) => {
+    const isOfDelivery = sharesCharges(round, code);
+    if (!isOfDelivery) return false;
+    const mostAvailable = mostToTake(getOrThrow(articles, code), getReceivedQuantity(round, code));
+    return taken.gt(mostAvailable);
+  });
+}
+
 function listFigures(round: Round, articles: Articles): FigureContent[] {
-  // These are the delivered articles of which members take more than arrived.
-  const overdrawnArticles = [...sumTakenQuantities(round)].filter(
-    ([code, taken]) =>
-      sharesCharges(round, code) && taken.gt(mostToTake(getOrThrow(articles, code), getReceivedQuantity(round, code))),
-  );
+  const overdrawnArticles = listOverdrawnArticles(round, articles);
   if (overdrawnArticles.length === 0 && !round.extras) return [];
   const takings = listTakings(round);
   const takingsByCode = groupBy(takings, ({ code }) => code);
+  // Leftovers at a lower price have a code of their own. Their stock code is that of the article that was delivered.
   const takingsByStockCode = groupBy(takings, ({ code }) => findStockCode(round, code));
   const priceOf = createMemberPriceLookup(round);
   const prices = [...(round.extras?.values() ?? [])].map((extra) =>
@@ -102,13 +109,16 @@ function listFigures(round: Round, articles: Articles): FigureContent[] {
     const received = getReceivedQuantity(round, code);
     const quantity = new Decimal(taken).minus(received).toFixed();
     const amount = money(minorAt(priceOf(article).unitPrice, quantity), round.currency);
-    const figures = { taken: taken.toFixed(), received, quantity, amount };
+
     return {
       kind: 'DIFFERENCE',
       article,
       listPrice: undefined,
       takers: takingsByStockCode.get(code) ?? [],
-      ...figures,
+      taken: taken.toFixed(),
+      received,
+      quantity,
+      amount,
     };
   });
   return [...prices.filter(({ takers }) => takers.length > 0), ...differences];
@@ -134,7 +144,10 @@ export function staysOpen({ recorders, acceptors }: RoundFigure, ...newAcceptors
 /** Whether this person's acceptance counts. If two people changed a figure, each can accept the other's change. */
 export function mayAccept(figure: RoundFigure, person: PersonId): boolean {
   const { recorders, acceptors } = figure;
-  return !acceptors.includes(person) && (!staysOpen(figure, person) || recorders.length > 1);
+  if (acceptors.includes(person)) return false;
+  const completesAcceptance = !staysOpen(figure, person);
+  const hasSeveralRecorders = recorders.length > 1;
+  return completesAcceptance || hasSeveralRecorders;
 }
 
 /** Adds who changed the figure, and who accepted it as it stands. */

@@ -1,6 +1,6 @@
 // How the state of a round changes by unlisted articles ("extras"), by goods that members are asked to confirm, and by
 // accepted figures. A "figure" is an unlisted price, or a quantity that is taken beyond what arrived. Somebody other
-// than its recorders has to accept it.
+// than its recorders has to accept it. `Map` is the map of Immutable.js here, so `set` and `delete` return a new map.
 import { omit, union } from 'es-toolkit';
 import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
@@ -14,8 +14,11 @@ export function withFigureRecorder(round: Round, codes: readonly string[], perso
   let { recorders } = round;
   // Leftovers at a lower price also change the figures of the article whose stock they come from.
   const affectedCodes = codes.flatMap((code) => [code, findStockCode(round, code)]);
-  for (const code of affectedCodes)
-    recorders = (recorders ?? Map<string, PersonId[]>()).update(code, (people = []) => union(people, [person]));
+  for (const code of affectedCodes) {
+    recorders ??= Map<string, PersonId[]>();
+    const earlierRecorders = recorders.get(code) ?? [];
+    recorders = recorders.set(code, union(earlierRecorders, [person]));
+  }
   return { ...round, ...ifSet({ recorders }) };
 }
 
@@ -27,12 +30,11 @@ export function withoutBilledRecorders(round: Round): Round {
   const { recorders, extras, handOuts, empties } = round;
   const hasQuantity = (entries: Round['empties'], code: string) =>
     entries?.some((lines) => (lines.get(code)?.quantity ?? '0') !== '0');
-  const recordersOfUnbilledExtras = recorders?.filter(
-    (_people, code) => extras?.has(code) && !hasQuantity(handOuts, code) && !hasQuantity(empties, code),
-  );
-  return recordersOfUnbilledExtras?.size
-    ? { ...round, recorders: recordersOfUnbilledExtras }
-    : omit(round, ['recorders']);
+  const isUnbilledExtra = (code: string) =>
+    extras?.has(code) && !hasQuantity(handOuts, code) && !hasQuantity(empties, code);
+  const remainingRecorders = recorders?.filter((_people, code) => isUnbilledExtra(code));
+  if (!remainingRecorders || remainingRecorders.isEmpty()) return omit(round, ['recorders']);
+  return { ...round, recorders: remainingRecorders };
 }
 
 /**

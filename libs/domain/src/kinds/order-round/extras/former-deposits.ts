@@ -38,8 +38,7 @@ export function findFormerArticle(
   const priceListLookups = lookUpFurther(known, {
     priceList: priceListStream(association, lastRoundWithDeposit.priceListId),
   });
-  const article = withExtras(lastRoundWithDeposit, articlesOf(priceListLookups as unknown as PriceListLookups)).get(
-    code,
-  );
+  const formerListedArticles = articlesOf(priceListLookups as unknown as PriceListLookups);
+  const article = withExtras(lastRoundWithDeposit, formerListedArticles).get(code);
   return article && asShelfGoods(article);
 }

@@ -39,9 +39,8 @@ function receivedAfter(round: Round, code: string, { received, quantity = '0' }:
   if (received !== undefined) return received;
   const unconfirmedQuantities = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
   const takenQuantity = Decimal.sum(quantity, sumTakenQuantities(round).get(code) ?? 0, ...unconfirmedQuantities);
-  return quantity === '0'
-    ? getReceivedQuantity(round, code)
-    : Decimal.max(getReceivedQuantity(round, code), takenQuantity).toFixed();
+  const presentCount = getReceivedQuantity(round, code);
+  return quantity === '0' ? presentCount : Decimal.max(presentCount, takenQuantity).toFixed();
 }
 
 /** Lists the articles that an extra can be based on. Leftovers can also be those of a delivered replacement. */
@@ -54,11 +53,13 @@ function listPossibleBases(round: Round, { source, corrects = '' }: ExtraInput, 
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
   const extra = readExtra(round, listPossibleBases(round, input, known), getRoundArticles(round, known), input);
   const existingExtra = round.extras?.get(extra.code);
+  const hasNewSlips = input.evidence !== undefined;
+  const isRaisedWithoutSlips = existingExtra && !hasNewSlips && isRaised(round, existingExtra, extra);
   return {
     roundId: round.roundId,
     ...extra,
     ...(extra.source === 'DELIVERY' && { received: receivedAfter(round, extra.code, input) }),
-    ...(existingExtra && !input.evidence && isRaised(round, existingExtra, extra) && { isRaised: true }),
+    ...(isRaisedWithoutSlips && { isRaised: true }),
   };
 }
 
@@ -83,9 +84,12 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
   return [...round.handOuts].flatMap(([enterpriseId, handedOut]): RoundEvent[] => {
     const { quantity = '0' } = handedOut.get(code) ?? {};
     const roundWithoutLine = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
-    if (!findLineToSign(roundWithoutLine, getRoundArticles(round, known), enterpriseId, [{ article: code, quantity }]))
-      return [];
-    const quantityToConfirm = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
+    // The check treats the goods as if the member took them only now.
+    const lines = [{ article: code, quantity }];
+    const lineToSign = findLineToSign(roundWithoutLine, getRoundArticles(round, known), enterpriseId, lines);
+    if (!lineToSign) return [];
+    const waitingQuantity = round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0;
+    const quantityToConfirm = Decimal.sum(quantity, waitingQuantity).toFixed();
     return [
       { type: 'RoundGoodsHandedOut', data: { roundId, enterpriseId, lines: [{ article: code, quantity: '0' }] } },
       {
@@ -96,28 +100,31 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
   });
 }
 
+/**
+ * Refuses an extra that does not fit the round, or whose quantity or value is too large. A change of delivered goods is
+ * also refused to an officer who recorded an invoice that no second person has seen.
+ */
 function changeRefusal(round: Round, change: ExtraSet, command: Command<ExtraInput>, known: Lookups) {
   const { code, source, received = '0' } = change;
   const largestQuantity = Decimal.max(1, received, sumTakenQuantities(round).get(code) ?? 0).toFixed();
-  const sizeRefusal = quantityRefusal(
-    { article: code, quantity: largestQuantity },
-    asArticle(change, round.currency),
-    '',
-  );
-  const isRecounted = source === 'DELIVERY' && !isUnchanged(round, change);
+  const largestLine = { article: code, quantity: largestQuantity };
+  const fieldSetBelow = '';
+  const sizeRefusal = quantityRefusal(largestLine, asArticle(change, round.currency), fieldSetBelow);
+  const changesDelivery = source === 'DELIVERY' && !isUnchanged(round, change);
   const extraRefusal = unfitRefusal(round, change);
   if (extraRefusal) return extraRefusal;
   if (sizeRefusal) return { ...sizeRefusal, field: received === largestQuantity ? 'received' : 'unitPrice' };
-  return isRecounted ? didNotRecordInvoice(round, command, known) : undefined;
+  return changesDelivery ? didNotRecordInvoice(round, command, known) : undefined;
 }
 
 /**
  * Points a hand-out's refusal to this command's field: `members.0.lines.0.quantity` and `members` become `quantity`.
  */
-const withOwnFieldName = (refusalOfHandOut: Refusal): Refusal => ({
-  ...refusalOfHandOut,
-  ...ifSet({ field: refusalOfHandOut.field?.split('.').at(-1)?.replace('members', 'quantity') }),
-});
+function withOwnFieldName(refusalOfHandOut: Refusal): Refusal {
+  const lastSegment = refusalOfHandOut.field?.split('.').at(-1);
+  const field = lastSegment?.replace('members', 'quantity');
+  return { ...refusalOfHandOut, ...ifSet({ field }) };
+}
 
 export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
   type: 'RecordRoundExtra',
@@ -144,10 +151,12 @@ export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
     if (!enterpriseId) {
       const askingEvents = change.isRaised ? askAgain(changedRound, change.code, known) : [];
       // Each member that is asked again has two events.
-      if (askingEvents.length > 2 * mostAsked)
-        return refuse(refusal('SLIP_NEEDED', { code: change.code, name: change.name }));
+      const askedMemberCount = askingEvents.length / 2;
+      if (askedMemberCount > mostAsked) return refuse(refusal('SLIP_NEEDED', { code: change.code, name: change.name }));
       return accept(...changeEvents, ...askingEvents);
     }
+
+    // A member takes some of the extra, so its hand-out is recorded too.
     const members = [{ enterpriseId, lines: [{ article: change.code, quantity }] }];
     const handOut = { roundId, members, isAdded: true, ...ifSet({ evidence, asksMember }) };
     const refusalOfHandOut = handOutRefusal(changedRound, { ...command, data: handOut }, known);

@@ -51,7 +51,8 @@ function readFigures(listedArticles: Articles, input: ExtraInput): Omit<Extra, '
   const { source, basedOn, unitPrice, quantity = '0', received = '0' } = input;
   const baseArticle = listedArticles.get(basedOn ?? '');
   const { unit = '', taxRate = '0', deposit, depositTaxRate } = baseArticle ?? input;
-  const isWeighed = unit === 'kg' || [quantity, received].some((value) => !new Decimal(value).isInteger());
+  const hasFractions = [quantity, received].some((value) => !new Decimal(value).isInteger());
+  const isWeighed = unit === 'kg' || hasFractions;
   return {
     source,
     name: (input.name ?? baseArticle?.name ?? '').trim(),
@@ -85,25 +86,31 @@ export function missingFieldRefusal(round: Round, listedArticles: Articles, inpu
   if (corrects !== undefined && enterpriseId) return inputRefusal('enterpriseId', 'must be left out of a correction');
   if (basedOn !== undefined && !listedArticles.has(basedOn))
     return refusal('ARTICLE_NOT_LISTED', { code: basedOn, field: 'basedOn' });
-  const isMissing = {
-    basedOn: basedOn === undefined && source === 'LEFTOVERS',
-    name: basedOn === undefined && !name?.trim(),
-    unit: basedOn === undefined && !unit?.trim(),
-    unitPrice: !unitPrice && (basedOn !== undefined || !deposit),
+  // A listed article gives its name and unit. Any other extra may have only a deposit and no price, like a crate.
+  const isBasedOnListed = basedOn !== undefined;
+  const needsPrice = isBasedOnListed || !deposit;
+  const isMissingByField = {
+    basedOn: !isBasedOnListed && source === 'LEFTOVERS',
+    name: !isBasedOnListed && !name?.trim(),
+    unit: !isBasedOnListed && !unit?.trim(),
+    unitPrice: needsPrice && !unitPrice,
     enterpriseId: quantity !== undefined && !enterpriseId,
     quantity: enterpriseId !== undefined && (quantity ?? '0') === '0',
   };
-  const [field] = Object.entries(isMissing).find(([, value]) => value) ?? [];
+  const missingFields = Object.entries(isMissingByField).filter(([, isMissing]) => isMissing);
+  const [field] = missingFields.map(([fieldName]) => fieldName);
   if (field) return inputRefusal(field, 'must be given');
   return moneyRefusal(round, unitPrice, 'unitPrice') ?? moneyRefusal(round, deposit, 'deposit');
 }
 
 /** Refuses an extra if the round has too many, or if its source contradicts the round's order, receipt or invoices. */
 export function unfitRefusal(round: Round, { code, name, source, basedOn = '' }: Extra): Refusal | undefined {
-  if ((round.extras?.size ?? 0) >= mostExtras && !round.extras?.has(code))
-    return refusal('TOO_MANY_EXTRAS', { most: mostExtras });
+  const isNew = !round.extras?.has(code);
+  const extraCount = round.extras?.size ?? 0;
+  if (isNew && extraCount >= mostExtras) return refusal('TOO_MANY_EXTRAS', { most: mostExtras });
   if (source === 'DELIVERY') return isOrderSkipped(round) ? refusal('ORDER_SKIPPED', { field: 'source' }) : undefined;
   if (source === 'LEFTOVERS' && getReceivedQuantity(round, basedOn) === '0') return refusal('NOT_RECEIVED', { name });
+  // Goods that a supplier has invoiced can't come from the shelf or be leftovers.
   const isInvoiced = round.invoices.some(({ lines }) => lines.some(({ article }) => article === code));
   return isInvoiced ? refusal('EXTRA_INVOICED', { name }) : undefined;
 }

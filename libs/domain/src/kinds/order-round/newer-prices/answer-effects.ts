@@ -24,7 +24,8 @@ function toRow({ article: code, quantity, most }: LineChange, lists: Lists, list
 }
 
 /**
- * Lists each waiting line at its old price and, if accepted, at its new one. The change of the basket's limit follows.
+ * Lists each waiting line at its old price and, if accepted, at its new one. The last change is that of the
+ * basket's limit, which is the most that the basket can cost.
  */
 export function listAnswerChanges(round: Round, lists: Lists, answer: PriceAnswer): FieldChange[] {
   const { priceListId, currency, baskets } = round;
@@ -35,8 +36,8 @@ export function listAnswerChanges(round: Round, lists: Lists, answer: PriceAnswe
     return listChanges(before, after, { lines: rowsSchema });
   });
   const limit = basketLimit(round, getOrThrow(lists, priceListId), linesAfterAnswer(round, answer));
-  return [
-    ...rows,
-    ...listChanges({ limit: money(basket?.limit ?? 0, currency) }, { limit: money(limit, currency) }, {}),
-  ];
+  const oldLimit = { limit: money(basket?.limit ?? 0, currency) };
+  const newLimit = { limit: money(limit, currency) };
+  const noSchemas = {};
+  return [...rows, ...listChanges(oldLimit, newLimit, noSchemas)];
 }

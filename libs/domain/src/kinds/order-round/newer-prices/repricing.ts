@@ -77,16 +77,19 @@ function reviewSetAsideLine(change: LineChange, listChange: ListChange): LineCha
  * changes, or if the newer list changes its article again. A line that still does not fit the unit or step is not
  * listed again.
  */
-export const listBasketChanges = (basket: Basket, listChange: ListChange): LineChange[] => [
-  ...listLineChanges(basket.lines, listChange),
-  ...linesSetAside(basket).flatMap((change) => {
-    const reviewedChange = reviewSetAsideLine(change, listChange);
-    const wasListed = getOrThrow(listChange.lists, listChange.formerListId).has(change.article);
-    const isOfferChanged = wasListed && outcomeUnder(listChange, change, listChange.formerListId) !== undefined;
-    const isSame = reviewedChange.outcome === change.outcome && (!isOfferChanged || change.outcome === 'RESIZED');
-    return isSame ? [] : reviewedChange;
-  }),
-];
+export function listBasketChanges(basket: Basket, listChange: ListChange): LineChange[] {
+  const { lists, formerListId } = listChange;
+  const changes = listLineChanges(basket.lines, listChange);
+  for (const setAsideLine of linesSetAside(basket)) {
+    const reviewedLine = reviewSetAsideLine(setAsideLine, listChange);
+    const hasNewOutcome = reviewedLine.outcome !== setAsideLine.outcome;
+    const wasListed = getOrThrow(lists, formerListId).has(setAsideLine.article);
+    const isOfferChanged = wasListed && outcomeUnder(listChange, setAsideLine, formerListId) !== undefined;
+    const fitsUnitAndStep = reviewedLine.outcome !== 'RESIZED';
+    if (hasNewOutcome || (isOfferChanged && fitsUnitAndStep)) changes.push(reviewedLine);
+  }
+  return changes;
+}
 
 /** Returns the basket's lines that count under the newer list, and all changes since the member last answered. */
 function reprice(basket: Basket, listChange: ListChange) {
@@ -101,7 +104,7 @@ function reprice(basket: Basket, listChange: ListChange) {
   return { lines: [...countingLines, ...restoredLines], changes: [...latestChanges, ...earlierChanges] };
 }
 
-/** No append has room for more baskets than this. */
+/** No append to the log has room for more baskets than this. */
 const mostInAppend = 400;
 
 /** The events of the next baskets that wait to be repriced, as many as fit in one append. */
@@ -115,7 +118,9 @@ export function repricingEvents(round: Round, lists: Lists): RoundEvent[] {
     const { lines, changes } = reprice(basket, { lists, formerListId, priceListId });
     const { goods, limit } = basketValue(round, getOrThrow(lists, priceListId), lines);
     const amounts = { goods: money(goods, currency), limit: money(limit, currency) };
-    const continuation = index === batch.length - 1 && batch.length < baskets.size && { goesOn: true as const };
+    const endsBatch = index === batch.length - 1;
+    const doMoreBatchesFollow = batch.length < baskets.size;
+    const continuation = endsBatch && doMoreBatchesFollow ? { goesOn: true as const } : {};
     return {
       type: 'BasketRepriced',
       data: { roundId, enterpriseId: basket.enterpriseId, lines, ...amounts, changes, ...continuation },

@@ -10,7 +10,7 @@ import type { Agreement } from '../agreement/state';
 import type { RoundData } from '../events';
 import type { BasketLine } from '../events/ordering';
 import { refusal } from '../refusals';
-import type { Round } from '../state';
+import type { Basket, Round } from '../state';
 import { listBasketChanges, listLineChanges, type ListChange, type Lists } from './repricing';
 import { linesSetAside } from './state';
 
@@ -21,12 +21,13 @@ const memberTerms = ['paidAhead', 'waivedForGoodRecord', 'slipFrom'] as const;
 
 function mayRaiseFreight(agreedTerms: SupplyTerms, offeredTerms: SupplyTerms): boolean {
   if (offeredTerms.freight.minor === 0) return false;
-  return (
-    offeredTerms.freight.minor > agreedTerms.freight.minor ||
-    new Decimal(offeredTerms.freightTaxRate).gt(agreedTerms.freightTaxRate) ||
-    (offeredTerms.freeFrom?.minor ?? Infinity) > (agreedTerms.freeFrom?.minor ?? Infinity) ||
-    offeredTerms.freightBy !== agreedTerms.freightBy
-  );
+  const isHigher = offeredTerms.freight.minor > agreedTerms.freight.minor;
+  const hasHigherTax = new Decimal(offeredTerms.freightTaxRate).gt(agreedTerms.freightTaxRate);
+  // Without `freeFrom`, no order is large enough to be free of freight.
+  const leastFreeOrder = ({ freeFrom }: SupplyTerms) => freeFrom?.minor ?? Infinity;
+  const isFreeLessOften = leastFreeOrder(offeredTerms) > leastFreeOrder(agreedTerms);
+  const isSharedDifferently = offeredTerms.freightBy !== agreedTerms.freightBy;
+  return isHigher || hasHigherTax || isFreeLessOften || isSharedDifferently;
 }
 
 /** Whether any member has a basket, and so relies on the present terms. `words` has the unconfirmed baskets. */
@@ -75,9 +76,11 @@ export function buildPricesChanged(
   const listChange = buildListChange(round, approved, lists);
   // The most that a basket can cost includes all the freight.
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
-  const repriced = round.baskets
-    .filter((basket) => (changesLimits && basket.lines.length > 0) || listBasketChanges(basket, listChange).length > 0)
-    .sortBy(({ number }) => number);
+  const needsRepricing = (basket: Basket): boolean => {
+    const getsNewLimit = changesLimits && basket.lines.length > 0;
+    return getsNewLimit || listBasketChanges(basket, listChange).length > 0;
+  };
+  const repriced = round.baskets.filter(needsRepricing).sortBy(({ number }) => number);
   return {
     roundId: round.roundId,
     ...pick(approved, ['version', 'priceListId', 'basis']),
@@ -89,13 +92,15 @@ export function buildPricesChanged(
 
 /**
  * Counts the unconfirmed baskets, on paper or by phone, that the newer prices would change. They were given at the
- * present prices, so they have to be decided first. An unconfirmed answer to earlier prices (`accepts`) always counts.
+ * present prices, so they have to be decided first. An unconfirmed answer to earlier prices always counts.
  */
-function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListChange): number {
+function countOutdatedBaskets(round: Round, terms: SupplyTerms, listChange: ListChange): number {
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
   return round.words.count(({ said: input }) => {
     const lines = (input['lines'] ?? []) as readonly BasketLine[];
-    return 'accepts' in input || (changesLimits && lines.length > 0) || listLineChanges(lines, listChange).length > 0;
+    const isAnswerToPrices = 'accepts' in input;
+    const getsNewLimit = changesLimits && lines.length > 0;
+    return isAnswerToPrices || getsNewLimit || listLineChanges(lines, listChange).length > 0;
   });
 }
 
@@ -105,7 +110,8 @@ function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListC
  */
 export function takingRefusal(round: Round, approved: ApprovedVersion, lists: Lists): Refusal | undefined {
   const terms = termsAfter(round, approved.terms);
-  if (weightRefusal(terms, getOrThrow(lists, approved.priceListId))) return refusal('ROUND_NEEDS_WEIGHTS');
-  const count = countOutdatedPapers(round, terms, buildListChange(round, approved, lists));
+  const lacksWeights = weightRefusal(terms, getOrThrow(lists, approved.priceListId)) !== undefined;
+  if (lacksWeights) return refusal('ROUND_NEEDS_WEIGHTS');
+  const count = countOutdatedBaskets(round, terms, buildListChange(round, approved, lists));
   return count > 0 ? refusal('PAPERS_AT_FORMER_PRICES', { count }) : undefined;
 }

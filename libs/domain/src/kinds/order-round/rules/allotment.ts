@@ -44,7 +44,10 @@ function shareSteps(round: Round, code: string, requests: readonly BasketSteps[]
   // Nothing is left, so every basket gets zero.
   if (available.isZero()) return requests.map(() => available);
   const shares = requests.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps }));
-  return [...allocateQuantity(available, shares, 0, { action: String(round.number), line: code }).values()];
+  const noDecimals = 0;
+  const tieBreaker = { action: String(round.number), line: code };
+  const stepsByBasket = allocateQuantity(available, shares, noDecimals, tieBreaker);
+  return [...stepsByBasket.values()];
 }
 
 const requirePart = (parts: readonly Decimal[], index: number): Decimal =>
@@ -63,7 +66,8 @@ function allotSteps(
     steps: new Decimal(most).minus(quantity).divToInt(step),
   }));
   const firstParts = shareSteps(round, code, wantedSteps, available);
-  const topUps = shareSteps(round, code, acceptedOnTop, available.minus(Decimal.sum(0, ...firstParts)));
+  const remainingSteps = available.minus(Decimal.sum(0, ...firstParts));
+  const topUps = shareSteps(round, code, acceptedOnTop, remainingSteps);
   return claims
     .map(({ basket }, index) => ({ basket, steps: requirePart(firstParts, index).plus(requirePart(topUps, index)) }))
     .filter(({ steps }) => !steps.isZero());
@@ -81,7 +85,8 @@ function allot(round: Round, article: Article, claims: readonly Claim[]): Allotm
   if (parts.length === 0) return [];
   const allottedSteps = Decimal.sum(...parts.map(({ steps }) => steps));
   const realQuantity = allottedSteps.times(received).div(availableSteps);
-  const total = Decimal.min(realQuantity, heaviestFor(article, allottedSteps.times(step)));
+  const heaviestAccepted = heaviestFor(article, allottedSteps.times(step));
+  const total = Decimal.min(realQuantity, heaviestAccepted);
   const quantities = allocateQuantity(
     total.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN),
     parts.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps })),
@@ -148,7 +153,8 @@ function allotLateGoods(
     });
   }
 
-  const available = Decimal.max(0, received.minus(Decimal.max(plannedForAll, takenByAll)));
+  const plannedOrTaken = Decimal.max(plannedForAll, takenByAll);
+  const available = Decimal.max(0, received.minus(plannedOrTaken));
   const addedSteps = shareSteps(round, code, shortfalls, available.divToInt(step));
   return shortfalls.map(({ basket, quantitySoFar }, index) => ({
     basket,

@@ -49,6 +49,7 @@ export function withCorrectedOrder(round: Round, { lines, goods, freight, total 
   if (!round.order) return round;
   const order = { ...round.order, lines: Map(indexBy(lines, 'article')), goods, freight, total };
   if (!round.receipt) return { ...round, order };
+  // These are maps of Immutable.js by the articles' codes. The merged map is needed only for its keys.
   const affectedArticles = order.lines.merge(round.order.lines).merge(round.receipt.differences);
   const differences = affectedArticles
     .map((_line, code) => getReceivedQuantity(round, code))
@@ -69,11 +70,13 @@ export function calculateCorrectedOrder(round: Round, articles: Articles, correc
     if (!changedCodes.has(article.code)) return ordered;
     const { fillFrom } = round.terms;
     const demandBefore = before.get(article.code);
-    // With a `fillFrom` of '0', a case is ordered however little of it members accept.
-    const wasRoundedUp =
-      orderedQuantity(article, demandBefore, fillFrom).lt(ordered) &&
-      orderedQuantity(article, demandBefore, '0').eq(ordered);
-    const neededQuantity = orderedQuantity(article, after.get(article.code), wasRoundedUp ? '0' : fillFrom);
+    // `fillFrom` is the share of a case that members have to accept for it to be ordered.
+    const anyShareOfCase = '0';
+    const quantityByTerms = orderedQuantity(article, demandBefore, fillFrom);
+    const roundedUpQuantity = orderedQuantity(article, demandBefore, anyShareOfCase);
+    const wasRoundedUp = quantityByTerms.lt(ordered) && roundedUpQuantity.eq(ordered);
+    const neededShareOfCase = wasRoundedUp ? anyShareOfCase : fillFrom;
+    const neededQuantity = orderedQuantity(article, after.get(article.code), neededShareOfCase);
     const arrivedSteps = round.receipt
       ? countDeliveredSteps(article, ordered.toFixed(), getReceivedQuantity(round, article.code))
       : new Decimal(0);

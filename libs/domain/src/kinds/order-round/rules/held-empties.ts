@@ -1,5 +1,6 @@
 // Calculates how many empties, such as bottles or crates, a member holds. That is what it got with a deposit in the
-// rounds of one supply agreement, less what it has returned.
+// rounds of one supply agreement, less what it has returned. A member can't return more than that. An "extra" is an
+// article of one round that is not on its price list. With `basedOn`, it is a listed article at another price.
 import { range } from 'es-toolkit';
 import {
   Decimal,
@@ -36,7 +37,8 @@ export const nearbyRoundStreams = (round: Round, association: AssociationId): Re
 export const listNearbyRounds = (round: Round, known: Readonly<Record<string, StreamState>>): Round[] =>
   nearbyNumbers(round).flatMap((number) => {
     const nearbyRound = known[lookupName(number)]?.state as RoundState | undefined;
-    return nearbyRound && nearbyRound.status !== 'ABSENT' && nearbyRound.receipt ? [nearbyRound] : [];
+    if (!nearbyRound || nearbyRound.status === 'ABSENT') return [];
+    return nearbyRound.receipt ? [nearbyRound] : [];
   });
 
 export const getReturnedEmpties = ({ empties }: Round, member: EnterpriseId, article: string): string =>

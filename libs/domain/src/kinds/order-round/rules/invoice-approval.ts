@@ -62,7 +62,8 @@ export function unlistedBeyondOrder(round: Round, articles: Articles): number {
   const valueAtAgreedPrice = ({ article, quantity }: InvoicedLine) =>
     minorAt(agreedLine(round, getOrThrow(articles, article)).unitPrice, quantity);
   const unlistedValue = sumBy(lines, (line) => (extras.has(line.article) ? valueAtAgreedPrice(line) : 0));
-  return clamp(sumBy(lines, valueAtAgreedPrice) - order.goods.minor, 0, unlistedValue);
+  const valueBeyondOrder = sumBy(lines, valueAtAgreedPrice) - order.goods.minor;
+  return clamp(valueBeyondOrder, 0, unlistedValue);
 }
 
 /**
@@ -102,7 +103,10 @@ export function approvalGrounds(round: Round, articles: Articles, circumstances:
   const expectedLine = ({ article }: InvoicedLine) =>
     creditedLines.get(article) ?? agreedLine(round, getOrThrow(articles, article));
   // A credit note repeats the free lines of its invoice, and adds its own after them.
-  const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
+  const repeatedLineCount = credited?.freeLines?.length ?? 0;
+  const newFreeLines = paper.freeLines?.slice(repeatedLineCount) ?? [];
+  const addsSharedLines = listSharedLines({ freeLines: newFreeLines }).length > 0;
+  const isInvoiceForGoods = !credited && paper.lines.length > 0;
   const raisesAnyCharge = (invoice: Invoiced): boolean =>
     paper.freight > invoice.freight ||
     paper.lines.some((line) => isHigherPrice(line.unitPrice, expectedLine(line).unitPrice)) ||
@@ -111,14 +115,12 @@ export function approvalGrounds(round: Round, articles: Articles, circumstances:
   const grounds: Record<ApprovalGround, boolean> = {
     SAME_RECORDER: requireReceipt(round).recordedBy === recorder || hasEnteredDelivery(round, recorder),
     OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(expectedLine(line).taxRate)),
-    OTHER_SUPPLIER: !credited && paper.lines.length > 0 && paper.owed.supplierId !== round.supplierId,
+    OTHER_SUPPLIER: isInvoiceForGoods && paper.owed.supplierId !== round.supplierId,
     ABOVE_AGREED: credited ? raisesAnyCharge(credited) : exceedsAgreed(round, articles, tolerance),
     ABOVE_CEILING: exceedsCeiling,
     CORRECTS_APPROVED: correctsApproved,
     CREDITS_APPROVED: creditsApproved && !correctsApproved,
-    DISCOUNT_ABOVE_GOODS:
-      listSharedLines({ freeLines: newFreeLines }).length > 0 &&
-      [paper, standingInvoice(round, articles)].some(hasDiscountAboveGoods),
+    DISCOUNT_ABOVE_GOODS: addsSharedLines && [paper, standingInvoice(round, articles)].some(hasDiscountAboveGoods),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);
 }

@@ -73,10 +73,11 @@ const sumQuantities = (lines: readonly InvoicedLine[] = []): Decimal =>
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 
 /** The agreed freight that no invoice states. It is expected on the supplier's first invoice only. */
-const unstatedFreight = (round: Round): number =>
-  hasInvoiceForGoods(round)
-    ? 0
-    : Math.max(0, (round.order?.freight.minor ?? 0) - combineRecordedInvoices(round).freight);
+function unstatedFreight(round: Round): number {
+  if (hasInvoiceForGoods(round)) return 0;
+  const agreedFreight = round.order?.freight.minor ?? 0;
+  return Math.max(0, agreedFreight - combineRecordedInvoices(round).freight);
+}
 
 /**
  * Sums the free lines that members share on invoices without goods. A driver's bill is often entered like that, and
@@ -109,8 +110,9 @@ export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoi
  * again after goods came late.
  */
 export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
-  const awaitedCharges =
-    round.hasLateGoods || !hasInvoiceForGoods(round) ? uninvoiced(round, articles) : nothingInvoiced;
+  const isInvoiceExpected = round.hasLateGoods || !hasInvoiceForGoods(round);
+  if (!isInvoiceExpected) return nothingInvoiced;
+  const awaitedCharges = uninvoiced(round, articles);
   return awaitedCharges.lines.length > 0 ? awaitedCharges : nothingInvoiced;
 }
 

@@ -103,6 +103,7 @@ export function calculateMemberBill(
   const tax = taxOnLines(lines);
   const otherCharges = net - goods - freight - fee;
 
+  // The surcharges are what the member pays on top of its delivered goods. They lower its saving.
   const reliefOnSharedLines = Math.min(-sumMinor(relief), Math.max(0, sharedAmount));
   const feeOnDelivered = calculateFee(round, sumMinor(deliveredLines) + freight + sharedAmount);
   const surcharges = freight + feeOnDelivered + sharedAmount - reliefOnSharedLines;
@@ -115,7 +116,8 @@ export function calculateMemberBill(
     total: net + tax,
     ...calculateSaving(round, articles, deliveredLines, surcharges),
   };
-  return { lines: round.salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
+  const isRegisteredForTax = round.salesTax !== undefined;
+  return { lines: isRegisteredForTax ? lines : withTaxAsCost(lines, tax), sums };
 }
 
 /** An association that is not registered for tax must not state any, so it passes the supplier's tax on as a cost. */

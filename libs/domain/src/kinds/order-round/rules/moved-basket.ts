@@ -32,8 +32,9 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
     statedIn,
     ...ifSet({ changes: basket.changes }),
   };
-  // The wrong member gets the right member's former number. Zero means that there was none.
-  const number = baskets.get(rightMember)?.number || numbered + 1;
+  // The wrong member gets the right member's former number, or else a new one. Zero stands for no number.
+  const formerNumber = baskets.get(rightMember)?.number ?? 0;
+  const number = formerNumber === 0 ? numbered + 1 : formerNumber;
   return {
     baskets: baskets.set(rightMember, movedBasket).set(wrongMember, { enterpriseId: wrongMember, number, ...noLines }),
     numbered: Math.max(number, numbered),
@@ -56,8 +57,10 @@ export function withMovedBasket(round: Round, move: MovedBetween, eventId?: Even
   const billedMembers = [wrongMember, rightMember].filter((id) => bills.has(id));
   const emptyHandOuts: Round['handOuts'] = Map(billedMembers.map((id) => [id, Map<string, never>()] as const));
   const weights = billing?.weights.map((share) => ({ ...share, enterpriseId: swap(share.enterpriseId) })) ?? [];
+  // A waiver is the amount that a member need not pay ahead for its basket.
+  const noWaiver = 0;
   return {
-    ...withWaiver(round, wrongMember, 0),
+    ...withWaiver(round, wrongMember, noWaiver),
     ...moveBaskets(round, move, eventId),
     allotted: allotted.map(moveEntry),
     replanned: replanned.map(moveEntry),

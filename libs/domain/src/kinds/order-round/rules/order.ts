@@ -38,17 +38,21 @@ export function orderedQuantity({ caseSize }: Article, demand: ArticleDemand | u
   if (!demand) return new Decimal(0);
   const { wanted, accepted } = demand;
   const fullCases = wanted.divToInt(caseSize).times(caseSize);
-  const ordersOneMoreCase =
-    wanted.gt(fullCases) && accepted.minus(fullCases).gte(new Decimal(caseSize).times(fillFrom));
-  return ordersOneMoreCase ? fullCases.plus(caseSize) : fullCases;
+  const wantsPartOfCase = wanted.gt(fullCases);
+  const neededToFillCase = new Decimal(caseSize).times(fillFrom);
+  const acceptsEnoughOfCase = accepted.minus(fullCases).gte(neededToFillCase);
+  return wantsPartOfCase && acceptsEnoughOfCase ? fullCases.plus(caseSize) : fullCases;
 }
 
 /**
  * Returns the freight of an order whose goods have this value. An empty order has none, nor has one that reaches
  * `freeFrom`.
  */
-export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): number =>
-  goods === 0 || (freeFrom && goods >= freeFrom.minor) ? 0 : freight.minor;
+export function freightFor({ freight, freeFrom }: SupplyTerms, goods: number): number {
+  if (goods === 0) return 0;
+  const isFree = freeFrom && goods >= freeFrom.minor;
+  return isFree ? 0 : freight.minor;
+}
 
 /** The deposit on a quantity, if the article has one. */
 export const depositAmounts = (
@@ -71,9 +75,10 @@ export function calculateRoundOrder(
   demands: ReadonlyMap<string, ArticleDemand>,
   roundUp: readonly string[] = [],
 ): OrderFigures {
-  return priceOrderQuantities(round, articles, demands, (article) =>
-    orderedQuantity(article, demands.get(article.code), roundUp.includes(article.code) ? '0' : round.terms.fillFrom),
-  );
+  return priceOrderQuantities(round, articles, demands, (article) => {
+    const fillFrom = roundUp.includes(article.code) ? '0' : round.terms.fillFrom;
+    return orderedQuantity(article, demands.get(article.code), fillFrom);
+  });
 }
 
 /** Builds the order with the quantities that `chooseQuantity` returns, each at the price tier that it reaches. */

@@ -44,8 +44,9 @@ export function listTakenQuantities(round: Round, { enterpriseId, lines }: Baske
 export function sumTakenQuantities(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
   for (const basket of listTakerBaskets(round))
-    for (const [article, quantity] of listTakenQuantities(round, basket))
-      for (const code of new Set([article, findStockCode(round, article)]))
-        sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
+    for (const [article, quantity] of listTakenQuantities(round, basket)) {
+      const countedCodes = new Set([article, findStockCode(round, article)]);
+      for (const code of countedCodes) sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
+    }
   return sums;
 }

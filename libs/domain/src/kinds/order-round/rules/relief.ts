@@ -16,7 +16,9 @@ import { listAcceptedQuantities } from './slips';
  */
 function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket): number {
   const bill = bills.get(enterpriseId);
-  return !bill || bill.lines.some(({ code = '' }) => extras?.has(code)) ? 0 : bill.sums.total;
+  if (!bill) return 0;
+  const hasUnlistedArticle = bill.lines.some(({ code = '' }) => extras?.has(code));
+  return hasUnlistedArticle ? 0 : bill.sums.total;
 }
 
 /** Returns a function that says by how much lines exceed the basket's limit, without tax or with it. */
@@ -27,10 +29,15 @@ function createExcessMeter(round: Round, articles: Articles, basket: Basket, cha
     if (kind === 'GOODS')
       acceptedQuantities.set(code, Decimal.max(quantity, acceptedQuantities.get(code) ?? 0).toFixed());
   const mostQuantities = [...acceptedQuantities].map(([article, quantity]) => ({ article, quantity }));
-  const totalThatStays = chargedLines.some(({ kind }) => kind === 'OTHER') ? 0 : findTotalThatStays(round, basket);
-  const mostWithTax = Math.max(totalThatStays, limitWithTax(round, articles, mostQuantities).minor);
-  const limit = basketLimit(round, articles, mostQuantities);
-  return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);
+  const hasSharedCharges = chargedLines.some(({ kind }) => kind === 'OTHER');
+  const totalThatStays = hasSharedCharges ? 0 : findTotalThatStays(round, basket);
+  const grossLimit = Math.max(totalThatStays, limitWithTax(round, articles, mostQuantities).minor);
+  const netLimit = basketLimit(round, articles, mostQuantities);
+  return (lines: readonly BilledLine[]) => {
+    const netExcess = sumMinor(lines) - netLimit;
+    const grossExcess = sumWithTax(lines) - grossLimit;
+    return Math.max(0, netExcess, grossExcess);
+  };
 }
 
 /**
@@ -38,10 +45,11 @@ function createExcessMeter(round: Round, articles: Articles, basket: Basket, cha
  * another rate of tax than on the price list.
  */
 const findCauses = (articles: Articles, chargedLines: readonly BilledLine[]): BilledLine[] =>
-  chargedLines.filter(
-    ({ kind, code = '', minor, taxRate }) =>
-      minor > 0 && (kind === 'OTHER' || (kind === 'GOODS' && taxRate !== getOrThrow(articles, code).taxRate)),
-  );
+  chargedLines.filter(({ kind, code = '', minor, taxRate }) => {
+    if (minor <= 0) return false;
+    if (kind === 'OTHER') return true;
+    return kind === 'GOODS' && taxRate !== getOrThrow(articles, code).taxRate;
+  });
 
 /**
  * Builds the relief lines for this net amount. It is shared among the rates of tax of the lines that caused the excess.
@@ -86,7 +94,8 @@ export function reliefLines(round: Round, articles: Articles, basket: Basket, ch
   const excess = measureExcess(chargedLines);
   if (excess === 0) return [];
   const untaxedRelief: BilledLine[] = [{ kind: 'RELIEF', minor: -excess }];
-  if (round.salesTax === undefined || wasBilledUntaxed(round, basket, excess)) return untaxedRelief;
+  const doesInvoiceStateTax = round.salesTax !== undefined;
+  if (!doesInvoiceStateTax || wasBilledUntaxed(round, basket, excess)) return untaxedRelief;
   return findSmallestReduction(
     (net) => buildReduction(round, causes, net),
     (reduction) => measureExcess([...chargedLines, ...reduction]) === 0,

@@ -1,6 +1,6 @@
 // A member agrees to quantities with its basket. If it takes more at the hand-out, it signs a slip. Small excesses need
 // no slip. They are billed all the same, but marked as "unsigned".
-import { compact, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import { Decimal, indexBy, orThrow, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ArticleQuantity } from '../events/billing';
@@ -25,7 +25,8 @@ export function createUnsignedMeter(
   return (article, quantity) => {
     if (quantity === acceptedQuantities.get(article)) return new Decimal(0);
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
-    const agreedQuantity = Decimal.max(acceptedQuantities.get(article) ?? 0, new Decimal(handedOut).minus(unsigned));
+    const agreedAtHandOut = new Decimal(handedOut).minus(unsigned);
+    const agreedQuantity = Decimal.max(acceptedQuantities.get(article) ?? 0, agreedAtHandOut);
     return Decimal.max(0, new Decimal(quantity).minus(agreedQuantity));
   };
 }
@@ -54,22 +55,30 @@ export function findLineToSign(
   const measureExcess = ({ article: code, quantity }: ArticleQuantity): Decimal => {
     const heaviest = heaviestFor(getOrThrow(articles, code), acceptedQuantities.get(code) ?? '0');
     const quantityWithoutSlip = Decimal.max(heaviest, plannedFor(round, member, code));
-    return new Decimal(quantity).minus(quantityWithoutSlip).clamp(0, measureUnsigned(code, quantity));
+    const excess = new Decimal(quantity).minus(quantityWithoutSlip);
+    // What the member has signed for already is no excess.
+    const unsignedQuantity = measureUnsigned(code, quantity);
+    return excess.clamp(0, unsignedQuantity);
   };
   const earlierLines = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({
     article,
     quantity,
   }));
-  const linesAfterHandOut = [...indexBy([...earlierLines, ...lines], 'article').values()];
-  const excessValue = sumBy(linesAfterHandOut, (line) => {
+  // A new line replaces the earlier line of its article.
+  const latestLineByArticle = indexBy([...earlierLines, ...lines], 'article');
+  const excessValue = sumBy([...latestLineByArticle.values()], (line) => {
     const article = getOrThrow(articles, line.article);
-    const deposit = round.extras?.has(line.article) ? article.deposit : undefined;
-    return sumBy(compact([listPriceOf(article), deposit]), (price) => minorAt(price, measureExcess(line)));
+    const excess = measureExcess(line);
+    const isUnlisted = round.extras?.has(line.article);
+    const depositValue = isUnlisted && article.deposit ? minorAt(article.deposit, excess) : 0;
+    return minorAt(listPriceOf(article), excess) + depositValue;
   });
-  if (excessValue < (round.terms.slipFrom?.minor ?? 0)) return undefined;
-  return lines.find(
-    (line) => measureExcess(line).gt(0) && new Decimal(line.quantity).gt(getTakenQuantity(round, member, line.article)),
-  );
+  const valueThatNeedsSlip = round.terms.slipFrom?.minor ?? 0;
+  if (excessValue < valueThatNeedsSlip) return undefined;
+
+  const isMoreThanBefore = ({ article, quantity }: ArticleQuantity): boolean =>
+    new Decimal(quantity).gt(getTakenQuantity(round, member, article));
+  return lines.find((line) => measureExcess(line).gt(0) && isMoreThanBefore(line));
 }
 
 /**
@@ -87,7 +96,8 @@ export function unsignedAmount(
     const { code, minor } = line;
     if (code === undefined || minor <= 0) return [];
     const quantity = orThrow(line.quantity, 'the quantity of a billed article');
-    const whole = Decimal.sum(1, getOrThrow(articles, code).taxRate).times(minor);
+    const taxFactor = Decimal.sum(1, getOrThrow(articles, code).taxRate);
+    const whole = taxFactor.times(minor);
     return { whole, unsigned: whole.times(measureUnsigned(code, quantity)).div(quantity) };
   });
   if (grossValues.length === 0) return 0;

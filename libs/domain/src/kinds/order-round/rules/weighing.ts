@@ -22,11 +22,13 @@ export const mostToTake = (article: Weighable, received: string): Decimal =>
 /** The number of steps that a delivery is divided into. It is never more than were ordered. */
 export function countDeliveredSteps(article: Article, ordered: string, received: string): Decimal {
   const { step } = article;
-  if (lightestFor(article, ordered).lte(received)) return new Decimal(ordered).divToInt(step);
+  const isComplete = lightestFor(article, ordered).lte(received);
+  if (isComplete) return new Decimal(ordered).divToInt(step);
   if (!isWeighed(article) || received === '0') return new Decimal(received).divToInt(step);
   // Weighed goods came short. One more step is counted if each would otherwise be more than 10 % too heavy.
-  const nearest = Decimal.max(1, new Decimal(received).div(step).round());
-  return heaviestFor(article, step).times(nearest).lt(received) ? nearest.plus(1) : nearest;
+  const nearestCount = Decimal.max(1, new Decimal(received).div(step).round());
+  const areStepsTooHeavy = heaviestFor(article, step).times(nearestCount).lt(received);
+  return areStepsTooHeavy ? nearestCount.plus(1) : nearestCount;
 }
 
 /** The weight of one unit in kilograms, if it is known. */
