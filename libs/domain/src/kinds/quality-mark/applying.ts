@@ -74,7 +74,8 @@ export const CallOffQualityMark = markCommand({
     ({ holders }) => (holders.some(({ licences }) => wasLicensed(licences)) ? refusal('MARK_LICENSED') : undefined),
   ],
   decide: ({ data }, { holders }) => {
-    const applicantIds = [...holders.filter(({ application }) => application).keys()].sort();
+    const applicantsById = holders.filter(({ application }) => application !== undefined);
+    const applicantIds = [...applicantsById.keys()].sort();
     return accept({ type: 'QualityMarkCalledOff', data: { ...data, applicantIds } });
   },
 });
@@ -113,7 +114,10 @@ export const ApplyForMark = memberMarkCommand({
   decide: ({ data, now }, mark) => {
     const { markId, enterpriseId, consent } = data;
     const { application, licences } = getMarkHolder(mark, enterpriseId);
-    if (data.products.length > 0 || application) return accept({ type: 'MarkAppliedFor', data });
+    const isApplying = data.products.length > 0;
+    const isWithdrawingApplication = !isApplying && application !== undefined;
+    if (isApplying || isWithdrawingApplication) return accept({ type: 'MarkAppliedFor', data });
+    // Without products and without an application, the member gives up its licence.
     const standing = licenceAt(licences, now)?.standing;
     return standing === 'VALID' || standing === 'SUSPENDED'
       ? accept({ type: 'MarkGivenUp', data: { markId, enterpriseId, consent } })

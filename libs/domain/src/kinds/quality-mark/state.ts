@@ -105,12 +105,14 @@ export const wasLicensed = (licences: readonly Pick<MarkLicence, 'standing'>[]):
 
 /** The status of a licence at some time; undefined before there was one. */
 export function licenceAt<Licence extends MarkLicence>(licences: readonly Licence[], at: Instant): Licence | undefined {
-  const place = licences.findLastIndex(({ decidedAt, editedAt = decidedAt }) => editedAt <= at);
-  const licence = licences[place];
+  const index = licences.findLastIndex(({ decidedAt, editedAt = decidedAt }) => editedAt <= at);
+  const licence = licences[index];
   if (!licence) return undefined;
-  const endsAt = movedEnd(licence, licences.slice(place + 1));
+  const laterEntries = licences.slice(index + 1);
+  const endsAt = movedEnd(licence, laterEntries);
   const isRunning = licence.standing === 'VALID' || licence.standing === 'SUSPENDED';
-  return { ...licence, endsAt, ...(isRunning && endsAt <= at && { standing: 'EXPIRED' }) };
+  const hasExpired = isRunning && endsAt <= at;
+  return { ...licence, endsAt, ...(hasExpired && { standing: 'EXPIRED' }) };
 }
 
 /**
@@ -120,7 +122,8 @@ export function licenceAt<Licence extends MarkLicence>(licences: readonly Licenc
 function movedEnd(licence: MarkLicence, laterEntries: readonly MarkLicence[]): Instant {
   let { endsAt } = licence;
   for (const next of laterEntries) {
-    if (next.editedAt === undefined && next.endsAt !== endsAt) break;
+    const isRenewal = next.editedAt === undefined && next.endsAt !== endsAt;
+    if (isRenewal) break;
     endsAt = next.endsAt;
   }
   return endsAt;
@@ -177,7 +180,8 @@ function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Inst
   const grantedLicence = licences[earlierEntries.length];
   const latestEntry = licences.at(-1);
   if (!grantedLicence || !latestEntry) return earlierEntries;
-  if (!replacedLicence || replacedLicence.standing === 'WITHDRAWN')
+  const isFirstLicence = !replacedLicence || replacedLicence.standing === 'WITHDRAWN';
+  if (isFirstLicence)
     return [
       ...earlierEntries,
       withStanding(grantedLicence, 'WITHDRAWN', grantedLicence.decidedAt),
@@ -223,13 +227,12 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.
-  MarkProductsEdited: onHolder((holder, { data: { products, endsAt }, occurredAt: editedAt }) => ({
-    ...holder,
-    licences: [
-      ...holder.licences,
-      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, editedAt, ...ifSet({ endsAt }) })),
-    ],
-  })),
+  MarkProductsEdited: onHolder((holder, { data: { products, endsAt }, occurredAt: editedAt }) => {
+    const latestEntry = holder.licences.at(-1);
+    if (!latestEntry) return holder;
+    const editedEntry = { ...latestEntry, products, editedAt, ...ifSet({ endsAt }) };
+    return { ...holder, licences: [...holder.licences, editedEntry] };
+  }),
   MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),
   MarkAudited: onHolder((holder, { data, metadata: { actor: auditedBy } }) => {
     const { subject, auditId, decision, decidableAt } = data;

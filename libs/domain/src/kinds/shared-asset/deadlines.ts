@@ -39,8 +39,9 @@ export function assetDeadlines(state: SharedAssetState): readonly Deadline[] {
 function nextOnAgenda(asset: Asset): Deadline[] {
   const { agenda, bookings } = asset;
   const day = firstDay(agenda);
-  const ids = day === undefined ? undefined : agenda.get(day);
-  return [...(ids ?? [])].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id)));
+  if (day === undefined) return [];
+  const bookingIdsOfDay = agenda.get(day) ?? [];
+  return [...bookingIdsOfDay].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id)));
 }
 
 /**
@@ -102,7 +103,9 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
 
 function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: Instant): SharedAssetEvent[] {
   const ids = bookingIds(asset, booking);
-  const continuation = (kind === 'noshow' || kind === 'overdue') && findContinuation(asset, booking);
+  // If an enterprise keeps the asset from one booking to its next, it misses neither a return nor a hand-over.
+  const mayContinueUse = kind === 'noshow' || kind === 'overdue';
+  const continuation = mayContinueUse ? findContinuation(asset, booking) : undefined;
   if (continuation) return [continuation];
   switch (kind) {
     case 'decision':

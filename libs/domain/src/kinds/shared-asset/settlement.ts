@@ -34,7 +34,7 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     const fee = { itemId, action: assetAction(assetId, bookingId), amount, dueAt, against: 'income' };
     return postDebt(memberParty(enterpriseId), fee);
   },
-  // The price of an asset that somebody else owns is not in this book.
+  // The price of an asset that somebody else owns is not posted to these accounts.
   AssetAcquired: ({ data }) => (data.isOthers ? [] : postPrice(data)),
   AssetRetired: ({ data: { assetId: actionId, openFundingId: fundingId } }) =>
     fundingId === undefined ? [] : [{ type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }],
@@ -78,15 +78,24 @@ function postUseCharge(
   const action = assetAction(assetId, bookingId);
   const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
   // `corrects` takes a reduction off what the enterprise owes for this booking. It has no effect on a first bill.
-  const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const, ...ifSet({ revises }) };
+  const charge = {
+    itemId: chargeId,
+    action,
+    amount: difference,
+    dueAt,
+    corrects: true as const,
+    ...ifSet({ revises }),
+  };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
-  if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: bill.member ? 'use' : 'income' });
+  const incomeAccount = bill.member ? 'use' : 'income';
+  if (!owner) return postDebt(memberParty(enterpriseId), { ...charge, against: incomeAccount });
+
   const ownersPart = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
   const undoes = replaces && ownersPartId(replaces.chargeId);
   const associationsPart = subtractMoney(difference, ownersPart);
   // In the ledger, credits are negative. So an amount that is taken from the account `reserve` increases the reserve.
   return [
-    ...postDebt(memberParty(enterpriseId), use),
+    ...postDebt(memberParty(enterpriseId), charge),
     ...postCredit(memberParty(owner.enterpriseId), {
       itemId: ownersPartId(chargeId),
       action,
@@ -150,11 +159,11 @@ function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Rea
     undoes: replaces.itemId,
     isVoid: true as const,
   };
-  const data = { party: creditor(action, supplierId), action };
+  const freeAdvances = { type: 'FreeAdvances', data: { party: creditor(action, supplierId), action } };
   return [
     ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),
     ...postCost(cost, 'asset'),
-    ...(supplierId === undefined ? [] : [{ type: 'FreeAdvances', data }]),
+    ...(supplierId === undefined ? [] : [freeAdvances]),
   ];
 }
 
