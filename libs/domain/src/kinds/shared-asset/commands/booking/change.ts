@@ -65,13 +65,8 @@ export const ChangeBooking = memberAssetCommand({
     // waits until another person confirms it.
     if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
       return accept(paperRecordedEvent(command, omit(data, ['consent', 'purpose']), consent.evidence));
-    const releaseEvents = bookingReleaseEvents(
-      asset,
-      formerBooking,
-      { consent },
-      now,
-      findKeptTime(formerBooking, data),
-    );
+    const keptTime = findKeptTime(formerBooking, data);
+    const releaseEvents = bookingReleaseEvents(asset, formerBooking, { consent }, now, keptTime);
     const replacement = isMoved
       ? movedEvents(command, stateAfter(asset, releaseEvents, now), formerBooking, known)
       : shortenedEvents(command, asset, formerBooking, known);
@@ -113,7 +108,8 @@ function shortenedEvents(
     insteadOf: formerBooking.bookingId,
   };
   const ids = bookingIds(asset, { ...formerBooking, bookingId });
-  const needsApproval = status === 'REQUESTED' || (status === 'HELD' && asset.rules.approval === 'REQUIRED');
+  const isHeldForApproval = status === 'HELD' && asset.rules.approval === 'REQUIRED';
+  const needsApproval = status === 'REQUESTED' || isHeldForApproval;
   const requireExpiry = () => orThrow(expiresAt, 'the expiry of a requested or held booking');
   if (needsApproval) return [{ type: 'BookingRequested', data: { ...terms, decideBy: requireExpiry() } }];
   const requested: SharedAssetEvent = { type: 'BookingRequested', data: terms };

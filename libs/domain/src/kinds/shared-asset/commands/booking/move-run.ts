@@ -18,8 +18,12 @@ const fields = { ...runIdField, ...runTimes };
 type Move = FieldValues<typeof fields>;
 
 /** The new time must be possible for a run. It is checked without the run itself, so it may overlap the old time. */
-const canMoveThere: AssetRule<Move> = (asset, { data, now }) =>
-  joiningEndRefusal(data, now) ?? runRefusal({ ...asset, calendar: calendarWithoutRun(asset, data.runId) }, data, now);
+const canMoveThere: AssetRule<Move> = (asset, { data, now }) => {
+  const deadlineRefusal = joiningEndRefusal(data, now);
+  if (deadlineRefusal) return deadlineRefusal;
+  const assetWithoutRun = { ...asset, calendar: calendarWithoutRun(asset, data.runId) };
+  return runRefusal(assetWithoutRun, data, now);
+};
 
 /**
  * If members have joined, joining must stay open for another day, so that they can leave. If both the old and the new

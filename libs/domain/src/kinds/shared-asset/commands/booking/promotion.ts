@@ -32,8 +32,8 @@ export const ReviewPromotion = assetCommand({
   decide: (command, asset, known: MemberLookups) => {
     const { data, now, cause } = command;
     const isHeld = asset.bookings.get(data.bookingId)?.status === 'HELD';
-    const bookingRefusal = mayBook(asset, command, known);
-    if (!isHeld || !bookingRefusal) return accept();
+    const mayStillBook = mayBook(asset, command, known) === undefined;
+    if (!isHeld || mayStillBook) return accept();
     // The cause of this command is the promotion: the event that offered the time to the enterprise.
     if (cause && isChangedSince(cause, asset, known)) return accept();
     return accept(...withPromotions(asset, [{ type: 'BookingLapsed', data: { ...data, cause: 'MAY_NOT_BOOK' } }], now));

@@ -48,14 +48,14 @@ export const ReleaseBooking = memberAssetCommand({
       return accept(...withPromotions(asset, bookingReleaseEvents(asset, booking, data, now), now));
     const { bookingId: _, ...terms } = data;
     const bookingsToRelease = thisAndLaterBookings(asset, booking);
-    const series: SharedAssetEvent = {
+    const seriesReleasedEvent: SharedAssetEvent = {
       type: 'SeriesReleased',
       data: { ...terms, seriesId, released: bookingsToRelease.length },
     };
     const releases = bookingsToRelease.flatMap((laterBooking) =>
       bookingReleaseEvents(asset, laterBooking, { seriesId }, now),
     );
-    return accept(...withPromotions(asset, [series, ...releases], now));
+    return accept(...withPromotions(asset, [seriesReleasedEvent, ...releases], now));
   },
 });
 
@@ -89,8 +89,8 @@ export function bookingReleaseEvents(
 
 /** Returns whether a release would be late now, and its fee. `kept` is a part of the time that the enterprise keeps. */
 export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
-  const isLate =
-    booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now, kept);
+  const isPastCutOff = booking.status === 'CONFIRMED' && booking.cutOffAt <= now;
+  const isLate = isPastCutOff && !isFreeToRelease(asset, booking, now, kept);
   const [feeEvent] = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return { isLate, fee: feeEvent?.type === 'BookingFeeCharged' ? feeEvent.data.amount : null };
 }
@@ -106,24 +106,29 @@ function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
   const chargeWhenBooked = booking.expectedCharge;
   const presentCharge = expectedCharge(asset, booking, booking.member);
   const isCorrected = tariffAt(asset, booking.start)?.corrects !== undefined;
-  return (
-    isCorrected && chargeWhenBooked !== null && presentCharge !== null && presentCharge.minor > chargeWhenBooked.minor
-  );
+  const areChargesKnown = chargeWhenBooked !== null && presentCharge !== null;
+  return isCorrected && areChargesKnown && presentCharge.minor > chargeWhenBooked.minor;
 }
 
 /**
- * Whether the asset is not available when the booking begins: it is out of service then or without a known end, or it
- * was not returned in time. A downtime that only the enterprise's own people reported does not count.
+ * Whether the asset is out of service when the booking begins, or without a known end. A downtime that only the
+ * enterprise's own people reported does not count.
  */
-function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
+function isDownAtStart(asset: Asset, booking: Booking, now: Instant): boolean {
   const { downtime } = asset;
+  if (!downtime) return false;
+  if (allActForEnterprise(asset, booking, downtime.reporters)) return false;
+  const isEndUnknown = downtime.expectedEndAt <= now;
+  const lastsBeyondStart = downtime.expectedEndAt > booking.start;
+  return isEndUnknown || lastsBeyondStart;
+}
+
+/** Whether the asset is not available when the booking begins: it is out of service, or was not returned in time. */
+function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
+  if (isDownAtStart(asset, booking, now)) return true;
   const bookingInUse = currentUse(asset);
-  const isDown =
-    downtime !== undefined &&
-    !allActForEnterprise(asset, booking, downtime.reporters) &&
-    (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
-  const isOverdue = bookingInUse !== undefined && bookingInUse.end <= now;
-  if (isDown || isOverdue) return true;
+  const isReturnOverdue = bookingInUse !== undefined && bookingInUse.end <= now;
+  if (isReturnOverdue) return true;
   const sinceStart = { start: booking.start, end: now };
   return findOtherUse(asset, booking, sinceStart) !== undefined;
 }

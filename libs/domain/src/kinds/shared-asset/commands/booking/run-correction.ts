@@ -21,8 +21,9 @@ const fields = { ...runIdField, ...absentField, supplierId: creditorFields.suppl
 const changesSettledRun = onRun<FieldValues<typeof fields>>(({ bill, stated, completed }, { data }) => {
   const isCostAwaitingApproval = stated && !stated.isRejected;
   if (!bill || isCostAwaitingApproval) return refusal('RUN_COST_OPEN');
-  const isSame = bill.supplierId === data.supplierId && isEqual(completed?.absent, [...(data.absent ?? [])].sort());
-  return isSame ? refusal('NOTHING_TO_CORRECT', { field: 'absent' }) : undefined;
+  const absent = [...(data.absent ?? [])].sort();
+  const changesNothing = bill.supplierId === data.supplierId && isEqual(completed?.absent, absent);
+  return changesNothing ? refusal('NOTHING_TO_CORRECT', { field: 'absent' }) : undefined;
 });
 
 export const CorrectCompletedRun = needsSecondPerson(
@@ -43,26 +44,23 @@ export const CorrectCompletedRun = needsSecondPerson(
       if (!bill || !completed) return accept();
       const costId = newCostId(id);
       const absent = [...(data.absent ?? [])].sort();
-      const former = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
+      const formerDebt = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
       const isOtherSupplier = supplierId !== bill.supplierId;
       // If the supplier changes, the debt moves from the former supplier to the new one, under a new id.
-      const moved = isOtherSupplier && {
-        ...supplierDebt(command, known),
-        costId,
-        cost: bill.cost,
-        former,
-      };
+      const movedDebtField = isOtherSupplier
+        ? { moved: { ...supplierDebt(command, known), costId, cost: bill.cost, former: formerDebt } }
+        : {};
       // The event with a member's part of the cost also says whether the member was absent. So that event is recorded
       // again, with the same amount, for each member whose absence changes.
       const changedMembers = new Set<string>(xor(absent, completed.absent));
       const correctedRun = { ...run, completed: { ...completed, absent } };
-      const parts = costSharedEvents(asset, correctedRun, { ...bill, costId }, now);
-      const changedParts = parts.filter(
-        ({ data: part }) => 'enterpriseId' in part && changedMembers.has(part.enterpriseId),
+      const eventsOfAllMembers = costSharedEvents(asset, correctedRun, { ...bill, costId }, now);
+      const eventsOfChangedMembers = eventsOfAllMembers.filter(
+        ({ data: eventData }) => 'enterpriseId' in eventData && changedMembers.has(eventData.enterpriseId),
       );
       return accept<SharedAssetEvent>(
-        { type: 'CompletedRunCorrected', data: { assetId, runId, absent, ...(moved && { moved }) } },
-        ...changedParts,
+        { type: 'CompletedRunCorrected', data: { assetId, runId, absent, ...movedDebtField } },
+        ...eventsOfChangedMembers,
       );
     },
   }),

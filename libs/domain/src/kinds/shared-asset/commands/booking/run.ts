@@ -189,9 +189,11 @@ const billAwaitingApproval = ({ stated }: Run): RunBill =>
   omit(orThrow(stated, 'the cost of a run that waits for approval'), ['by', 'isRejected']);
 
 /** A cost must wait for approval (`stated`), and the approver must not be the person who entered it. */
-const isProposedByAnother = onRun(({ stated }, { actor }) =>
-  secondPersonRefusal(actor, stated && !stated.isRejected ? stated : refusal('NO_COST_TO_APPROVE')),
-);
+const isProposedByAnother = onRun(({ stated }, { actor }) => {
+  const awaitsApproval = stated !== undefined && !stated.isRejected;
+  const proposalOrRefusal = awaitsApproval ? stated : refusal('NO_COST_TO_APPROVE');
+  return secondPersonRefusal(actor, proposalOrRefusal);
+});
 
 /**
  * If a consortium owns the asset, the cost must be within what it may spend on the asset. That is what its members

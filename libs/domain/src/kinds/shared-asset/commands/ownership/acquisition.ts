@@ -76,29 +76,38 @@ export const RecordAcquisition = assetCommand({
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, supplierIsKnown],
   rules: [areValidAmounts('price', 'salvage', 'granted'), isPlausiblePrice, isApprovedByOwner],
   decide: (command, asset, known) => {
-    const { owner, acquisition } = asset;
+    const { owner, acquisition: earlierAcquisition } = asset;
     // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.
     const isOwnedByOthers = owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION';
-    const ownedByOthers = isOwnedByOthers && { isOthers: true as const };
-    const { dueAt: _, ...acquisitionInput } = command.data;
+    const ownerField = isOwnedByOthers ? { isOthers: true as const } : {};
+
     // Without an `occurredAt`, a command gets the present time.
     const isDateGiven = command.occurredAt !== command.now;
-    const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
+    const acquiredAt = earlierAcquisition && !isDateGiven ? earlierAcquisition.acquiredAt : command.occurredAt;
+
     // A correction keeps the earlier due date, unless it names another.
-    const dataWithDueDate = { ...ifSet({ dueAt: acquisition?.dueAt }), ...command.data };
+    const dataWithDueDate = { ...ifSet({ dueAt: earlierAcquisition?.dueAt }), ...command.data };
     const debt = supplierDebt({ ...command, data: dataWithDueDate }, known);
-    const data = { ...acquisitionInput, ...debt, ...ownedByOthers, acquiredAt };
+    const { dueAt: _, ...acquisitionInput } = command.data;
+    const data = { ...acquisitionInput, ...debt, ...ownerField, acquiredAt };
+
     const { costLimit } = getRules(known.association);
+    const newPrice = sumPriceAndGrants(acquisitionInput);
     // The earlier price counts too. If it was above the limit, one person can't lower it alone.
-    const highestPrice = Math.max(
-      sumPriceAndGrants(acquisitionInput).minor,
-      sumPriceAndGrants(acquisition ?? acquisitionInput).minor,
-    );
-    const needsApproval = !isOwnedByOthers && highestPrice > costLimit.minor;
+    const earlierPrice = earlierAcquisition ? sumPriceAndGrants(earlierAcquisition) : newPrice;
+    const isAboveLimit = Math.max(newPrice.minor, earlierPrice.minor) > costLimit.minor;
+    const needsApproval = !isOwnedByOthers && isAboveLimit;
     if (needsApproval) return accept<SharedAssetEvent>({ type: 'AcquisitionRecorded', data });
     return accept(...acquisitionEvents(asset, data, command.now));
   },
 });
+
+/** Returns the field that names the earlier price, if it is in the books. Only such a price has an `itemId`. */
+function replacedPriceField({ acquisition }: Asset) {
+  if (acquisition?.itemId === undefined) return {};
+  const { itemId, supplierId } = acquisition;
+  return { replaces: { itemId, amount: sumPriceAndGrants(acquisition), ...ifSet({ supplierId }) } };
+}
 
 /**
  * Returns the events by which an acquisition takes effect, at once or after its approval. If it corrects an earlier
@@ -109,15 +118,8 @@ function acquisitionEvents(
   data: RecordedSharedAssetEvent<'AssetAcquired'>['data'],
   now: Instant,
 ): readonly SharedAssetEvent[] {
-  const earlierAcquisition = asset.acquisition;
-  const replaces = earlierAcquisition?.itemId !== undefined && {
-    replaces: {
-      itemId: earlierAcquisition.itemId,
-      amount: sumPriceAndGrants(earlierAcquisition),
-      ...ifSet({ supplierId: earlierAcquisition.supplierId }),
-    },
-  };
-  return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
+  const acquiredEvent: SharedAssetEvent = { type: 'AssetAcquired', data: { ...data, ...replacedPriceField(asset) } };
+  return [acquiredEvent, ...depreciationCorrectionEvents(asset, data, now)];
 }
 
 /** A price must wait for approval (`recorded`), and the approver must not be the person who entered it. */
@@ -164,7 +166,8 @@ export const CommissionAsset = assetCommand({
 const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { funding }) => {
   if (currentUse(asset)) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
   // Money that was raised for an asset which was never acquired has to be returned first.
-  return fundsHeldRefusal(funding.state, asset.acquisition !== undefined);
+  const wasAcquired = asset.acquisition !== undefined;
+  return fundsHeldRefusal(funding.state, wasAcquired);
 };
 
 const endOfTime = instant('9999-12-31T23:59:59.999Z');
@@ -187,7 +190,7 @@ const displacesNotTooMany: AssetRule = (asset, { now }) =>
   );
 
 /** Whether the asset's price was above the limit for one person. Retiring writes off what is left of that price. */
-const hasApprovedPrice = (asset: SharedAssetState, limit: Money): boolean =>
+const isPriceAboveLimit = (asset: SharedAssetState, limit: Money): boolean =>
   asset.status !== 'ABSENT' &&
   asset.acquisition !== undefined &&
   sumPriceAndGrants(asset.acquisition).minor > limit.minor;
@@ -219,5 +222,5 @@ export const RetireAsset = needsSecondPerson(
       ),
   }),
   // This says when a second person is needed.
-  (asset, _command, { association }) => isInService(asset) || hasApprovedPrice(asset, getRules(association).costLimit),
+  (asset, _command, { association }) => isInService(asset) || isPriceAboveLimit(asset, getRules(association).costLimit),
 );

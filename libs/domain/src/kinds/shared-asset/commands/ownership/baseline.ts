@@ -41,10 +41,10 @@ const hasNeededMeter: AssetRule<BaselineInput> = ({ meterUnit }, { data }) =>
  * evidence, and no costs of ownership.
  */
 const hasFiguresForBasis: AssetRule<BaselineInput> = (_asset, { data: { basis, rate, ownership, evidence } }) => {
-  if (basis === 'OWN_OWNERSHIP')
-    return ownership && !rate
-      ? ownershipRefusal(ownership)
-      : refusal('WRONG_BASELINE', { basis, figures: 'what owning one alone would cost', field: 'ownership' });
+  if (basis === 'OWN_OWNERSHIP') {
+    if (ownership && !rate) return ownershipRefusal(ownership);
+    return refusal('WRONG_BASELINE', { basis, figures: 'what owning one alone would cost', field: 'ownership' });
+  }
   if (!rate || ownership) return refusal('WRONG_BASELINE', { basis, figures: 'one price by the unit', field: 'rate' });
   return evidence ? undefined : refusal('EVIDENCE_NEEDED');
 };
@@ -59,13 +59,17 @@ function ownershipRefusal({ annualUnits, price, salvage }: OwnershipCost): Refus
  * the units of use in a year are too few.
  */
 const isValidAmount: AssetRule<BaselineInput> = (asset, { data: { rate, ownership } }) => {
-  const { price, salvage, fixedPerYear, variablePerUnit } = ownership ?? {};
+  const hireRateRefusal = moneyRefusal(asset, rate, 'rate');
+  if (hireRateRefusal) return hireRateRefusal;
+  if (!ownership) return undefined;
+  const { price, salvage, fixedPerYear, variablePerUnit } = ownership;
   const figures = { price, salvage, fixedPerYear, variablePerUnit };
-  return (
-    moneyRefusal(asset, rate, 'rate') ??
-    findFirstRefusal(Object.entries(figures), ([name, figure]) => moneyRefusal(asset, figure, `ownership.${name}`)) ??
-    (ownership && moneyRefusal(asset, costPerUnit({ ownership }), 'ownership.annualUnits'))
+  const figureRefusal = findFirstRefusal(Object.entries(figures), ([name, figure]) =>
+    moneyRefusal(asset, figure, `ownership.${name}`),
   );
+  if (figureRefusal) return figureRefusal;
+  const calculatedRate = costPerUnit({ ownership });
+  return moneyRefusal(asset, calculatedRate, 'ownership.annualUnits');
 };
 
 /** Returns the declared hire rate, or else the rate that follows from the costs of owning such an asset. */
@@ -100,13 +104,12 @@ export const DeclareHireBaseline = assetCommand({
   decide: ({ id, actor, data }, { assetId, baselines }) => {
     const replacedBaselines = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
     const declaration = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
-    return accept<SharedAssetEvent>(
-      ...[...replacedBaselines.keys()].map((baselineId) => ({
-        type: 'HireBaselineRejected' as const,
-        data: { assetId, baselineId },
-      })),
-      { type: 'HireBaselineDeclared', data: declaration },
-    );
+    const replacedIds = [...replacedBaselines.keys()];
+    const rejections = replacedIds.map((baselineId): SharedAssetEvent => ({
+      type: 'HireBaselineRejected',
+      data: { assetId, baselineId },
+    }));
+    return accept<SharedAssetEvent>(...rejections, { type: 'HireBaselineDeclared', data: declaration });
   },
 });
 

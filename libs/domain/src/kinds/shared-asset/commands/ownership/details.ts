@@ -48,20 +48,22 @@ const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines,
   if (hadMeter === hasMeter) return undefined;
   const isPricedByMeter =
     tariffs.some(({ basis }) => basis === 'METER') || baselines.some(({ per }) => per === 'METER');
-  return commissionedAt !== undefined || isPricedByMeter || plan?.everyUnits !== undefined
-    ? refusal('METER_IS_FIXED')
-    : undefined;
+  const isCommissioned = commissionedAt !== undefined;
+  const isMaintainedByMeter = plan?.everyUnits !== undefined;
+  const isMeterFixed = isCommissioned || isPricedByMeter || isMaintainedByMeter;
+  return isMeterFixed ? refusal('METER_IS_FIXED') : undefined;
 };
 
 /** The new share capital must be valid, and must have room for the shares that were issued already. */
 const holdsIssuedShares: Rule = (asset, { data: { owner, shareCapital } }) => {
   const issuedCount = sharesIssued(asset);
-  if (!shareCapital)
-    return owner.kind === 'SHAREHOLDERS' || issuedCount > 0 ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
+  const needsShareCapital = owner.kind === 'SHAREHOLDERS' || issuedCount > 0;
+  if (!shareCapital) return needsShareCapital ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
   if (owner.kind === 'CONSORTIUM') return refusal('DECIDED_BY_CONSORTIUM', { field: 'shareCapital' });
-  if (shareCap(shareCapital) < 1) return refusal('SHARE_CAP_TOO_LOW', { ...shareCapital });
+  const maxSharesPerHolder = shareCap(shareCapital);
+  if (maxSharesPerHolder < 1) return refusal('SHARE_CAP_TOO_LOW', { ...shareCapital });
   const fitsIssuedShares =
-    issuedCount <= shareCapital.shares && asset.shares.every((heldCount) => heldCount <= shareCap(shareCapital));
+    issuedCount <= shareCapital.shares && asset.shares.every((heldCount) => heldCount <= maxSharesPerHolder);
   return fitsIssuedShares ? undefined : refusal('SHARES_ARE_ISSUED');
 };
 

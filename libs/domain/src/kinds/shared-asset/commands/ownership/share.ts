@@ -55,7 +55,9 @@ export const IssueShare = needsSecondPerson(
  * another enterprise can't.
  */
 const wereIssuedAndAreHeld: AssetRule<Issue> = ({ issues, shares }, { data }) => {
-  const availableShares = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
+  const issuedShares = issues?.get(data.enterpriseId)?.shares ?? 0;
+  const heldShares = shares.get(data.enterpriseId) ?? 0;
+  const availableShares = Math.min(issuedShares, heldShares);
   return data.shares <= availableShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: availableShares });
 };
 
@@ -80,7 +82,8 @@ type ReceiverLookups = MemberLookups & FundingLookups & { readonly receiver?: St
 
 const receiverIsMember: AssetRule<unknown, ReceiverLookups> = (asset, command, { receiver }) => {
   // `receiver` is absent when a gift from a signed paper is confirmed. It was checked when the gift was recorded.
-  const refusal = receiver && requiresMembership(command, asset, { enterprise: receiver });
+  if (!receiver) return undefined;
+  const refusal = requiresMembership(command, asset, { enterprise: receiver });
   return refusal && { ...refusal, field: 'to' };
 };
 

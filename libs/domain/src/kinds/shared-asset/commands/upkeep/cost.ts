@@ -54,7 +54,8 @@ function needsApproval(
   replacedCostId: string | undefined,
   known: AssociationLookups,
 ): boolean {
-  const highestAmount = Math.max(cost.minor, replacedCostId ? getOrThrow(asset.costs, replacedCostId).amount.minor : 0);
+  const replacedAmount = replacedCostId ? getOrThrow(asset.costs, replacedCostId).amount.minor : 0;
+  const highestAmount = Math.max(cost.minor, replacedAmount);
   const exceedsOwnersDecision = costRefusal(withoutCost(asset, replacedCostId), cost, known) !== undefined;
   const isAboveLimit = highestAmount > getRules(known.association).costLimit.minor;
   return isAboveLimit || exceedsOwnersDecision || isApprovedCost(asset, { costId: replacedCostId });
@@ -83,32 +84,31 @@ export const RecordAssetCost = assetCommand({
     const costId = newCostId(id);
     const wrongCost = corrects === undefined ? undefined : getOrThrow(asset.costs, corrects);
     // Without an `occurredAt`, a command gets the present time.
-    const incurredAt = wrongCost && occurredAt === now ? wrongCost.incurredAt : occurredAt;
-    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...cost } }, known);
+    const isDateGiven = occurredAt !== now;
+    const incurredAt = wrongCost && !isDateGiven ? wrongCost.incurredAt : occurredAt;
+    // A correction keeps the due date of the wrong cost, unless it names another.
+    const costWithDueDate = { ...ifSet({ dueAt: wrongCost?.dueAt }), ...cost };
+    const debt = supplierDebt({ now, data: costWithDueDate }, known);
+
     // A correction replaces the cost that is in the books (`countedCostId`), and any earlier entries for that cost that
     // still wait for approval (`waitingCostIds`).
     const { counted: countedCostId, waiting: waitingCostIds } = findReplacedCosts(asset, corrects);
     const awaitsApproval = needsApproval(asset, cost.amount, countedCostId, known);
-    const approvalField = awaitsApproval && { awaitsApproval: true as const };
+    const approvalField = awaitsApproval ? { awaitsApproval: true as const } : {};
     // The cost in the books is voided only once its correction needs no more approval.
     const costIdsToVoid = compact(awaitsApproval ? waitingCostIds : [...waitingCostIds, countedCostId]);
-    return accept<SharedAssetEvent>(
-      ...costIdsToVoid.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) })),
-      {
-        type: 'AssetCostRecorded',
-        data: { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: countedCostId }), costId, incurredAt },
-      },
-    );
+    const voidings = costIdsToVoid.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) }));
+    const data = { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: countedCostId }), costId, incurredAt };
+    return accept<SharedAssetEvent>(...voidings, { type: 'AssetCostRecorded', data });
   },
 });
 
 /** A consortium that owns the asset must be allowed to spend this amount on it. */
-const isApprovedByOwner: AssetRule<{ readonly costId: string }, AssociationLookups> = (asset, { data }, known) =>
-  costRefusal(
-    withoutCost(asset, findReplacedCosts(asset, data.costId).counted),
-    getOrThrow(asset.costs, data.costId).amount,
-    known,
-  );
+const isApprovedByOwner: AssetRule<{ readonly costId: string }, AssociationLookups> = (asset, { data }, known) => {
+  const { counted: replacedCostId } = findReplacedCosts(asset, data.costId);
+  const waitingCost = getOrThrow(asset.costs, data.costId);
+  return costRefusal(withoutCost(asset, replacedCostId), waitingCost.amount, known);
+};
 
 export const ApproveAssetCost = assetCommand({
   type: 'ApproveAssetCost',

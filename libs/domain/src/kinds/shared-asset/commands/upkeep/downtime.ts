@@ -123,13 +123,17 @@ export const ReportDowntime = assetCommand({
 function correctionEvents(before: Asset, after: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { bill, blamedBy, excused, start, end, closedAt } = booking;
   if (excused || !isRecentBooking(booking, now)) return [];
-  const time = bill ? { start: requireUsage(booking).handedOverAt, end: requireReturnTime(booking) } : { start, end };
+  const wasBilled = bill !== undefined;
+  const time = wasBilled
+    ? { start: requireUsage(booking).handedOverAt, end: requireReturnTime(booking) }
+    : { start, end };
   const isAffected = countDowntimeMinutes(after, booking, time) !== countDowntimeMinutes(before, booking, time);
   if (!isAffected) return [];
-  if (bill) return billEvents(after, booking, now);
+  if (wasBilled) return billEvents(after, booking, now);
 
   const endedBeforeDowntime = closedAt !== undefined && closedAt < requireDowntime(after).start;
-  if (!blamedBy || endedBeforeDowntime) return [];
+  const wasMissedOrReleasedLate = blamedBy !== undefined;
+  if (!wasMissedOrReleasedLate || endedBeforeDowntime) return [];
   const data = { ...bookingIds(after, booking), reason: 'The asset was out of service.' };
   return [{ type: 'BookingExcused', data }, ...feeWaivedEvents(after, booking, 'EXCUSED')];
 }
@@ -142,9 +146,9 @@ const requireDowntime = ({ downtime }: Asset) => orThrow(downtime, 'the downtime
  */
 const hasTheAsset = onBooking(({ status, start }, { downtime }, { now }) => {
   if (downtime) return refusal('OUT_OF_SERVICE', { instead: 'It was reported already.' });
-  return status === 'IN_USE' || (status === 'CONFIRMED' && start <= now)
-    ? undefined
-    : refusal('NOT_IN_USE', { status });
+  if (status === 'IN_USE') return undefined;
+  const hasBookedTimeBegun = status === 'CONFIRMED' && start <= now;
+  return hasBookedTimeBegun ? undefined : refusal('NOT_IN_USE', { status });
 });
 
 export const ReportBreakdown = memberAssetCommand({

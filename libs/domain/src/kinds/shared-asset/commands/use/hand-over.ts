@@ -64,9 +64,9 @@ const isTimeForHandOver = onBooking((booking, { bookings, calendar }, { occurred
   if (!wasMissed(booking) && bookings.some(wasReturnedLater))
     return refusal('ASSET_IN_HAND', { instead: 'Check the time.', field: 'occurredAt' });
   if (at >= start) return undefined;
-  const isTooEarly =
-    at < firstHandOver(booking) || blocksWithin(calendar, { start: at, end: start }).some(({ id }) => id !== bookingId);
-  return isTooEarly ? refusal('TOO_EARLY', { start }) : undefined;
+  if (at < firstHandOver(booking)) return refusal('TOO_EARLY', { start });
+  const isTakenBeforeStart = blocksWithin(calendar, { start: at, end: start }).some(({ id }) => id !== bookingId);
+  return isTakenBeforeStart ? refusal('TOO_EARLY', { start }) : undefined;
 });
 
 /** The fields of a hand-over and a return. Their time is `occurredAt`. */
@@ -106,15 +106,11 @@ export const RecordHandOver = assetCommand({
   decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
     const newDelegates = listNewDelegates(asset, requireExisting(enterprise.state), now);
     const booking = getOrThrow(asset.bookings, data.bookingId);
-    const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
+    const readingField = data.reading === undefined ? {} : { readingId: newReadingId(id) };
+    const delegatesField = newDelegates.length > 0 ? { otherDelegateIds: newDelegates } : {};
     const handedOver: SharedAssetEvent = {
       type: 'AssetHandedOver',
-      data: {
-        ...data,
-        ...readingId,
-        at: occurredAt,
-        ...(newDelegates.length > 0 && { otherDelegateIds: newDelegates }),
-      },
+      data: { ...data, ...readingField, at: occurredAt, ...delegatesField },
     };
     const waiverEvents = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
     return accept(...waiverEvents, ...withDueMaintenance(asset, [handedOver], now));

@@ -25,11 +25,18 @@ interface EnteredUse {
  * enterprise, starts outside the booked time, or has meter readings that the recorded use lacks.
  */
 export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking | undefined {
-  const booking = bookings.get(entry.corrects ?? '');
-  const { returnedAt, outReadingId, inReadingId } = booking?.usage ?? {};
-  if (!booking || !returnedAt || booking.isFromLogbook || booking.enterpriseId !== entry.enterpriseId) return undefined;
+  if (entry.corrects === undefined) return undefined;
+  const booking = bookings.get(entry.corrects);
+  if (!booking?.usage) return undefined;
+  const { returnedAt, outReadingId, inReadingId } = booking.usage;
+  if (!returnedAt) return undefined;
+  // A use from the logbook was never booked, so it has no booking to keep.
+  if (booking.isFromLogbook) return undefined;
+  if (booking.enterpriseId !== entry.enterpriseId) return undefined;
+
   const isAtBookedTime = entry.startsAt >= firstHandOver(booking) && entry.startsAt < latest(booking.end, returnedAt);
-  const addsReadings = entry.firstReading !== undefined && !(outReadingId && inReadingId);
+  const hasRecordedReadings = outReadingId !== undefined && inReadingId !== undefined;
+  const addsReadings = entry.firstReading !== undefined && !hasRecordedReadings;
   return isAtBookedTime && !addsReadings ? booking : undefined;
 }
 
@@ -80,13 +87,13 @@ export function keptBookingEvents(
 }
 
 /**
- * Returns the amount that an entry from the logbook would be billed, for the person who approves it. `paper` is the
+ * Returns the amount that an entry from the logbook would be billed, for the person who approves it. `input` is the
  * input of `RecordPastUse`. A booking that is kept is still billed from its booked start.
  */
-export function quoteEntry(asset: Asset, paper: JsonObject, now: Instant, isMember = true): Money | undefined {
-  const data = paper as unknown as EnteredUse;
+export function quoteEntry(asset: Asset, input: JsonObject, now: Instant, isMember = true): Money | undefined {
+  const data = input as unknown as EnteredUse;
   const booking = findKeptBooking(asset, data);
-  if (!booking) return quotePastUse(asset, paper, isMember);
+  if (!booking) return quotePastUse(asset, input, isMember);
   const assetAfter = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);
   return getOrThrow(assetAfter.bookings, booking.bookingId).bill?.amount;
 }

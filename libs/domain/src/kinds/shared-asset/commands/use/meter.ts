@@ -47,8 +47,10 @@ interface Correction {
 }
 
 /** Returns the booking at whose hand-over or return this reading was taken, or undefined for a reading between uses. */
-export const bookingWithReading = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
-  bookings.get(readings.find(({ readingId }) => readingId === id)?.bookingId ?? '');
+export function bookingWithReading({ bookings, readings }: Asset, id: string): Booking | undefined {
+  const reading = readings.find(({ readingId }) => readingId === id);
+  return reading?.bookingId === undefined ? undefined : bookings.get(reading.bookingId);
+}
 
 /**
  * The reading must exist, and the corrected value must differ from it. The reading must not belong to a use that ended
@@ -56,8 +58,10 @@ export const bookingWithReading = ({ bookings, readings }: Asset, id: string): B
  */
 const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
   const reading = asset.readings.find(({ readingId }) => readingId === data.readingId);
-  if (!reading || (reading.bookingId !== undefined && !isCorrectable(asset.bookings.get(reading.bookingId), now)))
-    return noSuch('reading', 'readingId');
+  if (!reading) return noSuch('reading', 'readingId');
+  const { bookingId } = reading;
+  const isOfTooOldUse = bookingId !== undefined && !isCorrectable(asset.bookings.get(bookingId), now);
+  if (isOfTooOldUse) return noSuch('reading', 'readingId');
   return reading.value === data.reading ? refusal('NOTHING_TO_CORRECT') : undefined;
 };
 
@@ -108,7 +112,8 @@ export const CorrectMeterReading = needsSecondPerson(
   (asset, { data }) => isInService(asset) && bookingWithReading(asset, data.readingId)?.bill,
   // The second person must be a treasurer or coordinator who does not act for the enterprise of that use. Both rules
   // return a refusal, or undefined if they pass.
-  (command, asset, known) =>
-    (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ??
-    requiresBookkeeperRole(command, asset, known),
+  (command, asset, known) => {
+    const ownMatterRefusal = isInService(asset) ? isNotOwnUse(asset, command, known) : undefined;
+    return ownMatterRefusal ?? requiresBookkeeperRole(command, asset, known);
+  },
 );

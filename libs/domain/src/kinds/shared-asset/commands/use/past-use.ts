@@ -56,11 +56,13 @@ type Entry = Command<FieldValues<typeof entryFields>>;
  * itself or, in the command that approves it, has the entry in `said`.
  */
 function lookUpBeneficiaries({ owner, bookings }: Asset, association: AssociationId, data: JsonObject = {}) {
-  const { corrects } = (data['said'] ?? data) as { readonly corrects?: string };
-  const ids = ifSet({ lender: owner.enterpriseId, formerUser: bookings.get(corrects ?? '')?.enterpriseId });
+  const entry = (data['said'] ?? data) as { readonly corrects?: string };
+  const wrongUse = entry.corrects === undefined ? undefined : bookings.get(entry.corrects);
+  const ids = ifSet({ lender: owner.enterpriseId, formerUser: wrongUse?.enterpriseId });
   return Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, enterpriseStream(association, id)]));
 }
 
+/** The keys of the enterprises in `known`, the looked-up states. `enterprise` is the one that the command names. */
 type Party = 'enterprise' | 'lender' | 'formerUser';
 
 /** Whether one of these people acts, or ever acted, for one of the looked-up enterprises. */
@@ -91,9 +93,11 @@ function withdrawalOfWrongUse(asset: Asset, { data, now }: Entry): SharedAssetEv
 
 function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLookups): SharedAssetEvent {
   const { enterpriseId, startsAt: start, endsAt: end, firstReading, lastReading, corrects } = data;
-  const toReading = (value: string, part: string) => ({ readingId: newId('reading', id, part), value });
-  const hasReadings = firstReading && lastReading;
-  const readings = hasReadings && { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') };
+  const toReading = (value: string, idSuffix: string) => ({ readingId: newId('reading', id, idSuffix), value });
+  const readingsField =
+    firstReading && lastReading
+      ? { readings: { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') } }
+      : {};
   const otherDelegateIds = listNewDelegates(asset, requireExisting(known.enterprise.state), now);
   const use = { assetId: asset.assetId, bookingId: newBookingId(id), enterpriseId, start, end };
   const terms = {
@@ -102,7 +106,7 @@ function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLooku
     ...(asset.rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
   };
   const optionalFields = {
-    ...(readings && { readings }),
+    ...readingsField,
     ...(otherDelegateIds.length > 0 && { otherDelegateIds }),
     ...ifSet({ corrects }),
   };
@@ -110,19 +114,21 @@ function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLooku
 }
 
 const correctsPastUse: AssetRule<Entry['data']> = ({ bookings }, { data: { corrects }, now }) => {
-  const wrongUse = bookings.get(corrects ?? '');
+  if (corrects === undefined) return undefined;
+  const wrongUse = bookings.get(corrects);
   const isPastUse = isCorrectable(wrongUse, now) && wrongUse?.usage?.returnedAt !== undefined;
-  return corrects === undefined || isPastUse ? undefined : noSuch('use', 'corrects');
+  return isPastUse ? undefined : noSuch('use', 'corrects');
 };
 
 /**
  * The enterprise must be allowed to book. That is not required if the entry corrects the enterprise's own use, so such
  * a use can be corrected after the enterprise has left.
  */
-const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, known) =>
-  findUse(asset, command.data.corrects)?.enterpriseId === command.data.enterpriseId
-    ? enterpriseRefusal(known.enterprise.state)
-    : mayBook(asset, command, known);
+const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, known) => {
+  const wrongUse = findUse(asset, command.data.corrects);
+  const correctsOwnUse = wrongUse?.enterpriseId === command.data.enterpriseId;
+  return correctsOwnUse ? enterpriseRefusal(known.enterprise.state) : mayBook(asset, command, known);
+};
 
 /**
  * The entry must change something. Its times and readings must fit the other records, without the use that it corrects.
@@ -156,7 +162,8 @@ export const RecordPastUse = needsSecondPerson(
       const assetAfter = stateAfter(asset, events, now);
       const wrongUse = findUse(asset, command.data.corrects);
       const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
-      const bill = billEvents(assetAfter, getOrThrow(assetAfter.bookings, newBookingId(id)), now, { replacesCharge });
+      const enteredUse = getOrThrow(assetAfter.bookings, newBookingId(id));
+      const bill = billEvents(assetAfter, enteredUse, now, { replacesCharge });
       return accept(...events, ...bill, ...eventsIfMaintenanceIsDue(assetAfter, now));
     },
   }),
@@ -166,7 +173,8 @@ export const RecordPastUse = needsSecondPerson(
     const isOwnMatter = actsForAny(known, ['enterprise', 'lender'], [command.actor]);
     if (isOwnMatter) return true;
     if (!wrongUse) return false;
-    return !wrongUse.isFromLogbook || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
+    const correctsBookedUse = !wrongUse.isFromLogbook;
+    return correctsBookedUse || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
   },
   // The second person must be a treasurer or coordinator who acts for no enterprise that gains by the entry.
   // `requiresBookkeeperRole` is a rule: it returns a refusal, or undefined if the person has one of these roles.
@@ -174,9 +182,10 @@ export const RecordPastUse = needsSecondPerson(
     // This rule also runs for the list of a person's approvals, where `lookupsOf` was not loaded. `lookUpFurther` has
     // the missing streams loaded.
     const streams = isInService(asset) ? lookUpBeneficiaries(asset, command.association, { ...command.data }) : {};
-    return actsForAny(lookUpFurther(known, streams), ['lender', 'formerUser'], [command.actor])
-      ? refusal('OWN_MATTER')
-      : requiresBookkeeperRole(command, asset, known);
+    const knownWithBeneficiaries = lookUpFurther(known, streams);
+    const actsForBeneficiary = actsForAny(knownWithBeneficiaries, ['lender', 'formerUser'], [command.actor]);
+    if (actsForBeneficiary) return refusal('OWN_MATTER');
+    return requiresBookkeeperRole(command, asset, known);
   },
 );
 

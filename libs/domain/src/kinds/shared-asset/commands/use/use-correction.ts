@@ -37,8 +37,8 @@ export const correctedUse = (booking: Booking, { start, end }: Slot): Slot => ({
 const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
-  if (use.start === requireUsage(booking).handedOverAt && use.end === requireUsage(booking).returnedAt)
-    return refusal('NOTHING_TO_CORRECT', { field: 'end' });
+  const { handedOverAt, returnedAt } = requireUsage(booking);
+  if (use.start === handedOverAt && use.end === returnedAt) return refusal('NOTHING_TO_CORRECT', { field: 'end' });
   if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
   if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
   // The time that the booking would occupy in the calendar after the correction.
@@ -47,9 +47,8 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const isTaken = blocksWithin(asset.calendar, occupiedTime).some(
     ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
-  return isTaken || findOtherUse(asset, booking, use)
-    ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' })
-    : undefined;
+  const wasOccupied = isTaken || findOtherUse(asset, booking, use) !== undefined;
+  return wasOccupied ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' }) : undefined;
 };
 
 type Corrected = RecordedSharedAssetEvent<'UseCorrected'>['data'];
@@ -103,10 +102,10 @@ export interface CorrectedUse extends Slot {
  * from a signed paper. The result is undefined if no such correction waits.
  */
 export function findUseToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
-  const paper = asset.words.get(wordId);
-  if (paper?.command !== CorrectUse.type) return undefined;
+  const waitingCommand = asset.words.get(wordId);
+  if (waitingCommand?.command !== CorrectUse.type) return undefined;
   // `said` is the input of the waiting command.
-  const correction = paper.said as unknown as Correction;
+  const correction = waitingCommand.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
   if (!booking?.usage) return undefined;
   const start = booking.usage.handedOverAt;
