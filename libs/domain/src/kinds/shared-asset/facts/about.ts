@@ -1,5 +1,5 @@
 // Helpers that build the facts about shared assets. A fact says what an event means for an enterprise's participation,
-// savings or reliability. The parameter `part` is the id of the booking or run that a fact is about.
+// savings or reliability.
 import {
   ifSet,
   money,
@@ -17,10 +17,10 @@ interface OfAsset {
   readonly assetId: string;
 }
 
-/** A fact about the whole asset or, with `part`, about one booking or run. */
-export const assetFact = ({ assetId }: OfAsset, fact: FactWithoutAction, part?: string): NewFact => ({
+/** A fact about the whole asset or about one booking or run. A fact calls such a booking or run a `part`. */
+export const assetFact = ({ assetId }: OfAsset, fact: FactWithoutAction, bookingOrRunId?: string): NewFact => ({
   ...fact,
-  action: { kind: 'sharedAsset', id: assetId, ...ifSet({ part }) },
+  action: { kind: 'sharedAsset', id: assetId, ...ifSet({ part: bookingOrRunId }) },
 });
 
 /** States that an enterprise takes part, unless a delegate acted for it before or it has shares, a booking or a run. */
@@ -44,45 +44,57 @@ export interface Commitment {
 
 /**
  * Returns the facts of a commitment: the commitment itself, and the most that the enterprise may have to pay for it.
- * @param event the event that made the commitment
- * @param earlier the event that made the commitment that this one replaces
+ * @param eventId the event that made the commitment
+ * @param earlierEventId the event that made the commitment that this one replaces
  */
 export function commitmentFacts(
   asset: Asset,
   commitment: Commitment,
-  event: EventId,
-  earlier?: EventId,
-  part?: string,
+  eventId: EventId,
+  earlierEventId?: EventId,
+  bookingOrRunId?: string,
 ): NewFact[] {
   const fact = assetFact(
     asset,
-    { fact: 'committed', ...commitment, binding: true, ...factIds('committed', event, earlier) },
-    part,
+    { fact: 'committed', ...commitment, binding: true, ...factIds('committed', eventId, earlierEventId) },
+    bookingOrRunId,
   );
-  return [fact, ...exposureFacts(asset, commitment, commitment.value, part)];
+  return [fact, ...exposureFacts(asset, commitment, commitment.value, bookingOrRunId)];
 }
 
 /**
  * States that a commitment has ended.
- * @param event the event that ended it
+ * @param eventId the event that ended it
  * @param committedIn the event that made it
  */
 export function commitmentEndedFacts(
   asset: Asset,
   commitment: Commitment,
-  event: EventId,
+  eventId: EventId,
   committedIn: EventId,
-  part?: string,
+  bookingOrRunId?: string,
 ): NewFact[] {
   const zeroValue = commitment.value && money(0, commitment.value.currency);
   // One event may end the commitments of many enterprises, so the id of the fact contains the enterprise.
-  const ids = { ...factIds('committed', event, committedIn), id: `${event}/committed/${commitment.enterprise}` };
-  const fact = assetFact(asset, { fact: 'committed', ...commitment, value: zeroValue, binding: false, ...ids }, part);
-  return [fact, ...exposureFacts(asset, commitment, zeroValue, part)];
+  const ids = { ...factIds('committed', eventId, committedIn), id: `${eventId}/committed/${commitment.enterprise}` };
+  const fact = assetFact(
+    asset,
+    { fact: 'committed', ...commitment, value: zeroValue, binding: false, ...ids },
+    bookingOrRunId,
+  );
+  return [fact, ...exposureFacts(asset, commitment, zeroValue, bookingOrRunId)];
 }
 
 /**
  * States the most that the enterprise may have to pay, if that is known. `secured` is zero, as there are no deposits.
  */
-const exposureFacts = (asset: Asset, { enterprise }: Commitment, value: Money | null, part?: string): NewFact[] =>
-  value ? [assetFact(asset, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }, part)] : [];
+function exposureFacts(
+  asset: Asset,
+  { enterprise }: Commitment,
+  value: Money | null,
+  bookingOrRunId?: string,
+): NewFact[] {
+  if (!value) return [];
+  const secured = money(0, value.currency);
+  return [assetFact(asset, { fact: 'exposure', enterprise, value, secured }, bookingOrRunId)];
+}

@@ -38,9 +38,9 @@ export function confirmed(
   event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver'>,
 ): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
+  const noEarlierCommitment = undefined;
   return [
-    // The earlier event is `undefined`, since this commitment replaces no earlier one.
-    ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, undefined, booking.bookingId),
+    ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, noEarlierCommitment, booking.bookingId),
     ...obligationDueFacts(asset, booking, 'BOOKING', event.association),
   ];
 }
@@ -52,11 +52,12 @@ export function confirmed(
 export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingExtended'>): NewFact[] {
   const { end, expectedCharge, joins } = event.data;
   const booking = { ...requireBookingOfEvent(asset, event), end, expectedCharge };
-  const absorbedBooking = asset.bookings.get(joins ?? '');
+  const absorbedBooking = joins === undefined ? undefined : asset.bookings.get(joins);
+  const openDuty = booking.usage ? 'RETURN' : 'BOOKING';
   return [
     ...(absorbedBooking ? unusedBookingFacts(asset, absorbedBooking, event, { outcome: neutral }) : []),
     ...commitmentFacts(asset, toBookingCommitment(booking), event.eventId, booking.confirmedBy, booking.bookingId),
-    ...obligationDueFacts(asset, booking, booking.usage ? 'RETURN' : 'BOOKING', event.association),
+    ...obligationDueFacts(asset, booking, openDuty, event.association),
   ];
 }
 
@@ -117,24 +118,19 @@ export const bookingResult = (
   dutyResultFacts(asset, booking, 'BOOKING', { ...observation, ...factIds('booking', eventId, booking.blamedBy) });
 
 /** Ends the commitment and states its result. There are no facts for a booking that was never confirmed. */
-const unusedBookingFacts = (
+function unusedBookingFacts(
   asset: Asset,
   booking: Booking,
   event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced' | 'BookingLapsed' | 'BookingExtended'>,
   observation: Omit<Observation, 'at'>,
-): NewFact[] =>
-  booking.status === 'CONFIRMED' && booking.confirmedBy
-    ? [
-        ...commitmentEndedFacts(
-          asset,
-          toBookingCommitment(booking),
-          event.eventId,
-          booking.confirmedBy,
-          booking.bookingId,
-        ),
-        ...bookingResult(asset, booking, event, { ...observation, at: event.occurredAt }),
-      ]
-    : [];
+): NewFact[] {
+  const { status, confirmedBy, bookingId } = booking;
+  if (status !== 'CONFIRMED' || !confirmedBy) return [];
+  return [
+    ...commitmentEndedFacts(asset, toBookingCommitment(booking), event.eventId, confirmedBy, bookingId),
+    ...bookingResult(asset, booking, event, { ...observation, at: event.occurredAt }),
+  ];
+}
 
 export const requireBookingOfEvent = (
   { bookings }: Asset,
@@ -147,7 +143,7 @@ export const toBookingCommitment = (booking: Booking): Commitment => ({
   value: booking.expectedCharge,
 });
 
-/** The two obligations of a booking: to use it, and to return the asset when it ends. */
+/** The two duties of a booking: to use it, and to return the asset when it ends. Facts call a duty an `obligation`. */
 type Duty = 'BOOKING' | 'RETURN';
 
 const obligationTerms = ({ bookingId, start, end, noShowAt, returnGraceHours }: Booking, duty: Duty) =>

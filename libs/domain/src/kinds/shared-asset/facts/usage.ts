@@ -34,11 +34,12 @@ export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
 export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
   const { isAsBooked, countsAsKept, at } = event.data;
+  // `isAsBooked` means that nobody recorded the hand-over. Without `countsAsKept`, such a booking does not count.
+  const outcome = isAsBooked && !countsAsKept ? neutral : '1';
   return [
     // The commitment of a displaced booking has ended, so it is stated again.
     ...(booking.status === 'DISPLACED' ? confirmed(asset, event) : []),
-    // `isAsBooked` means that nobody recorded the hand-over. Without `countsAsKept`, such a booking does not count.
-    ...bookingResult(asset, booking, event, { outcome: isAsBooked && !countsAsKept ? neutral : '1', at }),
+    ...bookingResult(asset, booking, event, { outcome, at }),
     ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
 }
@@ -66,7 +67,8 @@ export function returned(
   if (booking.isFromLogbook) return [];
   // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: requireUsage(booking).handedOverAt, end: event.data.at } : event.data;
-  const outcome = 'isAsBooked' in event.data ? neutral : returnOutcome(asset, booking, use);
+  const isReturnUnrecorded = 'isAsBooked' in event.data;
+  const outcome = isReturnUnrecorded ? neutral : returnOutcome(asset, booking, use);
   return returnResult(asset, booking, event, { outcome, at: use.end });
 }
 

@@ -63,13 +63,15 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
     ownersAmount: earlierBill.ownersAmount,
   };
   // With monthly invoices, a credit note and the replacement of a charged use don't wait for the end of the month.
-  const credits = findCreditedBilling(asset, booking, newBill.amount);
+  const creditedInvoiceId = findCreditedInvoiceId(asset, booking, newBill.amount);
+  const needsCreditNote = creditedInvoiceId !== undefined;
   const isInvoicedAtOnce = timing.replacesCharge && booking.isInvoicedMonthly;
-  const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, booking, timing.billedAt ?? at);
+  const invoiceAt = needsCreditNote || isInvoicedAtOnce ? at : findInvoiceTime(asset, booking, timing.billedAt ?? at);
+  const timeToPayStartsAt = latest(invoiceAt ?? at, at);
   const charge = {
     chargeId,
-    dueAt: calculateDueDate(booking, latest(invoiceAt ?? at, at)),
-    ...ifSet({ invoiceAt, credits }),
+    dueAt: calculateDueDate(booking, timeToPayStartsAt),
+    ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,
     ...(replaces && { replaces, revises: true as const }),
@@ -90,7 +92,7 @@ const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, bi
   isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
 
 /** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */
-const findCreditedBilling = (asset: Asset, use: Booking, amount: Money): string | undefined =>
+const findCreditedInvoiceId = (asset: Asset, use: Booking, amount: Money): string | undefined =>
   amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
 
 /** If an enterprise owns the asset, returns what it earns of the charge: all but the association's fee. */
@@ -105,26 +107,28 @@ export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money):
 }
 
 /** The ids of fees are derived from these words, so the words never change. */
-const feeParts: Readonly<Record<FeeCause, string>> = { NO_SHOW: 'no-show', LATE_RELEASE: 'late-release' };
+const feeIdSuffixes: Readonly<Record<FeeCause, string>> = { NO_SHOW: 'no-show', LATE_RELEASE: 'late-release' };
 
 /**
  * Returns the event that charges a fee, if the tariff at the booking's start has one. The fee is at most what it was
- * when the booking was confirmed. `part` is the fraction of the booked time that the fee is charged for.
+ * when the booking was confirmed. A fee can be charged for only a fraction of the booked time.
  */
 export function bookingFeeEvents(
   asset: Asset,
   booking: Booking,
   cause: FeeCause,
   at: Instant,
-  part = new Decimal(1),
+  chargedFraction = new Decimal(1),
 ): SharedAssetEvent[] {
   const tariff = tariffAt(asset, booking.start);
   if (!tariff) return [];
-  const fullFee = Math.min(feesByCause(tariff)[cause], booking.feesAtMost?.[cause] ?? 0);
-  const amount = money(part.times(fullFee).floor().toNumber(), asset.currency);
+  const feeByTariff = feesByCause(tariff)[cause];
+  const feeWhenConfirmed = booking.feesAtMost?.[cause] ?? 0;
+  const fullFee = Math.min(feeByTariff, feeWhenConfirmed);
+  const amount = money(chargedFraction.times(fullFee).floor().toNumber(), asset.currency);
   if (amount.minor === 0) return [];
   const { tariffId } = tariff;
-  const chargeId = partId('charge', booking.bookingId, feeParts[cause]);
+  const chargeId = partId('charge', booking.bookingId, feeIdSuffixes[cause]);
   const data = {
     ...bookingIds(asset, booking),
     cause,
@@ -172,7 +176,8 @@ function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booki
 function billedMinutes(asset: Asset, booking: Booking): number {
   const { handedOverAt } = requireUsage(booking);
   const previousUse = findOtherUse(asset, booking, { start: booking.start, end: handedOverAt });
-  return minutesInService(asset, booking, previousUse ? handedOverAt : earliest(booking.start, handedOverAt));
+  const billedFrom = previousUse ? handedOverAt : earliest(booking.start, handedOverAt);
+  return minutesInService(asset, booking, billedFrom);
 }
 
 /** The minutes from `start` until the return in which the asset was in service. An excused use has none. */
@@ -187,7 +192,8 @@ function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from
     readings.findLast(({ readingId }) => readingId === id)?.value;
   const from = findReadingValue(usage?.outReadingId);
   const to = findReadingValue(usage?.inReadingId);
-  return from === undefined || to === undefined ? undefined : { from, to: excused ? from : to };
+  if (from === undefined || to === undefined) return undefined;
+  return excused ? { from, to: from } : { from, to };
 }
 
 function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
@@ -205,8 +211,11 @@ const requireMeterUnit = ({ meterUnit }: Asset): string => orThrow(meterUnit, 't
 export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
   return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
     const baseline = verifiedBaseline(asset, basis, requireUsage(booking).handedOverAt);
-    const quantity = baseline && comparedQuantity(baseline, asset, booking);
-    if (!quantity || amountRefusal(exactAmount(baseline.rate, quantity), 'rate')) return [];
+    if (!baseline) return [];
+    const quantity = comparedQuantity(baseline, asset, booking);
+    if (!quantity) return [];
+    const isImpossibleAmount = amountRefusal(exactAmount(baseline.rate, quantity), 'rate') !== undefined;
+    if (isImpossibleAmount) return [];
     return [{ baselineId: baseline.baselineId, basis, quantity, cost: amountAt(baseline.rate, quantity) }];
   });
 }
@@ -226,7 +235,9 @@ const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): 
 /** The refusal if the use would cost more than the largest amount. Only a wrong reading can lead to this. */
 export function useRefusal(asset: Asset, booking: Booking): Refusal | undefined {
   const tariff = tariffAt(asset, requireUsage(booking).handedOverAt);
-  const units = tariff?.basis === 'METER' ? unitsUsed(asset, booking) : undefined;
-  if (!tariff || !units) return undefined;
-  return amountRefusal(exactAmount(booking.member ? tariff.member : tariff.nonMember, units), 'reading');
+  if (tariff?.basis !== 'METER') return undefined;
+  const units = unitsUsed(asset, booking);
+  if (!units) return undefined;
+  const rate = booking.member ? tariff.member : tariff.nonMember;
+  return amountRefusal(exactAmount(rate, units), 'reading');
 }

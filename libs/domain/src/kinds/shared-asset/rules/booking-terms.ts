@@ -32,6 +32,10 @@ export function bookingTerms(
   const { paymentDueDays, paymentReference: fullWeightAmount } = getRules(known.association);
   const member = isMember(known.enterprise.state);
   const isBilledAsBooked = rules.isBilledAsBooked && tariffAt(asset, slot.start)?.basis !== 'METER';
+  // If the booked time is billed without a hand-over, the use begins by itself at `noShowAt`. That is then the booked
+  // start, so that nobody can release a time that they are using.
+  const waitForHandOver = isBilledAsBooked ? 0 : minutesToMilliseconds(rules.noShowMinutes);
+  const noShowAt = earliest(slot.end, later(slot.start, waitForHandOver));
   return {
     assetId,
     bookingId,
@@ -41,9 +45,7 @@ export function bookingTerms(
     rulesVersion,
     ...quotaTerms(asset, slot),
     cutOffAt: later(slot.start, -minutesToMilliseconds(rules.cutOffHours * 60)),
-    // If the booked time is billed without a hand-over, the use begins by itself at `noShowAt`. That is then the booked
-    // start, so that nobody can release a time that they are using.
-    noShowAt: earliest(slot.end, later(slot.start, isBilledAsBooked ? 0 : minutesToMilliseconds(rules.noShowMinutes))),
+    noShowAt,
     ...(isBilledAsBooked && { isBilledAsBooked }),
     ...(rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
     lateReleaseOutcome: rules.lateReleaseOutcome,
@@ -88,9 +90,12 @@ export const isInGrace = ({ graceEndsAt }: Booking, at: Instant): boolean =>
 const minutesToMilliseconds = (count: number): number => count * 60_000;
 
 /** Members may book, and others if the access rules allow it. */
-export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, { enterprise }) =>
-  enterpriseRefusal(enterprise.state) ??
-  (isMember(enterprise.state) || rules.nonMembers ? undefined : refusal('NOT_A_MEMBER'));
+export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, { enterprise }) => {
+  const registrationRefusal = enterpriseRefusal(enterprise.state);
+  if (registrationRefusal) return registrationRefusal;
+  const isAdmitted = isMember(enterprise.state) || rules.nonMembers;
+  return isAdmitted ? undefined : refusal('NOT_A_MEMBER');
+};
 
 /** The refusal if the booking would exceed the enterprise's quota in any of the periods that it falls in. */
 export function quotaRefusal(asset: Asset, enterpriseId: EnterpriseId, slot: Slot): Refusal | undefined {

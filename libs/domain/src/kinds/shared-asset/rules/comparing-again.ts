@@ -23,11 +23,13 @@ export function comparedAgainEvents(
   const remainingBookings = asset.bookings.filter(
     (booking, id) => id > afterBookingId && isRecentBooking(booking, now),
   );
-  const uses = [...remainingBookings.sortBy((_booking, id) => id).values()].flatMap((booking) => {
+  const bookingsInOrder = [...remainingBookings.sortBy((_booking, id) => id).values()];
+  const uses = bookingsInOrder.flatMap((booking) => {
     if (!booking.bill) return [];
     const baselines = baselineCosts(asset, booking);
     const use = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
-    return baselines.some((rate) => rate.baselineId === baselineId) ? [use] : [];
+    const isAffected = baselines.some((baseline) => baseline.baselineId === baselineId);
+    return isAffected ? [use] : [];
   });
   return uses.slice(0, maxUsesPerAppend).map((use, index) => {
     const hasMore = index === maxUsesPerAppend - 1 && uses.length > maxUsesPerAppend;

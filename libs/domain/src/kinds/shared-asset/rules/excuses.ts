@@ -18,12 +18,12 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
       field: 'occurredAt',
     });
   const time = { start: at, end: booking.end };
-  return blocksWithin(asset.calendar, time).length > 0 || findOtherUse(asset, booking, time)
-    ? refusal('NOT_CONFIRMED', {
-        why: 'this booking was missed, and somebody else has its slot now. Excuse the booking instead',
-        field: 'bookingId',
-      })
-    : undefined;
+  const isTaken = blocksWithin(asset.calendar, time).length > 0 || findOtherUse(asset, booking, time) !== undefined;
+  if (!isTaken) return undefined;
+  return refusal('NOT_CONFIRMED', {
+    why: 'this booking was missed, and somebody else has its slot now. Excuse the booking instead',
+    field: 'bookingId',
+  });
 }
 
 /** Finds another booking whose enterprise had the asset during this time, even if that was after its booked end. */

@@ -56,9 +56,13 @@ export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, n
 export function findUseToContinue(asset: Asset, next: Booking): Booking | undefined {
   if (next.status !== 'CONFIRMED') return undefined;
   const previousBlock = blocksWithin(asset.calendar, { start: firstHandOver(next), end: next.start }).at(-1);
-  const runningUse = previousBlock && asset.bookings.get(previousBlock.id);
-  if (runningUse?.status !== 'IN_USE' || runningUse.enterpriseId !== next.enterpriseId) return undefined;
-  return runningUse.usage?.isAsBooked || isTooLate(asset, runningUse, next.start) ? undefined : runningUse;
+  if (!previousBlock) return undefined;
+  const previousBooking = asset.bookings.get(previousBlock.id);
+  if (previousBooking?.status !== 'IN_USE') return undefined;
+  if (previousBooking.enterpriseId !== next.enterpriseId) return undefined;
+  // A use without a recorded hand-over ends by itself at its booked end.
+  if (previousBooking.usage?.isAsBooked) return undefined;
+  return isTooLate(asset, previousBooking, next.start) ? undefined : previousBooking;
 }
 
 /**
@@ -66,9 +70,12 @@ export function findUseToContinue(asset: Asset, next: Booking): Booking | undefi
  * running use or that next booking.
  */
 export function findContinuation(asset: Asset, booking: Booking) {
-  const [followingBlock] = blocksWithin(asset.calendar, { start: booking.end, end: later(booking.end, 1) });
+  const momentAfterEnd = { start: booking.end, end: later(booking.end, 1) };
+  const [followingBlock] = blocksWithin(asset.calendar, momentAfterEnd);
   const followingBooking = followingBlock && asset.bookings.get(followingBlock.id);
   const next = booking.status === 'IN_USE' ? followingBooking : booking;
-  const runningUse = next && findUseToContinue(asset, next);
-  return runningUse && extendedEvent(asset, runningUse, { end: next.end, joins: next.bookingId });
+  if (!next) return undefined;
+  const runningUse = findUseToContinue(asset, next);
+  if (!runningUse) return undefined;
+  return extendedEvent(asset, runningUse, { end: next.end, joins: next.bookingId });
 }

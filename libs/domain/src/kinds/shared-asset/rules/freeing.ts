@@ -108,15 +108,14 @@ export function withPromotions(
 ): readonly SharedAssetEvent[] {
   const promotions: SharedAssetEvent[] = [];
   let assetAfter = stateAfter(asset, events, now);
-  if (assetAfter.status !== 'SHARED' || unavailableRefusal(assetAfter, now)) return events;
+  const isBookable = assetAfter.status === 'SHARED' && unavailableRefusal(assetAfter, now) === undefined;
+  if (!isBookable) return events;
   for (const bookingId of assetAfter.waitlist) {
     const waitingBooking = getOrThrow(assetAfter.bookings, bookingId);
-    if (
-      waitingBooking.start <= now ||
-      isTaken(assetAfter, waitingBooking) ||
-      quotaRefusal(assetAfter, waitingBooking.enterpriseId, waitingBooking)
-    )
-      continue;
+    const hasBegun = waitingBooking.start <= now;
+    if (hasBegun || isTaken(assetAfter, waitingBooking)) continue;
+    const exceedsQuota = quotaRefusal(assetAfter, waitingBooking.enterpriseId, waitingBooking) !== undefined;
+    if (exceedsQuota) continue;
     const promotion = promotedEvent(assetAfter, waitingBooking, now);
     promotions.push(promotion);
     assetAfter = stateAfter(assetAfter, [promotion], now);

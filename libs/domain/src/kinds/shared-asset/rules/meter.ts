@@ -17,10 +17,9 @@ export const fitsTheMeter: AssetRule<{ readonly reading?: string }> = (asset, co
   if (reading === undefined) return refusal('READING_NEEDED', { unit: asset.meterUnit });
   const lastReading = asset.readings.last();
   if (!lastReading) return undefined;
-  return (
-    isAfterLastReading(asset, command, known) ??
-    (isBelow(reading, lastReading.value) ? fallingRefusal(lastReading) : undefined)
-  );
+  const timeRefusal = isAfterLastReading(asset, command, known);
+  if (timeRefusal) return timeRefusal;
+  return isBelow(reading, lastReading.value) ? fallingRefusal(lastReading) : undefined;
 };
 
 const isAfterLastReading = isNotBefore(({ readings }: Metered) => readings.last()?.at);

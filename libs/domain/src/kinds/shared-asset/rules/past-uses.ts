@@ -48,12 +48,13 @@ export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal
   if (minutesOf(time) > longestUseDays * minutesPerDay)
     return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
   if (time.start < usesKeptSince(now) || time.end <= arrivedAt) return refusal('USE_TOO_LONG_AGO');
-  const isTaken =
-    blocksWithin(calendar, time).some(({ of: blockKind }) => blockKind !== 'DOWNTIME') ||
-    bookings.some(
-      ({ usage }) => usage !== undefined && overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? now }, time),
-    );
-  return isTaken ? refusal('USE_OVERLAPS') : undefined;
+  const isTakenInCalendar = blocksWithin(calendar, time).some(({ of: blockKind }) => blockKind !== 'DOWNTIME');
+  if (isTakenInCalendar) return refusal('USE_OVERLAPS');
+  // A use can last beyond its booked end, which the calendar does not show.
+  const overlapsOtherUse = bookings.some(
+    ({ usage }) => usage !== undefined && overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? now }, time),
+  );
+  return overlapsOtherUse ? refusal('USE_OVERLAPS') : undefined;
 }
 
 /** Returns a refusal if these units would cost a member or a non-member more than the largest possible amount. */

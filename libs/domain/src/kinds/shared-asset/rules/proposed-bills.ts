@@ -43,11 +43,10 @@ export const withoutIdlePrice = ({ rules }: Asset, { member, nonMember }: JsonOb
 export function describeTariffCorrection(asset: Asset, { corrects, ...terms }: JsonObject, now: Instant) {
   const wrongTariff = findTariff(asset, corrects as string | undefined);
   if (!wrongTariff) return {};
-  const accounts = listBillDifferences(asset, wrongTariff.tariffId, terms as unknown as TariffTerms, now).map(
-    ({ enterpriseId, difference }) => ({
-      enterpriseId,
-      [difference.minor < 0 ? 'owesLess' : 'owesMore']: absoluteAmount(difference),
-    }),
-  );
+  const billDifferences = listBillDifferences(asset, wrongTariff.tariffId, terms as unknown as TariffTerms, now);
+  const accounts = billDifferences.map(({ enterpriseId, difference }) => {
+    const direction = difference.minor < 0 ? 'owesLess' : 'owesMore';
+    return { enterpriseId, [direction]: absoluteAmount(difference) };
+  });
   return { corrects: undefined, startsAt: wrongTariff.startsAt, accounts };
 }

@@ -27,15 +27,13 @@ export function listOccurrences(series: Series, timeZone: string, maxSlots: numb
   const offsetFor = (index: number) => ({ [units[every]]: index * interval });
   let slotStart = start;
   while (slotStart <= lastAt) {
-    if (slots.length === maxSlots) return refusal('TOO_MANY_OCCURRENCES', { most: maxSlots });
-    const offset = offsetFor(slots.length);
-    const slotEnd = slots.length === 0 ? end : instantOf(occurrenceEnd(firstStart, offset, length));
+    const index = slots.length;
+    if (index === maxSlots) return refusal('TOO_MANY_OCCURRENCES', { most: maxSlots });
+    const endByLocalTime = index === 0 ? end : instantOf(occurrenceEnd(firstStart, offsetFor(index), length));
     // If the clocks skip this time, the end is not after the start. The usual length then gives the end.
-    slots.push({
-      start: slotStart,
-      end: slotEnd > slotStart ? slotEnd : later(slotStart, millisecondsBetween(start, end)),
-    });
-    slotStart = instantOf(firstStart.add(offsetFor(slots.length)));
+    const slotEnd = endByLocalTime > slotStart ? endByLocalTime : later(slotStart, millisecondsBetween(start, end));
+    slots.push({ start: slotStart, end: slotEnd });
+    slotStart = instantOf(firstStart.add(offsetFor(index + 1)));
   }
   return slots;
 }

@@ -106,8 +106,20 @@ function fillCapacity({ participants, capacity }: Run) {
  * Whether the cost exceeds the estimate by no more than the association's tolerance. Otherwise another person has to
  * approve it.
  */
-const isAsEstimated = ({ estimatedCost }: Run, cost: Money, tolerance: string): boolean =>
-  new Decimal(cost.minor).lte(new Decimal(estimatedCost.minor).times(new Decimal(1).plus(tolerance)));
+function isAsEstimated({ estimatedCost }: Run, cost: Money, tolerance: string): boolean {
+  const highestToleratedCost = new Decimal(estimatedCost.minor).times(new Decimal(1).plus(tolerance));
+  return highestToleratedCost.gte(cost.minor);
+}
+
+function needsApproval(asset: Asset, run: Run, cost: Money, known: AssociationLookups): boolean {
+  const { invoiceTolerance } = getRules(known.association);
+  // A cost that another person has approved is corrected only with another approval.
+  if (run.isCostApproved) return true;
+  if (!isAsEstimated(run, cost, invoiceTolerance)) return true;
+  // A consortium that owns the asset may spend only a limited amount on it.
+  const exceedsOwnersLimit = costRefusal(asset, cost, known) !== undefined;
+  return exceedsOwnersLimit;
+}
 
 interface StatedCost {
   readonly bill: RunBill;
@@ -119,11 +131,8 @@ interface StatedCost {
 /** Records the cost of a run and, if nobody has to approve it, each participant's part. */
 export function runCostStatedEvents(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
   const data = runCostData(asset, run, bill);
-  const { invoiceTolerance: tolerance } = getRules(known.association);
-  // A cost that another person has approved is corrected only with another approval.
-  const needsApproval =
-    run.isCostApproved || !isAsEstimated(run, bill.cost, tolerance) || costRefusal(asset, bill.cost, known);
-  if (needsApproval) return [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
+  if (needsApproval(asset, run, bill.cost, known))
+    return [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
   return [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)];
 }
 
@@ -145,8 +154,8 @@ export function costSharedEvents(
   const { runId, completed, paymentDueDays, reference } = run;
   const { at, absent } = orThrow(completed, 'the completion of the run');
   const members = [...run.participants.keys()].sort();
-  const shares = members.map((id) => ({ id, weight: costWeight(run, id) }));
-  const splitAmongMembers = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
+  const weights = members.map((id) => ({ id, weight: costWeight(run, id) }));
+  const splitAmongMembers = (amount: Money) => allocate(amount, weights, { action: assetId, line: runId });
   const parts = splitAmongMembers(cost);
   const replacedParts = run.bill && splitAmongMembers(run.bill.cost);
   return members.map((enterpriseId): SharedAssetEvent => {

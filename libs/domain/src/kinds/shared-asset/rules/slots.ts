@@ -42,8 +42,11 @@ interface OfEnterprise {
 }
 
 /** Like `slotRefusal`, but without a search for free times. For callers that check many slots. */
-export const basicSlotRefusal = (asset: Asset, slot: Slot, now: Instant): Refusal | undefined =>
-  boundsRefusal(asset, slot, now) ?? unavailableRefusal(asset, now) ?? (isTaken(asset, slot) ? slotTaken : undefined);
+export function basicSlotRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
+  const firstRefusal = boundsRefusal(asset, slot, now) ?? unavailableRefusal(asset, now);
+  if (firstRefusal) return firstRefusal;
+  return isTaken(asset, slot) ? slotTaken : undefined;
+}
 
 const slotTaken = refusal('SLOT_TAKEN', { instead: 'Join the waitlist for it.' });
 
@@ -61,8 +64,8 @@ export function boundsRefusal(asset: Asset, slot: Slot, now: Instant): Refusal |
 /** A booking must begin and end at whole minutes, in the future and not too far ahead. */
 function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
   const firstRefusal = timeRefusal(slot, now);
-  if (firstRefusal || !isTooFar(asset, slot, now)) return firstRefusal;
-  return refusal('TOO_FAR_AHEAD', { days: asset.rules.horizonDays });
+  if (firstRefusal) return firstRefusal;
+  return isTooFar(asset, slot, now) ? refusal('TOO_FAR_AHEAD', { days: asset.rules.horizonDays }) : undefined;
 }
 
 /**
@@ -136,9 +139,9 @@ function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Re
     ({ id }) => slot.enterpriseId !== undefined && asset.bookings.get(id)?.enterpriseId === slot.enterpriseId,
   );
   const slotTexts = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));
-  const suggestion = slotTexts.length > 0 && `Free next: ${slotTexts.join(', ')} (${asset.timeZone}).`;
+  const suggestion = slotTexts.length > 0 ? `Free next: ${slotTexts.join(', ')} (${asset.timeZone}).` : undefined;
   if (isTakenBySameEnterprise)
-    return refusal('SLOT_IS_YOURS', { instead: suggestion || 'Release that booking first, or choose another time.' });
+    return refusal('SLOT_IS_YOURS', { instead: suggestion ?? 'Release that booking first, or choose another time.' });
   return suggestion ? refusal('SLOT_TAKEN', { instead: suggestion }) : slotTaken;
 }
 
@@ -181,9 +184,16 @@ export function* freeSpans(schedule: Schedule, within: Within): Generator<Slot> 
 const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(start, length) });
 
 function searchablePeriod(schedule: Schedule, { from, until, now }: Within): Slot | undefined {
-  if (now !== undefined && (schedule.plan?.due || isOutOfService(schedule, now))) return undefined;
-  const start = roundUpToQuarterHour(now === undefined ? from : latest(from, now));
-  const end = now === undefined ? until : earliest(until, calculateBookingHorizon(schedule, now));
+  const findsOnlyBookableTimes = now !== undefined;
+  if (!findsOnlyBookableTimes) return periodFromQuarterHour(from, until);
+  if (schedule.plan?.due || isOutOfService(schedule, now)) return undefined;
+  const horizon = calculateBookingHorizon(schedule, now);
+  return periodFromQuarterHour(latest(from, now), earliest(until, horizon));
+}
+
+/** Returns the period with its start rounded up to a quarter of an hour, or undefined if nothing is left of it. */
+function periodFromQuarterHour(from: Instant, end: Instant): Slot | undefined {
+  const start = roundUpToQuarterHour(from);
   return start < end ? { start, end } : undefined;
 }
 

@@ -15,11 +15,11 @@ import { isIntervalUsedUp } from '../state/wear';
  * The result is undefined if the plan has no interval in days, or if maintenance is due already.
  */
 function dueByDate({ status, plan, maintenance }: Asset): Instant | undefined {
-  if (status === 'RETIRED' || !plan || plan.due || plan.everyDays === undefined) return undefined;
-  return [...maintenance.values()].reduce(
-    (due, { end }) => latest(due, end),
-    daysAfter(plan.lastDoneAt, plan.everyDays),
-  );
+  if (status === 'RETIRED' || !plan) return undefined;
+  if (plan.due || plan.everyDays === undefined) return undefined;
+  let dueAt = daysAfter(plan.lastDoneAt, plan.everyDays);
+  for (const scheduledMaintenance of maintenance.values()) dueAt = latest(dueAt, scheduledMaintenance.end);
+  return dueAt;
 }
 
 export function upkeepDeadlines(asset: Asset): Deadline[] {

@@ -18,22 +18,22 @@ const maxPlacesPerEnterprise = 20;
 type WaitlistRequest = Pick<Command<Slot & ByEnterprise>, 'data' | 'now'>;
 
 /** The refusal if an enterprise can't wait for this time. */
-export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined =>
-  overlapRefusal(asset, data) ??
-  // This checks the opening hours, the length of the booking, and how far ahead it is.
-  boundsRefusal(asset, data, now) ??
+export function waitingRefusal(asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined {
+  // `boundsRefusal` checks the opening hours, the length of the booking, and how far ahead it is.
+  const timeRefusal = overlapRefusal(asset, data) ?? boundsRefusal(asset, data, now);
+  if (timeRefusal) return timeRefusal;
   // Maintenance that is due prevents waiting. A downtime without a known end does not.
-  (isOutOfService(asset, now) ? undefined : unavailableRefusal(asset, now)) ??
-  fullRefusal(asset, data.enterpriseId);
+  const maintenanceRefusal = isOutOfService(asset, now) ? undefined : unavailableRefusal(asset, now);
+  return maintenanceRefusal ?? fullRefusal(asset, data.enterpriseId);
+}
 
 /** An enterprise can't wait twice for the same time, or for a time that it has booked. */
 function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
-  const overlappingBooking = bookings.find(
-    (booking) =>
-      booking.enterpriseId === data.enterpriseId &&
-      overlap(booking, data) &&
-      (isUpcoming(booking) || booking.status === 'WAITLISTED'),
-  );
+  const overlappingBooking = bookings.find((booking) => {
+    if (booking.enterpriseId !== data.enterpriseId) return false;
+    const isBookedOrWaiting = isUpcoming(booking) || booking.status === 'WAITLISTED';
+    return isBookedOrWaiting && overlap(booking, data);
+  });
   if (!overlappingBooking) return undefined;
   return overlappingBooking.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
 }

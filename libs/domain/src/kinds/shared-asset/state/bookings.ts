@@ -30,8 +30,10 @@ export const countsToQuota = ({ status }: Booking): boolean => countedStatuses.i
 export const minutesOf = ({ start, end }: Slot): number => millisecondsBetween(start, end) / 60_000;
 
 /** The part of the booked time that is released, from 0 to 1. An enterprise that keeps 1 of 4 hours releases 0.75. */
-export const partReleased = (booking: Slot, kept?: Slot): Decimal =>
-  new Decimal(1).minus(kept ? new Decimal(minutesOf(kept)).div(minutesOf(booking)) : 0);
+export function partReleased(booking: Slot, kept?: Slot): Decimal {
+  const keptFraction = kept ? new Decimal(minutesOf(kept)).div(minutesOf(booking)) : 0;
+  return new Decimal(1).minus(keptFraction);
+}
 
 export const quotaKey = (enterpriseId: string, period: string): string => `${enterpriseId}|${period}`;
 
@@ -60,7 +62,8 @@ export const amendedBooking = (
 /** The asset without an old booking, or without a place on the waiting list that has ended. */
 export function withoutBooking(asset: Asset, bookingId: string): Asset {
   const formerBooking = asset.bookings.get(bookingId);
-  return { ...withBookingReplaced(asset, formerBooking, undefined), bookings: asset.bookings.delete(bookingId) };
+  const noNewBooking = undefined;
+  return { ...withBookingReplaced(asset, formerBooking, noNewBooking), bookings: asset.bookings.delete(bookingId) };
 }
 
 /** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */

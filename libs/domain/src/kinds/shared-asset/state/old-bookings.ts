@@ -57,9 +57,11 @@ function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonl
   const olderBookings = [...asset.bookings.values()].filter(
     (booking) => !isRecentBooking(booking, now) && !idsInUse.includes(booking.bookingId),
   );
-  const [uses, unusedBookings] = partition(olderBookings, (booking) => isCorrectable(booking, now));
-  const usesBeyondLimit = sortBy(uses, ['start', 'bookingId']).slice(0, -mostOlderUses);
-  const bookingsToRemove = [...unusedBookings, ...usesBeyondLimit];
+  const [correctableUses, expiredBookings] = partition(olderBookings, (booking) => isCorrectable(booking, now));
+  const usesOldestFirst = sortBy(correctableUses, ['start', 'bookingId']);
+  const excessCount = Math.max(0, usesOldestFirst.length - mostOlderUses);
+  const usesBeyondLimit = usesOldestFirst.slice(0, excessCount);
+  const bookingsToRemove = [...expiredBookings, ...usesBeyondLimit];
   const trimmedAsset = bookingsToRemove.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
@@ -69,6 +71,7 @@ function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonl
   };
 }
 
+/** A run is needed while it is open or recent, or has a cost that waits for approval or was rejected (`stated`). */
 const isRunNeeded = ({ closedAt, stated }: Run, keepFrom: Instant): boolean =>
   closedAt === undefined || stated !== undefined || closedAt >= daysBefore(keepFrom, runsKeptDays);
 
@@ -80,8 +83,12 @@ export const usesKeptSince = (now: Instant): Instant => daysBefore(now, usesKept
  * Whether the booking exists and is recent enough for a new decision about it. This depends only on its age, and not on
  * when the state was last cleaned up.
  */
-export const isCorrectable = (booking: Booking | undefined, now: Instant): boolean =>
-  booking !== undefined && !isTooOld(booking, booking.usage ? usesKeptSince(now) : keptSince(now));
+export function isCorrectable(booking: Booking | undefined, now: Instant): boolean {
+  if (!booking) return false;
+  const wasUsed = booking.usage !== undefined;
+  const keepFrom = wasUsed ? usesKeptSince(now) : keptSince(now);
+  return !isTooOld(booking, keepFrom);
+}
 
 /** Whether a late report of a downtime or a corrected hire price still changes the booking. */
 export const isRecentBooking = (booking: Booking, now: Instant): boolean => !isTooOld(booking, keptSince(now));

@@ -49,7 +49,8 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   // entered next takes its supplier and its due date from there.
   RunCostRejected: (asset, { data: { runId } }) => {
     const { stated, ...run } = getOrThrow(asset.runs, runId);
-    const rejectedCost = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
+    const keepsRejectedCost = stated !== undefined && run.bill === undefined;
+    const rejectedCost = keepsRejectedCost ? { stated: { ...stated, isRejected: true as const } } : {};
     return { ...asset, runs: asset.runs.set(runId, { ...run, ...rejectedCost }) };
   },
   RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
@@ -57,7 +58,8 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const { completed } = getOrThrow(asset.runs, runId);
     // `moved` is the new debt, if another supplier is owed the cost.
     const bill = moved && omit(moved, ['former']);
-    return withRun(asset, { runId }, ifSet({ completed: completed && { ...completed, absent }, bill }));
+    const correctedCompletion = completed && { ...completed, absent };
+    return withRun(asset, { runId }, ifSet({ completed: correctedCompletion, bill }));
   },
   // A member's part of the cost is kept in the member's account, and not in the asset's state.
   RunCostShared: unchanged,

@@ -47,10 +47,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
     const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
     // A corrected bill replaces an earlier one, which has already closed the booking.
-    const closedAtField = !replaces && { closedAt: recordedAt };
+    const closedAtField = replaces ? {} : { closedAt: recordedAt };
     const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
-    const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
-    const uninvoicedField = isToBeInvoiced && { uninvoiced: addUninvoiced(asset, { ...data, ...time }) };
+    // `uninvoiced` is the queue of the bills that wait for an invoice. A bill that changes no amount needs none.
+    const earlierAmount = replaces?.amount.minor ?? 0;
+    const waitsForInvoice = data.invoiceAt !== undefined && amount.minor !== earlierAmount;
+    const uninvoicedField = waitsForInvoice ? { uninvoiced: addUninvoiced(asset, { ...data, ...time }) } : {};
     const assetAfter = withComparedRates(asset, data.baselines);
     return amendedBooking({ ...assetAfter, ...uninvoicedField }, data, { status: 'BILLED', bill, ...closedAtField });
   },
@@ -114,6 +116,6 @@ function withCorrectedTimes(asset: Asset, { data, eventId }: Corrected): Asset {
   const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
   const usage = { ...requireUsage(booking), handedOverAt, returnedAt, usedMinutes };
   // A use from the logbook has no booked time of its own.
-  const time = booking.isFromLogbook && { start: handedOverAt, end: returnedAt };
+  const time = booking.isFromLogbook ? { start: handedOverAt, end: returnedAt } : {};
   return withBooking(asset, { ...booking, ...time, usage, returnJudgedBy: eventId });
 }
