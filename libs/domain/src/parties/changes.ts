@@ -63,7 +63,8 @@ const networkChanges: ChangesByEvent<NetworkEvent, Network> = {
       const { leadership, previous, awaits } = network;
       // The present leader gets a mandate of these enterprises. While an election waits for confirmation, the present
       // leader is still the previous one.
-      const presentLeader = leadership && awaits.has(leadership.electionId) ? previous : leadership;
+      const isElectionUnconfirmed = leadership && awaits.has(leadership.electionId);
+      const presentLeader = isElectionUnconfirmed ? previous : leadership;
       const { electionId: _, ...terms } = presentLeader ?? {};
       return { ...unconfirmedEnterprises(data, network), leader: terms };
     },
@@ -113,11 +114,12 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
   CorrectionProposed: {
     leftOut: ['subjectId', 'detail', 'legalIdentity'],
     adds: ({ subjectId }) => asNamedId(subjectId),
-    // The register has only a hash of the number that an enterprise was entered with.
-    before: ({ subjectId, detail }) =>
-      detail === 'REGISTRATION_NUMBER'
-        ? {}
-        : { [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) },
+    before: ({ subjectId, detail }) => {
+      // The register has only a hash of the number that an enterprise was entered with.
+      if (detail === 'REGISTRATION_NUMBER') return {};
+      const field = fieldOfDetail[detail];
+      return { [field]: new EntryDetail(subjectId, field) };
+    },
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   // This event and the next hold a whole command that waits. The fields of its input (`said`) are shown.

@@ -110,17 +110,18 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       reject: 'RejectClusterStage',
       data: { clusterId, stageId },
     }),
-    NetworkJoined: ({ consent, networkId: id }) =>
-      consent.how === 'RECORDED_ON_BEHALF'
-        ? {
-            id,
-            kind: 'NETWORK',
-            networkId: id,
-            approve: 'ConfirmNetwork',
-            reject: 'RejectNetworkLists',
-            data: { networkId: id },
-          }
-        : undefined,
+    NetworkJoined: ({ consent, networkId }) => {
+      const isFromSignedList = consent.how === 'RECORDED_ON_BEHALF';
+      if (!isFromSignedList) return undefined;
+      return {
+        id: networkId,
+        kind: 'NETWORK',
+        networkId,
+        approve: 'ConfirmNetwork',
+        reject: 'RejectNetworkLists',
+        data: { networkId },
+      };
+    },
     LeaderElected: ({ networkId, personId, leadership: { electionId: id, scopes, most, end } }) => ({
       id,
       kind: 'NETWORK',
@@ -131,19 +132,20 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       reject: 'DismissLeader',
       data: { networkId, personId, electionId: id },
     }),
-    DelegateAppointed: ({ consent, mandateId: id, enterpriseId, personId, scopes, start, end }) =>
-      consent.how !== 'RECORDED_ON_BEHALF'
-        ? undefined
-        : {
-            id,
-            kind: 'MANDATE',
-            enterpriseId,
-            personId,
-            terms: toTerms({ scopes, start, end }),
-            approve: 'ConfirmMandate',
-            reject: 'EndMandate',
-            data: { enterpriseId, mandateId: id, personId },
-          },
+    DelegateAppointed: ({ consent, mandateId: id, enterpriseId, personId, scopes, start, end }) => {
+      const isFromSignedPaper = consent.how === 'RECORDED_ON_BEHALF';
+      if (!isFromSignedPaper) return undefined;
+      return {
+        id,
+        kind: 'MANDATE',
+        enterpriseId,
+        personId,
+        terms: toTerms({ scopes, start, end }),
+        approve: 'ConfirmMandate',
+        reject: 'EndMandate',
+        data: { enterpriseId, mandateId: id, personId },
+      };
+    },
     ChangeProposed: describeProposedChange,
     WordRecorded: describeRecordedPaper,
   },
@@ -160,7 +162,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   approved: {
     RoleConfirmed: roleProposalId,
     CorrectionConfirmed: correctionProposalId,
-    RulesChanged: ({ confirmed }) => confirmed && rulesProposalId(),
+    RulesChanged: ({ confirmed }) => (confirmed ? rulesProposalId() : undefined),
     ClusterStageChanged: ({ clusterId, stageId }) => stageId && stageProposalId({ clusterId }),
     PaymentAccountConfirmed: accountProposalId,
     LoginConfirmed: ({ personId }) => loginProposalId(personId),

@@ -33,34 +33,35 @@ const subjectFields = [
 ];
 
 /** Describes a command that waits because it takes two people, or because it favours its sender's firm. */
-export function describeProposedChange({ changeId, command, said, ownFirmId }: ProposedChange): Proposal {
-  const subjectId = (said['actionId'] ?? said['roundId']) as string | undefined;
-  const party = said['party'] as { readonly id: EnterpriseId } | undefined;
-  // `ownFirmId` is set if the command favours its sender's firm. All such commands share one pair of deciding commands.
+export function describeProposedChange({ changeId, command, said: input, ownFirmId }: ProposedChange): Proposal {
+  const subjectId = (input['actionId'] ?? input['roundId']) as string | undefined;
+  const party = input['party'] as { readonly id: EnterpriseId } | undefined;
+  // All commands that favour their sender's firm share one pair of deciding commands.
   // Any other command has its own pair, which is named after it.
-  const steps = ownFirmId
-    ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }
-    : { approve: `Approve${command}`, reject: `Reject${command}`, data: { changeId, said } };
+  const favoursSendersFirm = ownFirmId !== undefined;
+  const decidingCommands = favoursSendersFirm
+    ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said: input } }
+    : { approve: `Approve${command}`, reject: `Reject${command}`, data: { changeId, said: input } };
   return {
     id: changeId,
     kind: 'CHANGE',
-    ...(pick(said, subjectFields) as object),
+    ...(pick(input, subjectFields) as object),
     ...ifSet({ subjectId, enterpriseId: party?.id }),
-    ...actionOfEdit(said),
-    ...(command === 'CorrectCluster' && asNamedId(said['actionId'] as string)),
+    ...actionOfEdit(input),
+    ...(command === 'CorrectCluster' && asNamedId(input['actionId'] as string)),
     terms: toTerms({ command }),
-    ...steps,
+    ...decidingCommands,
   };
 }
 
 /** Describes a member's command that was recorded from a signed paper. Events call such a command a "word". */
 export function describeRecordedPaper(
-  { wordId, enterpriseId, command, said }: RecordedPaper,
+  { wordId, enterpriseId, command, said: input }: RecordedPaper,
   { stream }: Pick<RecordedEvent, 'stream'>,
 ): Proposal {
   const { category, id: actionId } = parseStreamId(stream);
-  const kind = category.charAt(0).toUpperCase() + category.slice(1);
-  const fields = Object.entries(said);
+  const capitalisedCategory = category.charAt(0).toUpperCase() + category.slice(1);
+  const fields = Object.entries(input);
   // Each kind of joint action has its own field for its id, such as `purchaseId` or `assetId`. It is found by its
   // value.
   const actionField = Object.fromEntries(fields.filter(([, value]) => value === actionId));
@@ -72,8 +73,8 @@ export function describeRecordedPaper(
     enterpriseId,
     ...actionField,
     terms: toTerms({ command, ...Object.fromEntries<JsonValue>(otherFields) }),
-    approve: `Confirm${kind}Word`,
-    reject: `TurnDown${kind}Word`,
+    approve: `Confirm${capitalisedCategory}Word`,
+    reject: `TurnDown${capitalisedCategory}Word`,
     data: { ...actionField, enterpriseId, wordId },
   };
 }

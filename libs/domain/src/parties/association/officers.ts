@@ -165,8 +165,10 @@ const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { s
 /** The role must wait for confirmation. Neither the person who granted it nor the person who gets it may confirm it. */
 const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
   const grantedBy = waitingGrant(requireExisting(association).grants, data)?.awaits;
-  const proposerRefusal = secondPersonRefusal(actor, grantedBy ? { by: grantedBy } : noSuch('proposal'));
-  return proposerRefusal ?? (actor === data.personId ? refusal('OWN_MATTER') : undefined);
+  const proposalOrRefusal = grantedBy ? { by: grantedBy } : noSuch('proposal');
+  const proposerRefusal = secondPersonRefusal(actor, proposalOrRefusal);
+  if (proposerRefusal) return proposerRefusal;
+  return actor === data.personId ? refusal('OWN_MATTER') : undefined;
 };
 
 /** Checks again that a lasting coordinator stays, since other coordinators may have left since the role was granted. */
@@ -226,10 +228,11 @@ const roleIsHeld: RevokeRoleRule = ({ data }, association) => {
     : refusal('ROLE_NOT_HELD');
 };
 
-const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyProposed } }, association) =>
-  !onlyProposed && role === 'COORDINATOR' && isLastCoordinator(requireExisting(association).grants, personId)
-    ? refusal('LAST_COORDINATOR')
-    : undefined;
+const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyProposed } }, association) => {
+  if (onlyProposed || role !== 'COORDINATOR') return undefined;
+  const { grants } = requireExisting(association);
+  return isLastCoordinator(grants, personId) ? refusal('LAST_COORDINATOR') : undefined;
+};
 
 /** A reason is personal data, which can't be recorded about an erased person. The role itself can always be revoked. */
 const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { person }) =>

@@ -34,12 +34,17 @@ import type { AssociationEvent } from '../../party-states/association/events';
 type RuleName = keyof StatedRules;
 type MayChange<Name extends RuleName> = (to: Required<StatedRules>[Name], from: StatedRules[Name]) => boolean;
 
+/** Returns the amount above which a purchase needs sealed bids. Without a limit, or with zero, none needs them. */
+function sealedBidsThreshold(limit: StatedRules['sealedBidsAbove']): number {
+  const hasLimit = limit !== undefined && limit.minor !== 0;
+  return hasLimit ? limit.minor : Infinity;
+}
+
 /** The changes that one coordinator may make alone. A rule that is not listed always needs a second person. */
-const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
+const changesAllowedAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
   directAwardLimit: (to, from) => to.minor < from.minor,
   awardApprovals: (to, from) => to > from,
-  // Without a limit, or with zero, no purchase needs sealed bids.
-  sealedBidsAbove: (to, from) => (to.minor || Infinity) <= (from?.minor || Infinity),
+  sealedBidsAbove: (to, from) => sealedBidsThreshold(to) <= sealedBidsThreshold(from),
   invoiceTolerance: (to, from) => new Decimal(to).lt(from),
   costLimit: (to, from) => to.minor < from.minor,
   smallDifferenceLimit: (to, from) => to.minor <= (from?.minor ?? 0),
@@ -66,8 +71,12 @@ export function changedRules(rules: SomeRules, presentRules: StatedRules): RuleN
   return (Object.keys(rules) as RuleName[]).filter((name) => !isSameValue(rules[name], rulesInEffect[name]));
 }
 
-const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, presentRules: StatedRules): boolean =>
-  mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], presentRules[name]) ?? false;
+function mayBeChangedAlone<Name extends RuleName>(name: Name, rules: SomeRules, presentRules: StatedRules): boolean {
+  const isAllowedChange = changesAllowedAlone[name];
+  if (!isAllowedChange) return false;
+  const proposedValue = rules[name] as Required<StatedRules>[Name];
+  return isAllowedChange(proposedValue, presentRules[name]);
+}
 
 function rulesChangedEvent(
   { rules: formerRules }: ActiveAssociation,
@@ -118,14 +127,17 @@ const decidingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMI
  */
 const mayDecide: DecisionRule = (command, association, { enterprise }) => {
   const missingRoleRefusal = roleRefusal(association, command, decidingRoles);
-  if (!missingRoleRefusal || association.status === 'ABSENT' || !association.proposedRules) return missingRoleRefusal;
-  const { by } = association.proposedRules;
-  const isProposerOnlyDecider = !association.grants.some(
-    (grant) =>
-      grant.personId !== by && decidingRoles.includes(grant.role) && isInForce(grant, command.now) && !isLimited(grant),
-  );
-  if (!isProposerOnlyDecider) return missingRoleRefusal;
-  const isOfficerOrDelegate = !officerOrDelegateRefusal(association, enterprise.state, command, by);
+  if (!missingRoleRefusal) return undefined;
+  if (association.status === 'ABSENT' || !association.proposedRules) return missingRoleRefusal;
+
+  const { by: proposer } = association.proposedRules;
+  const hasOtherDecider = association.grants.some((grant) => {
+    const isDecidingRoleOfAnother = grant.personId !== proposer && decidingRoles.includes(grant.role);
+    return isDecidingRoleOfAnother && isInForce(grant, command.now) && !isLimited(grant);
+  });
+  if (hasOtherDecider) return missingRoleRefusal;
+
+  const isOfficerOrDelegate = officerOrDelegateRefusal(association, enterprise.state, command, proposer) === undefined;
   return isOfficerOrDelegate ? undefined : missingRoleRefusal;
 };
 
