@@ -64,8 +64,9 @@ const isMemberEntry = (entry: Entry): boolean => 'membership' in entry && isMemb
 
 const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, originalId } }, duplicate, known) => {
   const original = known.original.state;
-  if (duplicateId === originalId || !entryKind(duplicateId) || entryKind(duplicateId) !== entryKind(originalId))
-    return refusal('NOT_JOINABLE');
+  const duplicateKind = entryKind(duplicateId);
+  const areOfSameKind = duplicateKind !== undefined && duplicateKind === entryKind(originalId);
+  if (duplicateId === originalId || !areOfSameKind) return refusal('NOT_JOINABLE');
   if (duplicate.status !== 'REGISTERED') return noSuch('entry', 'duplicateId');
   if (original.status !== 'REGISTERED') return noSuch('entry', 'originalId');
   if ([duplicate, original].some((entry) => findJoin(entry)?.isConfirmed)) return refusal('ENTRY_IS_DUPLICATE');
@@ -119,13 +120,13 @@ function holderRefusal(
   { association, original }: Lookups,
 ): Refusal | undefined {
   // If two people are joined, the original gets the mandates. If two enterprises are, the duplicate's delegates do.
-  const holders = terms.enterpriseIds.length > 0 ? [terms.originalId as PersonId] : terms.personIds;
+  const movesMandatesOfPerson = terms.enterpriseIds.length > 0;
+  const holders = movesMandatesOfPerson ? [terms.originalId as PersonId] : terms.personIds;
   if (holders.some((actor) => isClusterAgent(association.state, { actor, now }))) return refusal('CDA_IS_IMPARTIAL');
   const login = 'login' in original.state ? original.state.login : undefined;
   if (!login || login.isConfirmed) return undefined;
-  return holders.every((actor) => holdsOffice(association.state, { actor, now }))
-    ? undefined
-    : refusal('LOGIN_NOT_CONFIRMED');
+  const allHoldersHaveRoles = holders.every((actor) => holdsOffice(association.state, { actor, now }));
+  return allHoldersHaveRoles ? undefined : refusal('LOGIN_NOT_CONFIRMED');
 }
 
 const joiningRules: readonly Policy<Pair, Entry, Lookups>[] = [
@@ -162,7 +163,8 @@ function findWaitingJoin(duplicate: Entry, joinId: string) {
 function eventsThatEndDuplicate(duplicate: Entry): EnterpriseEvent[] {
   if (!('mandates' in duplicate)) return [];
   const { enterpriseId, mandates } = duplicate;
-  const runningMandateIds = [...mandates.filter(({ endedAt }) => !endedAt).keys()].sort();
+  const runningMandatesById = mandates.filter(({ endedAt }) => !endedAt);
+  const runningMandateIds = [...runningMandatesById.keys()].sort();
   const membershipEnded = {
     type: 'MembershipEnded',
     data: { enterpriseId, reason: 'It was a duplicate entry.' },
@@ -183,7 +185,8 @@ export const ConfirmJoin = joinCommand({
     requiresOffice,
     ({ actor, data }, duplicate) => {
       const join = findWaitingJoin(duplicate, data.joinId);
-      return secondPersonRefusal(actor, join?.terms.originalId === data.originalId ? join : noSuch('proposal'));
+      const namesSameOriginal = join?.terms.originalId === data.originalId;
+      return secondPersonRefusal(actor, namesSameOriginal ? join : noSuch('proposal'));
     },
     ...joiningRules,
     ({ now }, duplicate, known) => holderRefusal(requireJoinTerms(duplicate), now, known),

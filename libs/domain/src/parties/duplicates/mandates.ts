@@ -17,8 +17,13 @@ const movedMandateId = (joinId: string, enterpriseId: string, personId: string) 
   partId('mandate', joinId, `${enterpriseId} ${personId}`);
 
 /** A mandate moves if it was confirmed and had not ended when the entries were joined. Elected mandates never move. */
-const canMove = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
-  !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
+function canMove({ awaits, isElected, endedAt, end: endOfTerm }: Mandate, joinedAt: Instant): boolean {
+  const awaitsConfirmation = Boolean(awaits);
+  if (awaitsConfirmation || isElected) return false;
+  const wasNotWithdrawn = !endedAt || endedAt >= joinedAt;
+  const wasWithinTerm = !endOfTerm || endOfTerm > joinedAt;
+  return wasNotWithdrawn && wasWithinTerm;
+}
 
 /**
  * Gives a person a mandate of an enterprise, on the terms of the duplicate's mandate. A person who has or once had a
@@ -52,11 +57,13 @@ export const MoveMandate = enterpriseSystemCommand({
       (mandate) => mandate.personId === formerHolderId && !mandate.isElected,
     );
     // A duplicate person's mandates end here. Those of a duplicate enterprise were ended by `ConfirmJoin`.
-    const endEvents = (mandatingEnterprise === enterprise ? heldMandates : [])
+    const mandatesInThisStream = mandatingEnterprise === enterprise ? heldMandates : [];
+    const endEvents = mandatesInThisStream
       .filter(({ endedAt }) => !endedAt)
       .map(({ mandateId }) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } }));
     const movableMandate = heldMandates.find((mandate) => canMove(mandate, joinedAt));
     if (!movableMandate || everMandated(enterprise, personId)) return accept(...endEvents);
+    // `most` is the largest amount that the holder can commit the enterprise to.
     const { scopes, most, start, end } = movableMandate;
     const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
     const mandateId = movedMandateId(joinId, enterpriseId, personId);

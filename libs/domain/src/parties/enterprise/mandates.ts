@@ -65,6 +65,14 @@ type AppointDelegateRule = Policy<AppointDelegateInput, EnterpriseState, Appoint
 const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) =>
   isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
 
+type Term = Pick<AppointDelegateInput, 'end'>;
+
+/** Whether the first mandate lasts at least as long as the second. A mandate without an `end` lasts for ever. */
+function lastsAsLongAs(heldMandate: Term, newMandate: Term): boolean {
+  if (heldMandate.end === undefined) return true;
+  return newMandate.end !== undefined && newMandate.end <= heldMandate.end;
+}
+
 /**
  * Finds a mandate of the actor that allows them to appoint the new delegate. It must cover all scopes of the new
  * mandate, and last at least as long. The elected leader of a network can't appoint delegates.
@@ -76,7 +84,7 @@ const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }
       !mandate.isElected &&
       isMandateInForce(mandate, now) &&
       data.scopes.every((scope) => mandate.scopes.includes(scope)) &&
-      (mandate.end === undefined || (data.end !== undefined && data.end <= mandate.end)),
+      lastsAsLongAs(mandate, data),
   );
 
 /**
@@ -90,15 +98,19 @@ const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
     ['COORDINATOR'],
     'the enterprise’s own delegate',
   );
-  const isRecordedFromPaper = !noCoordinatorRefusal && command.data.evidence !== undefined;
+  const isCoordinator = noCoordinatorRefusal === undefined;
+  const isRecordedFromPaper = isCoordinator && command.data.evidence !== undefined;
   if (isRecordedFromPaper) return undefined;
   if (!findAppointingMandate(enterprise, command)) return noCoordinatorRefusal ?? refusal('EVIDENCE_NEEDED');
   // Nobody confirms what a delegate gives, so the login of the new holder is checked now.
   return hasThisLogin(command, enterprise, known);
 };
 
-const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
-  end !== undefined && (end <= start || end <= now) ? refusal('ENDS_IN_THE_PAST') : undefined;
+const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) => {
+  if (end === undefined) return undefined;
+  const endsTooEarly = end <= start || end <= now;
+  return endsTooEarly ? refusal('ENDS_IN_THE_PAST') : undefined;
+};
 
 /** Ends the person's mandates for the same matters that still wait for confirmation. */
 const replacedMandates = (
@@ -122,8 +134,9 @@ export const AppointDelegate = enterpriseCommand({
   rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
   decide: (command, enterprise, known) => {
     const { identity: _, evidence, ...mandate } = command.data;
-    const isLoginRight = hasThisLogin(command, enterprise, known) === undefined;
-    const actorsMandate = isLoginRight && findAppointingMandate(enterprise, command);
+    const wrongLoginRefusal = hasThisLogin(command, enterprise, known);
+    // The actor appoints as a delegate only if they named the new holder's login. Otherwise the signed paper counts.
+    const actorsMandate = wrongLoginRefusal ? undefined : findAppointingMandate(enterprise, command);
     const consent = actorsMandate
       ? { how: 'DELEGATE' as const, mandateId: actorsMandate.mandateId }
       : { how: 'RECORDED_ON_BEHALF' as const, evidence: orThrow(evidence, 'the signed mandate') };
@@ -185,9 +198,9 @@ type EndMandateRule = Policy<FieldValues<typeof endMandateFields>, EnterpriseSta
 const mayEndMandate: EndMandateRule = (command, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(command.data.mandateId);
   if (mandate?.personId === command.actor) return undefined;
-  return mandate?.awaits === undefined
-    ? roleRefusal(known.association.state, command, ['COORDINATOR'], 'its holder')
-    : confirmingRefusal(known.association.state, enterprise, command);
+  const awaitsConfirmation = mandate?.awaits !== undefined;
+  if (awaitsConfirmation) return confirmingRefusal(known.association.state, enterprise, command);
+  return roleRefusal(known.association.state, command, ['COORDINATOR'], 'its holder');
 };
 
 const hasNotEnded: EndMandateRule = ({ data }, enterprise) => {

@@ -21,9 +21,9 @@ type Rule = Policy<FieldValues<typeof locatingFields>, EnterpriseState, Associat
 /** Normalises degrees: "−13,74°" becomes "-13.74". Returns undefined if the text is no number up to `maxDegrees`. */
 function readDegrees(text: string, maxDegrees: number): string | undefined {
   const normalizedText = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
-  return /^-?\d{1,3}(\.\d{1,10})?$/.test(normalizedText) && Math.abs(Number(normalizedText)) <= maxDegrees
-    ? normalizedText
-    : undefined;
+  const isDecimalNumber = /^-?\d{1,3}(\.\d{1,10})?$/.test(normalizedText);
+  if (!isDecimalNumber) return undefined;
+  return Math.abs(Number(normalizedText)) <= maxDegrees ? normalizedText : undefined;
 }
 
 const isOnEarth: Rule = ({ data: { latitude, longitude } }) => {

@@ -28,9 +28,11 @@ export function editsBindingText(state: object, { data }: Command<Edit>, known: 
   const { contract, sales } = state as Binding;
   if (data.id.startsWith('sale_')) return editedTexts.includes('SPECIFICATION') && contract !== undefined;
   if (!editedTexts.includes('SALES_RULE')) return false;
-  if (sales && !sales.isEmpty()) return true;
+  const hasReportedSales = sales && !sales.isEmpty();
+  if (hasReportedSales) return true;
   const { funding } = known as { readonly funding?: StreamState<Binding> };
-  return funding?.state.fundings?.some(({ isRaised }) => isRaised) === true;
+  const hasRaisedMoney = funding?.state.fundings?.some(({ isRaised }) => isRaised) ?? false;
+  return hasRaisedMoney;
 }
 
 /** Names the joint action that a waiting edit is about, such as `{ saleId }`. */

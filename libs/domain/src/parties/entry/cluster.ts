@@ -39,14 +39,19 @@ const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined :
 const requiresRoleOrOffice =
   (...roles: readonly Role[]): Policy<Input, object, AssociationLookups> =>
   (command, action, known) => {
+    // A role can be limited to one cluster or joint action. `place` names the two that this command is about.
     const place = determinePlace(action, command.data);
     if (hasRoleOrOffice(known, command, roles, place)) return undefined;
-    return roleRefusal(known.association.state, command, roles, undefined, place);
+    const nobodyElseAllowed = undefined;
+    return roleRefusal(known.association.state, command, roles, nobodyElseAllowed, place);
   };
 
 /** The sender needs the right to start a joint action in the new cluster. */
-const coordinatesNewCluster: Rule = (command, _action, known) =>
-  requiresRoleOrOffice('COORDINATOR')(command, { clusterId: command.data.clusterId }, known);
+const coordinatesNewCluster: Rule = (command, _action, known) => {
+  const actionInNewCluster = { clusterId: command.data.clusterId };
+  const requiresCoordinator = requiresRoleOrOffice('COORDINATOR');
+  return requiresCoordinator(command, actionInNewCluster, known);
+};
 
 /** Roles can be limited to a cluster, so the move changes who sees the joint action and who decides in it. */
 export const CorrectCluster = needsSecondPerson(

@@ -114,9 +114,9 @@ const personalFields = ['phone', 'email', 'removes', 'identity', ...Object.keys(
 /** Only people have the `personalFields`, except that suppliers have a telephone number and an e-mail address. */
 const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
   const checkedData = data.id.startsWith('supplier_') ? omit(data, ['phone', 'email']) : data;
-  return !data.id.startsWith('person_') && personalFields.some((field) => field in checkedData)
-    ? refusal('NO_CONTACT')
-    : undefined;
+  if (data.id.startsWith('person_')) return undefined;
+  const hasPersonalField = personalFields.some((field) => field in checkedData);
+  return hasPersonalField ? refusal('NO_CONTACT') : undefined;
 };
 
 /** The fields that only one kind of entry has, with the beginning of its ids. */
@@ -131,8 +131,10 @@ const hasTheseDetails: CorrectionRule = ({ data }) => {
 
 type IdentityLookups = { readonly identity: StreamState<IdentityState> };
 
-const loginIsFree: CorrectionRule<IdentityLookups> = ({ data: { id } }, _state, { identity: { state } }) =>
-  (state.personId ?? id) === id ? undefined : refusal('IDENTITY_TAKEN');
+const loginIsFree: CorrectionRule<IdentityLookups> = ({ data: { id } }, _state, { identity: login }) => {
+  const ownerId = login.state.personId;
+  return ownerId === undefined || ownerId === id ? undefined : refusal('IDENTITY_TAKEN');
+};
 
 type CorrectionEvents = (EntryEvent | ContactEvent | CorrectionEvent)[];
 
@@ -159,10 +161,13 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
 }
 
 /** Adds `listedAs` to a proposal, so that the approver sees what the imported list said before its row was edited. */
-const withListedRow = <Event extends CorrectionEvents[number]>(event: Event, { listedAs }: Correction): Event =>
-  listedAs && (event.type === 'ContactProposed' || event.type === 'CorrectionProposed')
-    ? { ...event, data: { ...event.data, listedAs } }
-    : event;
+function withListedRow<Event extends CorrectionEvents[number]>(event: Event, { listedAs }: Correction): Event {
+  const isProposal = event.type === 'ContactProposed' || event.type === 'CorrectionProposed';
+  return listedAs && isProposal ? { ...event, data: { ...event.data, listedAs } } : event;
+}
+
+/** Finds whose book of accounts a titled entry is in: a consortium's or the association's. Parties have no title. */
+const findBook = (command: EntryCommand) => (titledStream(command) ? bookOf(command.data.id) : undefined);
 
 const correctEntry = defineCommand<
   Correction,
@@ -176,7 +181,7 @@ const correctEntry = defineCommand<
   foundByServer: ['former', 'legalIdentity'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data: { book: titledStream({ association, data }) && bookOf(data.id) } }),
+    ...withAssociation({ association, data: { book: findBook({ association, data }) } }),
     ...withFundingOfCampaign({ association, data }),
     ...withReservation({ association, data }),
     // A lookup needs an id. No login has the key "none".
@@ -198,7 +203,8 @@ const correctEntry = defineCommand<
   decide: (sentCommand, state, known) => {
     const command = { ...sentCommand, data: omit(sentCommand.data, ['listedAs']) };
     // A joint action, a quality mark, a cluster, a network and the association have only texts to correct.
-    if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
+    const hasOnlyTexts = titledStream(command) !== undefined;
+    if (hasOnlyTexts) return accept(...textEvents(withPresentQuestion(state, command.data)));
     const events = command.data.id.startsWith('person_')
       ? personCorrections(command)
       : [...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known)];

@@ -48,8 +48,11 @@ function findQuestion(state: object, { partId = '', itemId = '' }: Edit) {
  * assumes that those votes are cast as soon as the meeting begins.
  */
 export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) => {
-  if (data.question === undefined)
-    return data.itemId === undefined ? undefined : refusal('NO_SUCH_TEXT', { field: 'itemId' });
+  if (data.question === undefined) {
+    // An item on the agenda has no other text that could be edited.
+    const namesAgendaItem = data.itemId !== undefined;
+    return namesAgendaItem ? refusal('NO_SUCH_TEXT', { field: 'itemId' }) : undefined;
+  }
   const { meeting, item, question } = findQuestion(state, data);
   if (!meeting || !item) return noSuch('item on an agenda', 'itemId');
   if (question === undefined) return refusal('NO_SUCH_TEXT', { field: 'question' });
@@ -77,8 +80,11 @@ export function editsCalledQuestion(state: object, { data, now }: Command<Edit>,
   if (!meeting || question === undefined || data.question === question) return false;
   const noticeDays = Number(ruleOn(state as Statutes, 'NOTICE_DAYS')?.value);
   const { timeZone } = requireExisting(known.association.state);
-  const isLate = meeting.opened !== undefined || meeting.startsAt < calendarLater(now, { days: noticeDays }, timeZone);
-  return isLate || meeting.secondCallOf !== undefined;
+  const hasBegun = meeting.opened !== undefined;
+  if (hasBegun) return true;
+  const earliestStartWithNotice = calendarLater(now, { days: noticeDays }, timeZone);
+  const isSecondCall = meeting.secondCallOf !== undefined;
+  return meeting.startsAt < earliestStartWithNotice || isSecondCall;
 }
 
 /**
@@ -88,7 +94,8 @@ export function editsCalledQuestion(state: object, { data, now }: Command<Edit>,
  */
 export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command, state, known) => {
   if (command.data.question === undefined) return requiresBookkeeperRole(command, state, known);
-  if (officeIn(known.owner, command.actor)) return undefined;
+  const officeInConsortium = officeIn(known.owner, command.actor);
+  if (officeInConsortium) return undefined;
   const place = determinePlace(state, command.data);
   return roleRefusal(
     known.association.state,

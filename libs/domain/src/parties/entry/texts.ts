@@ -106,13 +106,15 @@ export type Edit = FieldValues<typeof textFields> & { readonly id: string; reado
  * edits the texts of meetings, and the chair or the manager edits the other texts.
  */
 export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
+  // A role can be limited to one cluster or joint action. `place` names the two that this edit is about.
   const place = determinePlace(state, command.data);
   const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
   if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
-  const roles =
-    prefixOf(command.data.id) === 'supplier' ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
+  const isOfSupplier = prefixOf(command.data.id) === 'supplier';
+  const roles = isOfSupplier ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
   if (hasRoleOrOffice(known, command, roles, place)) return undefined;
-  return roleRefusal(known.association.state, command, roles, undefined, place);
+  const nobodyElseAllowed = undefined;
+  return roleRefusal(known.association.state, command, roles, nobodyElseAllowed, place);
 };
 
 /** Lists the texts that the edited entry has. An agenda item has only a question, and a meeting or run only a title. */
@@ -133,7 +135,9 @@ export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, dat
 /** Whether the edit changes the required quality of a purchase to which members have already committed. */
 export function changesBindingQuality(state: object, { data: { specification } }: Command<Edit>): boolean {
   const { item, commitments } = state as { item?: Item; commitments?: { readonly size: number } };
-  return Boolean(commitments?.size) && specification !== undefined && specification !== item?.specification;
+  const hasCommitments = (commitments?.size ?? 0) > 0;
+  const changesQuality = specification !== undefined && specification !== item?.specification;
+  return hasCommitments && changesQuality;
 }
 
 /**
@@ -151,6 +155,7 @@ export function describeEdit({ former = {}, ...texts }: Edit) {
 
 type Parts = { has(id: string): boolean } | undefined;
 
+/** Requires that the meeting, joint run or maintenance that `partId` names exists. */
 export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, state) => {
   if (partId === undefined) return undefined;
   const { meetings, runs, maintenance } = state as { meetings?: Parts; runs?: Parts; maintenance?: Parts };
@@ -163,7 +168,8 @@ export const textEvents = ({ id: subjectId, partId, itemId, former, ...texts }: 
     const text = texts[fieldOfText[edited]];
     const formerText = former?.[fieldOfText[edited]];
     if (text === undefined || text === formerText) return [];
-    if (edited === 'TITLE' && partId === undefined)
+    const isTitleOfWholeEntry = edited === 'TITLE' && partId === undefined;
+    if (isTitleOfWholeEntry)
       return [{ type: 'TitleCorrected', data: { subjectId, title: text, ...ifSet({ formerText }) } }];
     return [{ type: 'TextEdited', data: { subjectId, edited, text, ...ifSet({ partId, itemId, formerText }) } }];
   });

@@ -30,10 +30,12 @@ export const ReserveLegalIdentity = defineCommand<
   lookups: withAssociation,
   input,
   policies: [requiresRole('COORDINATOR')],
-  decide: ({ association, data }, reservation, known) =>
-    reservation.enterpriseId === data.enterpriseId || isKeptByAnother({ association, ...data }, reservation, known)
-      ? accept()
-      : accept({ type: 'LegalIdentityReserved', data: { enterpriseId: data.enterpriseId } }),
+  decide: ({ association, data }, reservation, known) => {
+    const isReservedForThisRecord = reservation.enterpriseId === data.enterpriseId;
+    if (isReservedForThisRecord) return accept();
+    if (isKeptByAnother({ association, ...data }, reservation, known)) return accept();
+    return accept({ type: 'LegalIdentityReserved', data: { enterpriseId: data.enterpriseId } });
+  },
 });
 
 export const legalIdentity: Aggregate<LegalIdentityState, LegalIdentityEvent> = {

@@ -52,7 +52,9 @@ export function selectTasksToAnnounce<SomeTask extends Task>(
   now: Instant,
 ): SomeTask[] {
   const lastMessage = findLastDoneMessage(state);
-  return tasks.filter(
-    (task) => !lastMessage?.about.includes(task.key) || (isUrgent(task, now) && !isUrgent(task, lastMessage.triedAt)),
-  );
+  return tasks.filter((task) => {
+    if (!lastMessage?.about.includes(task.key)) return true;
+    const hasBecomeUrgent = isUrgent(task, now) && !isUrgent(task, lastMessage.triedAt);
+    return hasBecomeUrgent;
+  });
 }

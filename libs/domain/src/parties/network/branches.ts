@@ -56,9 +56,11 @@ function branchFollowedEvent(
   const leadership = sharedLeadership(parentLeader, branchLeader);
   const hasSameLeaders = leadership?.electionId === recordedBranch?.leadership?.electionId;
   // Under the same two leaders, only the mandates of enterprises that left the branch end. Otherwise all of them end.
+  const currentIds: readonly string[] = enterpriseIds;
+  const losesMandate = (id: string) => !hasSameLeaders || !currentIds.includes(id);
   const endedMandates = recordedBranch?.leadership && {
     electionId: recordedBranch.leadership.electionId,
-    enterpriseIds: recordedBranch.enterpriseIds.filter((id) => !hasSameLeaders || !enterpriseIds.includes(id)),
+    enterpriseIds: recordedBranch.enterpriseIds.filter(losesMandate),
   };
   const leaders = ifSet({ own: branchLeader, leadership, ended: endedMandates });
   const ids = { networkId, branchId, ...ifSet({ parentId }) };
@@ -86,12 +88,13 @@ export const FollowBranch = defineCommand<
   decide: ({ data: { branchId } }, network, { branch: { state: branch } }) => {
     if (network.status === 'ABSENT' || branch.status === 'ABSENT') return accept();
     const branchLeader = confirmedLeader(branch);
-    const enterpriseIds = [...branch.enterprises.filter((id) => !branch.awaits.has(id))].sort();
+    const confirmedEnterprises = branch.enterprises.filter((id) => !branch.awaits.has(id));
+    const enterpriseIds = [...confirmedEnterprises].sort();
     const recordedBranch = network.branches.get(branchId);
-    const isSame =
-      recordedBranch?.own?.electionId === branchLeader?.electionId &&
-      recordedBranch?.enterpriseIds.join() === enterpriseIds.join();
+    const hasSameLeader = recordedBranch?.own?.electionId === branchLeader?.electionId;
+    const hasSameEnterprises = recordedBranch?.enterpriseIds.join() === enterpriseIds.join();
+    if (hasSameLeader && hasSameEnterprises) return accept();
     const currentBranch = { enterpriseIds, ...ifSet({ own: branchLeader }) };
-    return isSame ? accept() : accept(branchFollowedEvent(network, branchId, currentBranch, confirmedLeader(network)));
+    return accept(branchFollowedEvent(network, branchId, currentBranch, confirmedLeader(network)));
   },
 });

@@ -38,6 +38,7 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../joint-action/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
+import { confirmationEvents, dismissalEvents } from './confirmation';
 import {
   coveredByConfirmation,
   isLastToConfirm,
@@ -147,14 +148,6 @@ const isValidAmount: ActionRule<Network, ElectionTerms, LeaderLookups> = (_netwo
 const recorderIsNotElected: ActionRule<Network, ElectionTerms> = (_network, { data, actor }) =>
   data.personId === actor ? refusal('SAME_PERSON') : undefined;
 
-/** Ends an election, and the mandates that it gave. */
-const dismissalEvents = (network: Network, leadership: Leadership | undefined): NetworkEvent[] => {
-  const { networkId, enterprises } = network;
-  if (!leadership) return [];
-  const dismissal = { networkId, electionId: leadership.electionId, enterpriseIds: [...enterprises] };
-  return [{ type: 'LeaderDismissed', data: { ...dismissal, ...parentIdField(network) } }];
-};
-
 export const ElectLeader = networkCommand({
   type: 'ElectLeader',
   description:
@@ -166,7 +159,9 @@ export const ElectLeader = networkCommand({
   decide: ({ id, now: start, data: { evidence, networkId, ...terms } }, network, _known: LeaderLookups) => {
     const leadership = { electionId: newId('election', id), start, ...terms };
     const { personId } = terms;
-    return accept<NetworkEvent>(...dismissalEvents(network, waitingElection(network)), {
+    // An earlier election that nobody has confirmed yet is replaced by this one.
+    const replacedElectionEvents = dismissalEvents(network, waitingElection(network));
+    return accept<NetworkEvent>(...replacedElectionEvents, {
       type: 'LeaderElected',
       data: { networkId, leadership, personId, evidence },
     });
@@ -186,7 +181,9 @@ type Confirming = FieldValues<typeof confirmationFields>;
 const isProposedByAnother: ActionRule<Network, Confirming> = (network, { actor, data }) => {
   const recordersById = coveredByConfirmation(network, data);
   const electionRecorder = recordersById.get(network.leadership?.electionId ?? '');
-  const by = electionRecorder ?? recordersById.find((recorder) => recorder !== actor) ?? recordersById.first();
+  const otherRecorder = recordersById.find((recorder) => recorder !== actor);
+  const anyRecorder = recordersById.first();
+  const by = electionRecorder ?? otherRecorder ?? anyRecorder;
   return secondPersonRefusal(actor, by ? { by } : nothingWaits);
 };
 const nothingWaits = noSuch('proposal');
@@ -199,30 +196,12 @@ export const ConfirmNetwork = networkCommand({
   fields: confirmationFields,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
+    // A lookup needs an id. No person has the id "none".
     person: personStream(association, data.personId ?? ('none' as PersonId)),
   }),
   allowed: [requiresOffice],
   rules: [isProposedByAnother, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
-  decide: ({ data, actor }, network) => {
-    const { networkId, leadership: latestElection, enterprises, awaits } = network;
-    const confirmedEntries = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
-    const confirmsElection = latestElection !== undefined && confirmedEntries.has(latestElection.electionId);
-    const leadership = confirmsElection ? latestElection : confirmedLeader(network);
-    const unconfirmedEnterprises = enterprises.filter((id) => awaits.has(id) && !confirmedEntries.has(id));
-    // A new leader gets a mandate of every confirmed enterprise. A sitting leader lacks only the newly confirmed ones.
-    const mandatingEnterprises = confirmsElection
-      ? enterprises.subtract(unconfirmedEnterprises)
-      : enterprises.filter((id) => confirmedEntries.has(id));
-    const enterpriseIds = [...mandatingEnterprises];
-    const othersWait = unconfirmedEnterprises.size > 0 && { othersWait: true as const };
-    const leader = ifSet({ leadership });
-    const confirmation = { networkId, enterpriseIds, ...parentIdField(network), ...leader, ...othersWait };
-    return accept<NetworkEvent>(
-      ...(confirmsElection ? dismissalEvents(network, network.previous) : []),
-      { type: 'NetworkConfirmed', data: confirmation },
-      ...(confirmsElection ? branchFollowedEvents(network, latestElection) : []),
-    );
-  },
+  decide: ({ data, actor }, network) => accept(...confirmationEvents(network, actor, data)),
 });
 
 export const RejectNetworkLists = networkCommand({
@@ -246,7 +225,9 @@ const findLeaderId = (network: NetworkState) =>
 
 function dismissesAnotherPerson(network: NetworkState, { actor, data }: Command<{ readonly electionId?: string }>) {
   const leaderId = findLeaderId(network);
-  return !data.electionId && leaderId !== undefined && leaderId !== actor;
+  const onlyRejectsElection = Boolean(data.electionId);
+  const isLedByAnother = leaderId !== undefined && leaderId !== actor;
+  return !onlyRejectsElection && isLedByAnother;
 }
 
 /** The last two arguments say when a second person is needed, and who that can be: any officer but the leader. */
@@ -272,7 +253,8 @@ export const DismissLeader = needsSecondPerson(
       if (electionId !== undefined) return accept(...electionRejections);
       // Without a leader, the mandates of enterprises in its smaller networks end too.
       const leaderDismissals = dismissalEvents(network, confirmedLeader(network));
-      return accept(...electionRejections, ...leaderDismissals, ...branchFollowedEvents(network, undefined));
+      const noLeader = undefined;
+      return accept(...electionRejections, ...leaderDismissals, ...branchFollowedEvents(network, noLeader));
     },
   }),
   dismissesAnotherPerson,

@@ -12,8 +12,11 @@ export const parentIdField = ({ parentId }: Network) => ifSet({ parentId });
 export const waitingEnterprises = ({ enterprises, awaits }: Network) => enterprises.filter((id) => awaits.has(id));
 
 /** Whether this enterprise is the only one whose signed list still waits for confirmation. */
-export const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: EnterpriseId): boolean =>
-  awaits.has(enterpriseId) && awaits.keySeq().every((id) => id === enterpriseId || id === leadership?.electionId);
+export function isLastToConfirm({ awaits, leadership }: Network, enterpriseId: EnterpriseId): boolean {
+  if (!awaits.has(enterpriseId)) return false;
+  const waitingEnterpriseIds = [...awaits.keys()].filter((id) => id !== leadership?.electionId);
+  return waitingEnterpriseIds.every((id) => id === enterpriseId);
+}
 
 /**
  * Returns the entries of `awaits` that a confirmation covers.
@@ -24,7 +27,9 @@ export const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: E
 export function coveredByConfirmation(network: Network, { personId }: { readonly personId?: PersonId }) {
   const election = waitingElection(network);
   if (!election) return network.awaits;
-  const uncoveredIds = election.personId === personId ? (network.afterElection ?? []) : [election.electionId];
+  const namesElectedPerson = election.personId === personId;
+  const uncoveredIds = namesElectedPerson ? (network.afterElection ?? []) : [election.electionId];
+  // The map is immutable, so `deleteAll` returns a copy without these ids.
   return network.awaits.deleteAll(uncoveredIds);
 }
 
@@ -32,7 +37,8 @@ export function coveredByConfirmation(network: Network, { personId }: { readonly
 export function listsRejectedEvent(network: Network, actor: PersonId): NetworkEvent {
   const waitingIds = waitingEnterprises(network);
   const recordedByActor = waitingIds.filter((id) => network.awaits.get(id) === actor);
-  const enterpriseIds = [...(recordedByActor.isEmpty() ? waitingIds : recordedByActor)].sort();
+  const rejectedIds = recordedByActor.isEmpty() ? waitingIds : recordedByActor;
+  const enterpriseIds = [...rejectedIds].sort();
   const othersWait = enterpriseIds.length < waitingIds.size && { othersWait: true as const };
   const rejection = { networkId: network.networkId, enterpriseIds, ...othersWait, ...parentIdField(network) };
   return { type: 'NetworkListsRejected', data: rejection };

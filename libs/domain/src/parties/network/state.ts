@@ -6,6 +6,7 @@ import type { Absent } from '../../framework/existing';
 
 // The state of a network: a group of enterprises that act through an elected leader. A second person must confirm each
 // election, and each enterprise that joined on a signed list.
+// `Map` and `Set` are those of Immutable.js, so `add`, `set` and `delete` return a changed copy.
 
 /**
  * A smaller network within this one. `own` is the branch's own leader. `leadership` says what this network's leader may

@@ -112,8 +112,17 @@ export const RegisterGuest = registeringCommand({
     'Somebody who records a training enters a trainer or a worker who came. That person has no login and no contact. One person is enough: it changes no money, rights or evidence.',
   fields: guestSchema.properties,
   rules: [
-    (command, _state, { association }) =>
-      roleRefusal(association.state, command, ['COORDINATOR', 'CDA', 'COMMISSION'], undefined, 'ANYWHERE'),
+    (command, _state, { association }) => {
+      const nobodyElseAllowed = undefined;
+      // With 'ANYWHERE', a role also counts if it is limited to one cluster or joint action.
+      return roleRefusal(
+        association.state,
+        command,
+        ['COORDINATOR', 'CDA', 'COMMISSION'],
+        nobodyElseAllowed,
+        'ANYWHERE',
+      );
+    },
   ],
   decide: register,
 });

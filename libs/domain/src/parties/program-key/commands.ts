@@ -47,10 +47,10 @@ const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
   allowed: [requiresRole(...bookkeepingRoles)],
 });
 
-const isBelowKeyLimit: Rule = ({ now }, { keys }, known) =>
-  keys.filter((key) => !hasKeyEnded(determineKeyStatus(key, known, now))).length < maxKeyCount
-    ? undefined
-    : refusal('TOO_MANY_KEYS', { most: maxKeyCount });
+const isBelowKeyLimit: Rule = ({ now }, { keys }, known) => {
+  const unendedKeys = keys.filter((key) => !hasKeyEnded(determineKeyStatus(key, known, now)));
+  return unendedKeys.length < maxKeyCount ? undefined : refusal('TOO_MANY_KEYS', { most: maxKeyCount });
+};
 
 export const CreateProgramKey = keyCommand({
   type: 'CreateProgramKey',

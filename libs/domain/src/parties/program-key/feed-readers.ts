@@ -48,10 +48,10 @@ type Input = FeedReadEvent['data'];
 
 /** Allows an auditor to record their own access. A program sends no commands, so the system records its access. */
 const isReader: Policy<Input, FeedReaderState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
-  const hasPermit = findAuditPermit(grantsIn(association.state), actor, now);
-  return actor === systemActor || (hasPermit && data.readerId === actor)
-    ? undefined
-    : refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
+  const hasPermit = findAuditPermit(grantsIn(association.state), actor, now) !== undefined;
+  const isAuditorsOwnAccess = hasPermit && data.readerId === actor;
+  if (actor === systemActor || isAuditorsOwnAccess) return undefined;
+  return refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
 };
 
 export const ReadFeed = defineCommand<Input, FeedReaderState, AssociationLookups, FeedReadEvent>({

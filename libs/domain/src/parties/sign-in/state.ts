@@ -64,10 +64,14 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
  * after the loss of a phone. A code that was sent to a contact also ends when that contact is removed or replaced.
  */
 export function isCodeStillUsable({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
-  if (!handedOut || handedOut.at <= (signedOutAt ?? '')) return false;
+  if (!handedOut) return false;
+  const wasSignedOutSince = signedOutAt !== undefined && handedOut.at <= signedOutAt;
+  if (wasSignedOutSince) return false;
   if (!sentTo) return true;
   const contact = contacts?.known[sentTo];
-  return contact?.isConfirmed === true && handedOut.at >= (contact.since ?? '');
+  if (!contact?.isConfirmed) return false;
+  const wasReplacedSince = contact.since !== undefined && handedOut.at < contact.since;
+  return !wasReplacedSince;
 }
 
 /**
@@ -81,7 +85,8 @@ const pruneExpiredSheets = (
   peopleWithNewCode: readonly PersonId[],
 ): readonly SignInSheet[] =>
   sheets.flatMap((sheet) => {
-    if (!sheet.handedOut || hasValidCodes(sheet, now)) return [sheet];
+    const awaitsApproval = !sheet.handedOut;
+    if (awaitsApproval || hasValidCodes(sheet, now)) return [sheet];
     const personIds = sheet.isOwn ? [] : sheet.personIds.filter((id) => !peopleWithNewCode.includes(id));
     return personIds.length > 0 ? [{ ...sheet, personIds }] : [];
   });
@@ -113,10 +118,12 @@ function withFailedCode(state: SignInState, code: FailedCode): SignInState {
 
 /** Notes a sent code on the officers' valid sheets that list the person, and forgets the person's failed codes. */
 function afterSending(state: SignInState, { sheetId, personId }: OwnCode, now: Instant): SignInState {
-  const withSentCode = (sheet: SignInSheet): SignInSheet =>
-    !sheet.isOwn && hasValidCodes(sheet, now) && sheet.personIds.includes(personId)
-      ? { ...sheet, sentCodes: [...(sheet.sentCodes ?? []), { sheetId, personId }] }
-      : sheet;
+  const withSentCode = (sheet: SignInSheet): SignInSheet => {
+    const isValidSheetOfOfficers = !sheet.isOwn && hasValidCodes(sheet, now);
+    if (!isValidSheetOfOfficers || !sheet.personIds.includes(personId)) return sheet;
+    const earlierCodes = sheet.sentCodes ?? [];
+    return { ...sheet, sentCodes: [...earlierCodes, { sheetId, personId }] };
+  };
   const failedCodes = state.failedCodes?.filter((code) => code.personId !== personId);
   return { ...state, sheets: state.sheets.map(withSentCode), ...ifSet({ failedCodes }) };
 }
@@ -126,8 +133,10 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
     ...state,
     sheets: [...pruneExpiredSheets(state, occurredAt, []), { ...data, preparedBy: metadata.actor }],
   }),
-  OwnSignInCodeGiven: (state, { data, occurredAt }) =>
-    withOwnCode(data.sentTo ? afterSending(state, data, occurredAt) : state, data, occurredAt),
+  OwnSignInCodeGiven: (state, { data: code, occurredAt }) => {
+    const notedState = code.sentTo ? afterSending(state, code, occurredAt) : state;
+    return withOwnCode(notedState, code, occurredAt);
+  },
   SignInCodeFailed: (state, { data }) => withFailedCode(state, data),
   SignInLinkPrinted: (state, { data, occurredAt: printedAt }) => {
     const { sheetId, personId, isFirst } = data;
