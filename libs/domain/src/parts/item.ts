@@ -33,12 +33,12 @@ export function quantityRefusal(
   { item }: { readonly item: Item },
   quantity: Quantity | undefined,
   field: string,
-  { zero = false } = {},
+  { zero: allowsZero = false } = {},
 ): Refusal | undefined {
   if (!quantity) return undefined;
   if (quantity.unit !== item.unit) return refusal('WRONG_UNIT', { unit: item.unit, field });
   const value = quantityToDecimal(quantity);
-  if (value.isZero() && !zero) return refusal('QUANTITY_NOT_POSITIVE', { field });
+  if (value.isZero() && !allowsZero) return refusal('QUANTITY_NOT_POSITIVE', { field });
   if (value.decimalPlaces() <= item.unitDecimals) return undefined;
   return refusal('QUANTITY_TOO_FINE', { decimals: item.unitDecimals, field });
 }

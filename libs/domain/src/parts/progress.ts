@@ -68,13 +68,16 @@ interface PartChange {
  */
 export function withChangedPart(progress: Progress, { data, metadata, occurredAt }: RecordedEvent): Progress {
   const { enterpriseId, consent } = data as unknown as PartChange;
-  const person = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
-  const earlierPerson = progress.changedBy.get(enterpriseId);
+  const author = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
+  // Only the latest change of each enterprise counts.
+  const earlierAuthor = progress.changedBy.get(enterpriseId);
   const countsWithoutEarlierChange =
-    earlierPerson === undefined ? progress.persons : decrementCount(progress.persons, earlierPerson);
-  const persons = countsWithoutEarlierChange.update(person, 0, (count) => count + 1);
+    earlierAuthor === undefined ? progress.persons : decrementCount(progress.persons, earlierAuthor);
+  const authorsCount = countsWithoutEarlierChange.get(author) ?? 0;
+  // The maps are immutable, so `set` returns a changed copy.
+  const persons = countsWithoutEarlierChange.set(author, authorsCount + 1);
   const isDue = progress.dueAt === undefined && persons.size >= minIndependentChanges;
-  const changedBy = progress.changedBy.set(enterpriseId, person);
+  const changedBy = progress.changedBy.set(enterpriseId, author);
   return { ...progress, changedBy, persons, ...(isDue && { dueAt: daysAfter(occurredAt, 1) }) };
 }
 
@@ -95,7 +98,8 @@ export function calculateProgressStep(pool: Decimal, target: Decimal, secret: Ev
   // Eight hexadecimal digits are a number below 2 ** 32, so the shift is between 1 and 1.05.
   const secretNumber = Number.parseInt(secret.slice(0, 8), 16);
   const shift = 1 + (0.05 * secretNumber) / 2 ** 32;
-  return steps.find((step) => pool.gte(target.times(step / 100).times(shift))) ?? 0;
+  const thresholdOf = (step: number) => target.times(step / 100).times(shift);
+  return steps.find((step) => pool.gte(thresholdOf(step))) ?? 0;
 }
 
 /** Converts the published step to a corrected target. The real quantities are not used, so nothing more is revealed. */

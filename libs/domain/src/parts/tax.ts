@@ -15,4 +15,8 @@ export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
 export const outputTax = (
   { terms }: { readonly terms: { readonly buyerOfRecord?: string } },
   { salesTax = '0' }: { readonly salesTax?: string },
-) => (terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' && Number(salesTax) > 0 ? salesTax : undefined);
+) => {
+  const associationResells = terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL';
+  const isRegisteredForTax = Number(salesTax) > 0;
+  return associationResells && isRegisteredForTax ? salesTax : undefined;
+};

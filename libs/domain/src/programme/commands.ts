@@ -79,7 +79,8 @@ export const correctionReason = 'It was corrected.';
 /** A record that a command corrects must exist, and be of the same kind. */
 export const correctsRecorded =
   (kind: string) =>
-  ({ records }: Cluster, { data: { corrects } }: { readonly data: { readonly corrects?: string } }) =>
-    corrects === undefined || (corrects.startsWith(`${kind}_`) && records.has(corrects))
-      ? undefined
-      : noSuch('record', 'corrects');
+  ({ records }: Cluster, { data: { corrects } }: { readonly data: { readonly corrects?: string } }) => {
+    if (corrects === undefined) return undefined;
+    const isRecordOfThisKind = corrects.startsWith(`${kind}_`) && records.has(corrects);
+    return isRecordOfThisKind ? undefined : noSuch('record', 'corrects');
+  };

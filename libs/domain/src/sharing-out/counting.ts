@@ -66,9 +66,8 @@ export const ReleaseAdvances = systemCommand({
   description: 'The system releases what is left of advances and deposits when a joint action is over.',
   decide: ({ data: { action } }, state) => {
     const pool = state.status === 'OPEN' ? state : undefined;
-    const unreleasedTakings = [...(pool?.takings.values() ?? [])].filter(
-      ({ of, minor }) => endsWithAction(of) && minor !== 0,
-    );
+    const takings = pool ? [...pool.takings.values()] : [];
+    const unreleasedTakings = takings.filter(({ of: kind, minor }) => endsWithAction(kind) && minor !== 0);
     const parties = uniqBy(
       unreleasedTakings.map(({ party }) => party),
       ({ id }) => id,

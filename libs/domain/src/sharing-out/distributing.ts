@@ -56,10 +56,11 @@ type ProposingRule = PoolRule<Proposing, AllLookups>;
 
 const nothingIsProposed: ProposingRule = ({ proposed }) => (proposed ? refusal('SURPLUS_PENDING') : undefined);
 
-const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes } }) =>
-  undoes === undefined || distributions.at(-1)?.distribution.distributionId === undoes
-    ? undefined
-    : noSuch('distribution', 'undoes');
+const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes: idToUndo } }) => {
+  if (idToUndo === undefined) return undefined;
+  const latestId = distributions.at(-1)?.distribution.distributionId;
+  return idToUndo === latestId ? undefined : noSuch('distribution', 'undoes');
+};
 
 /**
  * Calculates the surplus and its parts as they are now. `covered` is the part of the losses that funders have already
@@ -76,7 +77,8 @@ const calculatePresentFigures = (pool: Pool, known: AllLookups, now: Instant) =>
 };
 
 const hasSurplusToShare: ProposingRule = (pool, { data, now }, known) => {
-  if (data.undoes !== undefined) return undefined;
+  const takesDistributionBack = data.undoes !== undefined;
+  if (takesDistributionBack) return undefined;
   const { received, spent, carried, surplus, method, parts, putAside } = calculatePresentFigures(pool, known, now);
   if (surplus.minor <= 0) return refusal('NO_SURPLUS', { received, spent, carried });
   // A surplus that is kept in the joint action needs no recipients.

@@ -42,6 +42,7 @@ export interface Circumstances {
 export function computeDistribution(pool: Pool, { shares, covered, now }: Circumstances): Figures {
   const { currency = '', terms } = pool;
   const toMoney = (minor: number): Money => money(minor, currency);
+  const sharingMethod = terms.rest;
   const recentTakings = takingsSinceDistribution(pool);
   const received = sumTakings(recentTakings, ['use', 'income']);
   const costs = -sumTakings(recentTakings, ['cost']);
@@ -50,9 +51,10 @@ export function computeDistribution(pool: Pool, { shares, covered, now }: Circum
   const afterReserves = wholeSurplus - sumAmounts(putAside);
   const interestParts = computeInterest(pool, now, Math.max(0, afterReserves));
   const rest = afterReserves - sumParts(interestParts);
-  const weights = agreedWeights(terms.rest, recentTakings, shares);
+  const weights = agreedWeights(sharingMethod, recentTakings, shares);
   const restParts = allocateByWeight(toMoney(Math.max(0, rest)), weights, pool);
-  const keptAmount = terms.rest === 'KEPT' ? rest : 0;
+  const keptAmount = sharingMethod === 'KEPT' ? rest : 0;
+  const carriedFromEarlierPeriods = wholeSurplus - received + costs;
 
   const parts: Part[] = [];
   const recipients = uniq([...interestParts.keys(), ...restParts.keys()]).sort();
@@ -68,9 +70,9 @@ export function computeDistribution(pool: Pool, { shares, covered, now }: Circum
     countedAt: now,
     received: toMoney(received),
     spent: toMoney(costs),
-    carried: toMoney(wholeSurplus - received + costs),
+    carried: toMoney(carriedFromEarlierPeriods),
     surplus: toMoney(wholeSurplus - keptAmount),
-    method: terms.rest,
+    method: sharingMethod,
     putAside,
     parts,
   };
@@ -84,8 +86,9 @@ const sumParts = (parts: Parts): number => sum([...parts.values()]);
 function allocateByWeight(total: Money, weights: Parts, { action, distributions }: Pool): Parts {
   if (total.minor <= 0 || weights.size === 0) return new Map();
   const shares = [...weights].map(([id, weight]) => ({ id, weight: new Decimal(weight) }));
-  // The last argument decides who gets more if several members have equal claims. It differs for each distribution.
-  const parts = allocate(total, shares, { action: action.id, line: `distribution-${distributions.length + 1}` });
+  // This decides who gets more if several members have equal claims. It differs for each distribution.
+  const tieBreaker = { action: action.id, line: `distribution-${distributions.length + 1}` };
+  const parts = allocate(total, shares, tieBreaker);
   return new Map([...parts].map(([id, { minor }]) => [id as EnterpriseId, minor]));
 }
 
@@ -93,8 +96,10 @@ function allocateByWeight(total: Money, weights: Parts, { action, distributions 
 const fillReserves = ({ terms, putAside, currency = '' }: Pool, surplus: number): Figures['putAside'] =>
   terms.reserves.flatMap(({ reserve, share, upTo }) => {
     // The free reserve has an empty name.
-    const roomInReserve = upTo ? upTo.minor - putAside.get(reserve ?? '', 0) : Infinity;
-    const minor = Math.min(roomInReserve, new Decimal(Math.max(0, surplus)).times(share).floor().toNumber());
+    const balance = putAside.get(reserve ?? '') ?? 0;
+    const roomInReserve = upTo ? upTo.minor - balance : Infinity;
+    const shareOfSurplus = new Decimal(Math.max(0, surplus)).times(share).floor().toNumber();
+    const minor = Math.min(roomInReserve, shareOfSurplus);
     return minor > 0 ? [{ ...ifSet({ reserve }), amount: money(minor, currency) }] : [];
   });
 
@@ -115,7 +120,8 @@ function computeInterest(pool: Pool, now: Instant, availableMinor: number): Part
       const from = latest(at, closed.countedAt ?? at);
       const until = balances[index + 1]?.at ?? now;
       if (until <= from) continue;
-      capitalYears = capitalYears.plus(new Decimal(minor).times(millisecondsBetween(from, until)).div(yearMs));
+      const capitalYearsOfBalance = new Decimal(minor).times(millisecondsBetween(from, until)).div(yearMs);
+      capitalYears = capitalYears.plus(capitalYearsOfBalance);
     }
     if (capitalYears.gte(1)) weights.set(enterpriseId, capitalYears.floor().toNumber());
   }

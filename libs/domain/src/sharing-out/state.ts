@@ -1,5 +1,6 @@
 // The pool of a joint action: all its income and costs, and the distributions of its surplus. A taking is the total
 // that one party has paid so far for one kind of thing, such as use or capital.
+// `Map` is that of Immutable.js. Its `set` and `update` return a copy. `get` and `update` take a default value second.
 import { Map } from 'immutable';
 import { omit } from 'es-toolkit';
 import { orThrow, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
@@ -91,10 +92,11 @@ function withTaking(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEven
   const { party, of: kind, amount } = data;
   const { minor, currency } = amount;
   const takings = pool.takings.set(takingKey(kind, party), { of: kind, party, minor });
-  const capital =
-    party.kind === 'MEMBER' && kind === 'capital'
-      ? pool.capital.update(party.id as EnterpriseId, [], (balances) => [...balances, { at, minor }])
-      : pool.capital;
+  const isCapitalOfMember = party.kind === 'MEMBER' && kind === 'capital';
+  if (!isCapitalOfMember) return { ...pool, currency, takings };
+  const enterpriseId = party.id as EnterpriseId;
+  const earlierBalances = pool.capital.get(enterpriseId) ?? [];
+  const capital = pool.capital.set(enterpriseId, [...earlierBalances, { at, minor }]);
   return { ...pool, currency, takings, capital };
 }
 

@@ -71,10 +71,11 @@ export type Place = readonly string[] | 'ANYWHERE';
 export const isLimited = ({ clusterIds, actionIds }: Limits): boolean => Boolean(clusterIds ?? actionIds);
 
 /** Whether a role with these limits applies to the place. A role without limits applies everywhere. */
-export const covers = (limits: Limits, place: Place): boolean =>
-  place === 'ANYWHERE' ||
-  !isLimited(limits) ||
-  [limits.clusterIds, limits.actionIds].flat().some((id) => id !== undefined && place.includes(id));
+export function covers(limits: Limits, place: Place): boolean {
+  if (place === 'ANYWHERE' || !isLimited(limits)) return true;
+  const permittedIds = [...(limits.clusterIds ?? []), ...(limits.actionIds ?? [])];
+  return permittedIds.some((id) => place.includes(id));
+}
 
 export interface RoleGrant extends Limits {
   readonly personId: PersonId;
@@ -94,8 +95,11 @@ export type Permit = RoleGrant & { readonly scope: NonNullable<RoleGrant['scope'
 /** Roles that a cluster development agent can't have, since an agent must be impartial. */
 export const rolesWithInterests: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
 
-export const isInForce = ({ end, awaits }: Pick<RoleGrant, 'end' | 'awaits'>, now: Instant): boolean =>
-  awaits === undefined && (end === undefined || now < end);
+export function isInForce({ end, awaits }: Pick<RoleGrant, 'end' | 'awaits'>, now: Instant): boolean {
+  const isConfirmed = awaits === undefined;
+  const isBeforeEnd = end === undefined || now < end;
+  return isConfirmed && isBeforeEnd;
+}
 
 /** Finds the person's permit as an auditor that is in force at this time. */
 export const findAuditPermit = (grants: readonly RoleGrant[], person: PersonId, now: Instant): Permit | undefined =>
@@ -105,8 +109,11 @@ export const findAuditPermit = (grants: readonly RoleGrant[], person: PersonId, 
   );
 
 /** Whether a permit covers events that were recorded at this time. */
-export const isWithin = ({ start, end }: Pick<Permit['scope'], 'start' | 'end'>, recordedAt: Instant): boolean =>
-  (start === undefined || start <= recordedAt) && (end === undefined || recordedAt < end);
+export function isWithin({ start, end }: Pick<Permit['scope'], 'start' | 'end'>, recordedAt: Instant): boolean {
+  const isFromStartOn = start === undefined || start <= recordedAt;
+  const isBeforeEnd = end === undefined || recordedAt < end;
+  return isFromStartOn && isBeforeEnd;
+}
 
 /** Whether the person has one of the roles at this time. Without a place, roles that are limited don’t count. */
 export const holdsRole = (
@@ -144,14 +151,16 @@ export function doesWorkOf(
 type Grants = readonly RoleGrant[];
 type HeldRole = Pick<RoleGrant, 'personId' | 'role'>;
 
-const isSameRole =
-  ({ personId, role }: HeldRole) =>
-  (grant: HeldRole): boolean =>
-    grant.personId === personId && grant.role === role;
+const isSameRole = ({ personId, role }: HeldRole, grant: HeldRole): boolean =>
+  grant.personId === personId && grant.role === role;
 
 /** Removes the person's grants of this role. With `onlyProposed`, only an unconfirmed grant is removed. */
 export const withoutRole = (grants: Grants, heldRole: HeldRole & { readonly onlyProposed?: true }): Grants =>
-  grants.filter((grant) => !isSameRole(heldRole)(grant) || (heldRole.onlyProposed && grant.awaits === undefined));
+  grants.filter((grant) => {
+    if (!isSameRole(heldRole, grant)) return true;
+    const isConfirmed = grant.awaits === undefined;
+    return heldRole.onlyProposed && isConfirmed;
+  });
 
 /**
  * Adds a grant, which replaces the person's earlier grant of the same role. If the new grant awaits confirmation, the
@@ -167,7 +176,7 @@ export function withRole(
 }
 
 export const waitingGrant = (grants: Grants, heldRole: HeldRole): RoleGrant | undefined =>
-  grants.find((grant) => grant.awaits !== undefined && isSameRole(heldRole)(grant));
+  grants.find((grant) => grant.awaits !== undefined && isSameRole(heldRole, grant));
 
 /** The confirmed role replaces the person's earlier grant of that role, and the predecessor's, if there is one. */
 export function withConfirmedRole(grants: Grants, heldRole: HeldRole): Grants {

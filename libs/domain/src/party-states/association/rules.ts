@@ -199,6 +199,9 @@ export function foreignCurrencyInRulesRefusal(
     'paymentReference',
     'smallDifferenceLimit',
   ] as const;
-  const field = amountFields.find((name) => (rules[name]?.currency ?? currency) !== currency);
+  const field = amountFields.find((name) => {
+    const statedCurrency = rules[name]?.currency;
+    return statedCurrency !== undefined && statedCurrency !== currency;
+  });
   return field && refusal('CURRENCY_MISMATCH', { currency, field: `${fieldPrefix}${field}` });
 }

@@ -117,8 +117,12 @@ export const isMember = (state: EnterpriseState): boolean =>
   state.status === 'REGISTERED' && state.membership === 'MEMBER';
 
 /** Whether a mandate gives rights at this time. */
-export const isMandateInForce = ({ start, end, awaits, endedAt }: Mandate, now: Instant): boolean =>
-  awaits === undefined && endedAt === undefined && start <= now && (end === undefined || now < end);
+export function isMandateInForce({ start, end, awaits, endedAt }: Mandate, now: Instant): boolean {
+  const isConfirmed = awaits === undefined;
+  const wasWithdrawn = endedAt !== undefined;
+  const isWithinTerm = start <= now && (end === undefined || now < end);
+  return isConfirmed && !wasWithdrawn && isWithinTerm;
+}
 
 /**
  * Finds the person's mandate with this scope that is in force at this time. A person can have several, such as one as a

@@ -10,7 +10,9 @@ export function hasReservedNumber(enterprise: EnterpriseState, legalIdentity: st
   // Without any correction, an enterprise has the number that was reserved at its registration.
   if (enterprise.status === 'ABSENT' || !enterprise.numbers) return true;
   const { confirmed, proposed } = enterprise.numbers;
-  return confirmed === undefined ? !proposed.includes(legalIdentity) : confirmed === legalIdentity;
+  if (confirmed !== undefined) return confirmed === legalIdentity;
+  const isOnlyProposed = proposed.includes(legalIdentity);
+  return !isOnlyProposed;
 }
 
 /** Whether the number is the enterprise's, or is proposed for it by a correction that still waits for approval. */

@@ -46,16 +46,22 @@ export interface PersonState extends HasCorrections, MayBeDuplicate {
  * contact from before the loss of the phone.
  */
 export function isContactConfirmed({ contacts, contactsLostAt }: PersonState, contact: Contact): boolean {
-  const { isConfirmed, since = '' } = contacts?.known[contact] ?? {};
-  return isConfirmed === true && (contactsLostAt === undefined || since > contactsLostAt);
+  const { isConfirmed, since } = contacts?.known[contact] ?? {};
+  if (!isConfirmed) return false;
+  if (contactsLostAt === undefined) return true;
+  const wasReplacedAfterLoss = since !== undefined && since > contactsLostAt;
+  return wasReplacedAfterLoss;
 }
 
 /** Whether a session that began by a code is over, because it or all sessions were ended, or the person was erased. */
-export const hasSessionEnded = (
+export function hasSessionEnded(
   { status, signedOutAt, endedSessions = [] }: PersonState,
   { id, since }: { readonly id: string; readonly since: Instant },
-): boolean =>
-  status !== 'REGISTERED' || (signedOutAt !== undefined && signedOutAt >= since) || endedSessions.includes(id);
+): boolean {
+  if (status !== 'REGISTERED') return true;
+  const wasSignedOutEverywhere = signedOutAt !== undefined && signedOutAt >= since;
+  return wasSignedOutEverywhere || endedSessions.includes(id);
+}
 
 const hasContact = (data: object): boolean => 'phone' in data || 'email' in data;
 

@@ -54,8 +54,9 @@ function yearRefusal(
   { data: { year }, now }: Command<{ year: number }>,
   { association }: AssociationLookups,
 ) {
-  if (year >= localTime(now, requireExisting(association.state).timeZone).year)
-    return refusal('REPORT_YEAR_NOT_OVER', { year: String(year) });
+  const { timeZone } = requireExisting(association.state);
+  const currentYear = localTime(now, timeZone).year;
+  if (year >= currentYear) return refusal('REPORT_YEAR_NOT_OVER', { year: String(year) });
   return records.has(publishedYear(year)) ? refusal('REPORTS_CLOSED', { year: String(year) }) : undefined;
 }
 

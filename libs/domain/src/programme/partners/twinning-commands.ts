@@ -13,10 +13,11 @@ import { twinFields, twinningResultFields } from './twinning-events';
 export const newTwinId = defineIdKind('twin');
 export const newTwinningResultId = defineIdKind('twinResult');
 
-const namedTwinExists = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
-  twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId))
-    ? undefined
-    : noSuch('partner cluster', 'twinId');
+function namedTwinExists({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) {
+  if (twinId === undefined) return undefined;
+  const isRecordedTwin = twinId.startsWith('twin_') && records.has(twinId);
+  return isRecordedTwin ? undefined : noSuch('partner cluster', 'twinId');
+}
 
 export const TwinCluster = clusterCommand({
   type: 'TwinCluster',

@@ -56,9 +56,9 @@ const isReporterOrPlanner: Policy<
   AssociationLookups
 > = (command, state, known) => {
   const actorsTargets = (state as Partial<Cluster>).reporters?.filter(({ reporterId }) => reporterId === command.actor);
-  return !command.data.corrects && actorsTargets?.some(({ name }) => name === command.data.name)
-    ? undefined
-    : requiresPlanner(command, state, known);
+  const isCorrection = Boolean(command.data.corrects);
+  const reportsOwnTarget = !isCorrection && actorsTargets?.some(({ name }) => name === command.data.name);
+  return reportsOwnTarget ? undefined : requiresPlanner(command, state, known);
 };
 
 export const ReportClusterFigure = clusterCommand({

@@ -91,14 +91,12 @@ export const MarkCandidate = programmeCommand({
   fields: { clusterId: clusterIdSchema, marks: marksSchema },
   rules: [
     ({ data: { clusterId, marks } }, { criteria, candidates }) => {
-      if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
-        return noSuch('criterion', 'marks');
+      const criterionNames = criteria.map(({ name }) => name);
+      const markedNames = marks.map(({ criterion }) => criterion);
+      if (markedNames.some((name) => !criterionNames.includes(name))) return noSuch('criterion', 'marks');
       const otherCandidates = candidates.filter((candidate) => candidate.clusterId !== clusterId);
       if (otherCandidates.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
-      return repeatedNameRefusal(
-        marks.map(({ criterion }) => criterion),
-        'marks',
-      );
+      return repeatedNameRefusal(markedNames, 'marks');
     },
   ],
   decide: recordAs('CandidateMarked'),
