@@ -11,16 +11,19 @@ export class TransientFault extends NamedError {}
  * The code that SQLite or the operating system gives the error. The error's class can't be used: it differs if the
  * library is loaded twice in one process.
  */
-export const codeOf = (error: unknown): string =>
-  typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
+export function codeOf(error: unknown): string {
+  if (typeof error !== 'object' || error === null) return '';
+  return 'code' in error ? String(error.code) : '';
+}
 
 /** The database is busy or locked, or the disk is full or failing. */
 const transientCodes = /^(SQLITE_(BUSY|LOCKED|IOERR|FULL|PROTOCOL|CANTOPEN|READONLY)|ENOSPC|EIO|EROFS|EMFILE)/;
 
 /** Whether the same work may succeed later. Any other error will happen again, and somebody has to look at it. */
-export const isTransient = (error: unknown): error is Error =>
-  error instanceof TransientFault ||
-  (error instanceof Error && 'code' in error && transientCodes.test(String(error.code)));
+export function isTransient(error: unknown): error is Error {
+  if (error instanceof TransientFault) return true;
+  return error instanceof Error && transientCodes.test(codeOf(error));
+}
 
 const firstPauseMs = 20;
 const longestPauseMs = 5_000;
@@ -43,7 +46,8 @@ export async function retryTransientFaults<Result>(
     } catch (error) {
       if (!isTransient(error)) throw error;
       onFailure(error);
-      await sleep(pauseAfter(tries), undefined, { signal });
+      const noResult = undefined;
+      await sleep(pauseAfter(tries), noResult, { signal });
     }
   }
 }

@@ -27,6 +27,12 @@ export interface TypesRecords {
 /** Earlier versions can't read a compressed append, so this name is agreed on like an event type. */
 export const compression = 'compression';
 
+/** Whether the events are too large for one uncompressed append. `leafBody` is the text of an event as it is stored. */
+function needsCompression(events: readonly StoredEvent[]): boolean {
+  const bytes = sumBy(events, (event) => Buffer.byteLength(leafBody(event)));
+  return bytes > appendLimit;
+}
+
 /** The milliseconds between two looks at an open proposal. */
 const pollEveryMs = 200;
 /** The most milliseconds between two proposals of the same types. */
@@ -68,8 +74,7 @@ export class AgreedTypes {
    */
   require(events: readonly StoredEvent[]): Promise<void> | undefined {
     const names = events.map(({ type, schemaVersion }) => `${type}.v${schemaVersion}`);
-    if (!this.agreed.has(compression) && sumBy(events, (event) => Buffer.byteLength(leafBody(event))) > appendLimit)
-      names.push(compression);
+    if (!this.agreed.has(compression) && needsCompression(events)) names.push(compression);
     return this.notYetAgreed(names).length === 0 ? undefined : this.propose(names);
   }
 
@@ -83,6 +88,7 @@ export class AgreedTypes {
         return await this.propose(readableTypes);
       } catch (fault) {
         if (fault instanceof LogStopped) return;
+        // With `ref: false`, the pause does not keep the process alive.
         await sleep(pauseMs, undefined, { ref: false });
       }
     }

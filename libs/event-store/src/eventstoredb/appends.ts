@@ -50,12 +50,15 @@ export class Appends {
 
   /**
    * Sends the append until the database answers, or the time is over.
-   * @param mark the newest known position when the append was requested; an answer up to it belongs to a repeat
+   * @param newestKnownPosition as of the request of the append; an answer up to it belongs to a repeat
    */
-  private async write(append: RecordedAppend, mark: Position): Promise<AppendResult> {
+  private async write(append: RecordedAppend, newestKnownPosition: Position): Promise<AppendResult> {
     let mayBeWritten = false;
+    const onNoAnswer = (): void => {
+      mayBeWritten = true;
+    };
     try {
-      return await retryCall(this.limits, () => this.attempt(append, mark, () => (mayBeWritten = true)));
+      return await retryCall(this.limits, () => this.attempt(append, newestKnownPosition, onNoAnswer));
     } catch (fault) {
       // `LogStopped` can mean that the database has lost events. They may be recovered, and an unanswered attempt of
       // this append may be among them.
@@ -68,7 +71,11 @@ export class Appends {
    * Sends an append once. After a conflict or a missing answer, it reads the stream: the events may have been written
    * by this attempt or an earlier one, whose answer was lost.
    */
-  private async attempt(append: RecordedAppend, mark: Position, onNoAnswer: () => void): Promise<AppendResult> {
+  private async attempt(
+    append: RecordedAppend,
+    newestKnownPosition: Position,
+    onNoAnswer: () => void,
+  ): Promise<AppendResult> {
     const { stream, expected, bodies } = append;
     const answer = await this.client.ask('append', { stream, expected, bodies }).catch((fault: Error) => fault);
     if (answer instanceof Error) {
@@ -84,7 +91,7 @@ export class Appends {
       throw new RevisionConflict(stream, expected, answer.actual);
     }
     const { revision, position } = answer;
-    return { revision, position, duplicate: this.repeats.isRepeat(position, mark) };
+    return { revision, position, duplicate: this.repeats.isRepeat(position, newestKnownPosition) };
   }
 
   /**

@@ -91,7 +91,9 @@ export class ClientThread {
   async close(): Promise<void> {
     this.closing.abort();
     const clientClosed = this.isUp ? this.post('close', []) : Promise.resolve();
-    await Promise.race([clientClosed.catch(() => undefined), sleep(extraTimeMs, undefined, { ref: false })]);
+    const closedOrFailed = clientClosed.catch(() => undefined);
+    const timeIsUp = sleep(extraTimeMs, undefined, { ref: false });
+    await Promise.race([closedOrFailed, timeIsUp]);
     for (const id of [...this.pending.keys()]) this.takePending(id)?.reject(new LogStopped('it was closed'));
     await this.worker.terminate();
   }
@@ -141,7 +143,8 @@ export class ClientThread {
     try {
       await this.post('follow', [...followed, this.lastStatus]);
     } catch (fault) {
-      if (this.closed || !this.isUp || this.worker !== worker) return; // the next thread starts the copy again
+      const hasThreadDied = !this.isUp || this.worker !== worker;
+      if (this.closed || hasThreadDied) return; // the next thread starts the copy again
       const tryAgain = (): void => {
         if (this.worker === worker && this.isUp) void this.beginToFollow();
       };
@@ -165,7 +168,8 @@ export class ClientThread {
     if ('keys' in message) return this.storeKeys(message.keys);
     const pending = this.takePending(message.id);
     if ('answer' in message) return pending?.resolve(message.answer);
-    pending?.reject(errorsByKind[message.kind](pending.call, message.fault));
+    const createError = errorsByKind[message.kind];
+    pending?.reject(createError(pending.call, message.fault));
   }
 
   private storeKeys(keys: readonly KeyRecord[]): void {

@@ -55,6 +55,7 @@ const calls: Calls = {
     const mirror = new Mirror(directory);
     try {
       const overlap = await compareWithServer(connection, mirror);
+      // The answer says whether the copy can be kept. An incomplete copy can, since it only has to read on.
       if (overlap === 'incomplete') mirror.moveCheckpointBack();
       if (overlap !== 'different') return true;
       const loss = await findLostEvents(connection, mirror);

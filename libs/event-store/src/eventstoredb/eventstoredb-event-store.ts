@@ -132,7 +132,8 @@ class EventStoreDbEventStore implements EventStoreDbLog {
       const head = this.reader.head();
       if (head >= position && state !== 'stopped') return this.reader;
       if (timeout?.aborted) this.missedPosition = position;
-      if (head < this.missedPosition || state !== 'running') return undefined;
+      const isTooSlow = head < this.missedPosition;
+      if (isTooSlow || state !== 'running') return undefined;
       timeout ??= AbortSignal.timeout(copyTimeoutMs);
       await this.commitSignal.waitForChange(timeout);
     }
@@ -198,7 +199,8 @@ class EventStoreDbEventStore implements EventStoreDbLog {
       // `mayContinue` means that the copy has stopped until the database gets its lost events back.
       if (mayContinue) throw new LogStopped('the database has lost events');
       if (state === 'stopped') throw new CopyStopped(orThrow(error, 'the reason why the copy has stopped'));
-      if (Date.now() - Math.max(startedAt, progressAt) > this.options.patience)
+      const stalledForMs = Date.now() - Math.max(startedAt, progressAt);
+      if (stalledForMs > this.options.patience)
         throw new LogUnreachable(error ?? 'the copy of the log gets no further');
       await this.commitSignal.waitForChange(signal, Math.min(commitSignalTimeoutMs, this.options.patience));
     }
@@ -263,7 +265,8 @@ export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): P
     const storedIdentity = await whenAllowed(options.accessPatience, identify);
     if (!storedIdentity && (!clock || mustExist)) throw new LogMissing(redactUrl(url));
     lock = holdLock(directory);
-    client.keys = await options.openKeys(keyRecords(client, options), !storedIdentity);
+    const isNewLog = !storedIdentity;
+    client.keys = await options.openKeys(keyRecords(client, options), isNewLog);
     const existingIdentity = restored ? await retryCall(options, () => client.ask('markRestored')) : storedIdentity;
     const identity = existingIdentity ?? orThrow(await identify(clock), 'the identity of the new log');
     if (clock && identity.clock !== clock) throw new ClockMismatch(redactUrl(url), identity.clock, clock);

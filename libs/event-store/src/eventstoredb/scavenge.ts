@@ -46,7 +46,8 @@ export async function scavengeKeys(url: string, report: Report, patience = defau
  * @throws LogRefused if a node seems to be missing in both
  */
 function chooseHosts(namedHosts: readonly string[], members: readonly Member[]): readonly string[] {
-  const uniqueMembers = [...new Map(members.map((member) => [member.host, member])).values()];
+  const membersByHost = new Map(members.map((member) => [member.host, member]));
+  const uniqueMembers = [...membersByHost.values()];
   if (uniqueMembers.length <= new Set(namedHosts).size) return namedHosts;
   const voterCount = uniqueMembers.filter(({ votes }) => votes).length;
   if (voterCount % 2 === 1) return uniqueMembers.map(({ host }) => host);
@@ -94,11 +95,13 @@ async function areAllUp(nodes: Nodes, withRetries: Repeating, report: Report): P
 
 /** Drops the destroyed keys. @returns the nodes of the cluster, and the position at which its log ends afterwards */
 async function prepare(url: string, withRetries: Repeating) {
-  // The last argument is a prefix for the names of streams. Only tests use one.
-  const connection = new Connection(url, callTimeout, '');
+  // Only tests put a prefix before the names of streams.
+  const noStreamPrefix = '';
+  const connection = new Connection(url, callTimeout, noStreamPrefix);
   try {
     await withRetries(() => dropDestroyed(connection));
-    const [last] = await withRetries(() => connection.readBackwards(undefined, 1));
+    const fromEndOfLog = undefined;
+    const [last] = await withRetries(() => connection.readBackwards(fromEndOfLog, 1));
     const members = await withRetries(() => connection.members());
     return { members, end: requirePosition(orThrow(last, 'the last event of the log')) };
   } catch (error) {
@@ -161,8 +164,9 @@ function keepOnePerSubject(records: readonly KeyRecord[]): KeyRecord[] {
   for (const record of records) {
     const subject = `${record.association} ${record.subject}`;
     const earlierRecord = recordsBySubject.get(subject);
-    const isDestroyed = record.wrapped === null || earlierRecord?.wrapped === null;
-    const recordWithId = record.wrapped === null ? (earlierRecord ?? record) : record;
+    const isDestruction = record.wrapped === null;
+    const isDestroyed = isDestruction || earlierRecord?.wrapped === null;
+    const recordWithId = isDestruction ? (earlierRecord ?? record) : record;
     recordsBySubject.set(subject, isDestroyed ? { ...recordWithId, wrapped: null } : record);
   }
   return [...recordsBySubject.values()];
