@@ -102,7 +102,8 @@ export class PendingState {
       const events = aggregate.passDeadline(this.state, deadline, now);
       this.addDeadlineEvents(deadline, events, now);
       // Without this check, a faulty aggregate would keep the loop running for ever.
-      if (events.length === 0 || includesDeadline(aggregate.deadlines(this.state), deadline))
+      const isStillDue = events.length === 0 || includesDeadline(aggregate.deadlines(this.state), deadline);
+      if (isStillDue)
         throw new Error(`${this.committed.stream} does not record that its deadline ${deadline.name} passed.`);
       deadline = nextDue(aggregate, this.state, now);
     }
@@ -129,6 +130,7 @@ export class PendingState {
     const fingerprint = orThrow(this.eventParts.sealer.fingerprint(input, sealedData), 'the fingerprint of a command');
     const commandMetadata = buildCommandMetadata(command, decision, fingerprint);
     for (const { event, sealed } of drafts) {
+      // An event relies on all looked-up streams, unless it names some of them.
       const { reliesOn = Object.keys(known), occurredAt = command.occurredAt } = event;
       const metadata = { ...commandMetadata, authority: this.listAuthority(reliesOn, known) };
       this.addEvent(sealed, { recordedAt: command.now, occurredAt, metadata });

@@ -48,12 +48,13 @@ export async function restoreLog({ backup, directory, replace, onPages }: Restor
   const restoredPath = `${logPath(directory)}.restoring`;
   try {
     const existingIdentity = findIdentity(directory);
-    if (existingIdentity && !replace) throw new LogInTheWay(directory, summarise(logPath(directory)).events);
+    const hasExistingLog = existingIdentity !== undefined;
+    if (hasExistingLog && !replace) throw new LogInTheWay(directory, summarise(logPath(directory)).events);
     const identity = await copyBackup(backup, restoredPath, onPages);
     const summary = summarise(restoredPath);
     const restoreEpoch = nextEpoch(identity, existingIdentity);
     change(restoredPath, (db) => beginEpoch(db, { ...identity, restoreEpoch }, summary));
-    const setAside = existingIdentity && keepAside(directory, restoreEpoch);
+    const setAside = hasExistingLog ? keepAside(directory, restoreEpoch) : undefined;
     keepWriteAheadLogAside(directory, restoreEpoch);
     renameSync(restoredPath, logPath(directory));
     syncDirectory(directory);

@@ -70,8 +70,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
   async append(append: Append): Promise<AppendResult> {
     if (this.closed) throw new LogStopped('it was closed');
     if (this.lastStatus.error !== undefined) throw new LogUnreachable(this.lastStatus.error);
-    if (this.waitingAppends.length >= this.options.queueLimit || this.waitingBytes >= queueBytes)
-      throw new Overloaded();
+    const isQueueFull = this.waitingAppends.length >= this.options.queueLimit || this.waitingBytes >= queueBytes;
+    if (isQueueFull) throw new Overloaded();
     const recordedAppend = record(append);
     this.headAtRest = undefined;
     return new Promise((resolve, reject) => {
@@ -137,8 +137,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
    */
   private onWriterExit(cause: Error): void {
     this.outbox = [];
-    for (const { append, reject } of this.removeFirst(this.waitingAppends.length))
-      reject(new OutcomeUnknown(append.stream, cause));
+    const unansweredAppends = this.removeFirst(this.waitingAppends.length);
+    for (const { append, reject } of unansweredAppends) reject(new OutcomeUnknown(append.stream, cause));
     if (this.closed) return;
     const failedAttempts = this.lastStatus.failedAttempts + 1;
     // Until its first failure, the log was making progress.
@@ -197,7 +197,8 @@ export async function openSqliteEventStore({
   onStatus = () => undefined,
 }: SqliteLogOptions): Promise<EventStore & SequenceReader> {
   requireLocalDisk(directory);
-  if (!clock || mustExist) requireLog(directory);
+  const mayCreateLog = clock !== undefined && !mustExist;
+  if (!mayCreateLog) requireLog(directory);
   const lock = holdLock(directory);
   try {
     if (clock) prepareLog(directory, clock);

@@ -20,7 +20,7 @@ import type { Member, Read } from './node-client';
 import { toWire, type Recorded } from './wire-event';
 
 /** The first characters of our streams' names. Streams of the server itself begin with $. */
-const letters = [...'abcdefghijklmnopqrstuvwxyz'];
+const firstLettersOfOurStreams = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** The server's answer to an append. `position` is undefined if the server did not return one. */
 type Appended =
@@ -107,7 +107,8 @@ export class Connection {
     const { message = '' } = error as { message?: string };
     if (message.includes('InvalidPosition')) return true;
     if (!message.includes('ReadAllResult')) return false;
-    await this.readBackwards(undefined, 1);
+    const fromTheEnd = undefined;
+    await this.readBackwards(fromTheEnd, 1);
     return true;
   }
 
@@ -117,7 +118,9 @@ export class Connection {
    */
   async readThrough(position: bigint, count: number): Promise<Recorded[] | undefined> {
     const last = await this.readAt(position);
-    return last && [last, ...(await this.readBackwards(position, count - 1))];
+    if (!last) return undefined;
+    const earlierEvents = await this.readBackwards(position, count - 1);
+    return [last, ...earlierEvents];
   }
 
   /**
@@ -126,7 +129,7 @@ export class Connection {
    */
   subscribe(after: WirePosition | undefined): Promise<Feed> {
     const filter = streamNameFilter({
-      prefixes: this.namespace === '' ? letters : [this.namespace],
+      prefixes: this.namespace === '' ? firstLettersOfOurStreams : [this.namespace],
       // Queues the checkpoint behind the events before it, which may still wait in the buffer. This callback must not
       // throw, since nobody would catch it.
       checkpointReached: (subscription, checkpoint) => void subscription.push({ checkpoint }),

@@ -89,10 +89,11 @@ export class Leader {
   }
 
   private askIfSlow(): void {
-    const [oldestCallBegan = Infinity] = this.waitingCalls.values();
-    const hasSlowCall = Date.now() - oldestCallBegan >= slowAfterMs;
+    const [oldestCallBegan] = this.waitingCalls.values();
+    const hasSlowCall = oldestCallBegan !== undefined && Date.now() - oldestCallBegan >= slowAfterMs;
+    const isLeaderKnown = Boolean(this.host);
     const isStillSearching = this.openQuestions.size > 0;
-    const shouldAsk = this.host ? hasSlowCall : isStillSearching;
+    const shouldAsk = isLeaderKnown ? hasSlowCall : isStillSearching;
     if (shouldAsk) void this.askAll();
   }
 
@@ -104,11 +105,10 @@ export class Leader {
     if (this.isClosed) return;
     for (const host of [...this.address.hosts, ...this.members]) {
       if (this.openQuestions.has(host)) continue;
-      const question = this.ask(host).catch(({ message }: Error) => void this.silentNodes.set(host, message));
-      this.openQuestions.set(
-        host,
-        question.finally(() => this.openQuestions.delete(host)),
-      );
+      const question = this.ask(host)
+        .catch(({ message }: Error) => void this.silentNodes.set(host, message))
+        .finally(() => this.openQuestions.delete(host));
+      this.openQuestions.set(host, question);
     }
     await Promise.all(this.openQuestions.values());
   }
@@ -136,7 +136,8 @@ export class Leader {
     this.formerHost = formerHost;
     this.host = host;
     this.changeCount++;
-    if (!formerHost) return this.onFound();
+    const isFirstLeader = !formerHost;
+    if (isFirstLeader) return this.onFound();
     const fault = new CallFailed(`a call to ${formerHost}`, `the leader is now ${host}`);
     for (const abandon of this.waitingCalls.keys()) abandon(fault);
     this.onChange(fault);

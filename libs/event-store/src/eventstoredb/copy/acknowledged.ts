@@ -26,7 +26,9 @@ export class Acknowledged {
 
   add(expected: ExpectedEvent): void {
     this.events.add(expected);
-    if (this.events.size > maxRemembered) this.remove([...this.events].slice(0, maxRemembered / 2));
+    if (this.events.size <= maxRemembered) return;
+    const olderHalf = [...this.events].slice(0, maxRemembered / 2);
+    this.remove(olderHalf);
   }
 
   /** The events that a copy must hold once it has reached `through`. */

@@ -12,6 +12,13 @@ interface SeenEvent {
   readonly revision?: number;
 }
 
+/** Whether the event that the server now has at the position of a seen event is still the same one. */
+function isSameEvent(seenEvent: SeenEvent, serverEvent: { streamId: string; revision: bigint }): boolean {
+  const isKnownOnlyByPosition = !seenEvent.stream;
+  if (isKnownOnlyByPosition) return true;
+  return serverEvent.streamId === seenEvent.stream && Number(serverEvent.revision) === seenEvent.revision;
+}
+
 /**
  * The milliseconds before a loss is checked again. A former leader may have answered, which lacks the newest events.
  */
@@ -29,7 +36,7 @@ const recheckLossEveryMs = 2_000;
 export class Continuity {
   private newestSeenEvent: SeenEvent | undefined;
   private interruptions = 0;
-  /** The number of interruptions before the last successful check. */
+  /** The number of interruptions before the last successful check. It begins at -1, so that the first call checks. */
   private checkedInterruptions = -1;
   private runningCheck: Promise<void> | undefined;
   private loss: EventsLost | undefined;
@@ -96,12 +103,13 @@ export class Continuity {
   /** Asks the server for the copy's last event, and then for the newest seen event if that is later. */
   private async findLoss(): Promise<EventsLost | undefined> {
     const loss = await findLostEvents(this.connection, this.mirror);
-    if (loss || !this.newestSeenEvent || this.newestSeenEvent.position <= this.mirror.head) return loss;
-    const { position, stream, revision } = this.newestSeenEvent;
-    const event = await this.connection.readAt(position);
-    if (!event) return new EventsLost([]);
-    // Of some events, only the position is known.
-    const isSame = !stream || (event.streamId === stream && Number(event.revision) === revision);
-    return isSame ? undefined : new EventsLost([]);
+    if (loss) return loss;
+    const seenEvent = this.newestSeenEvent;
+    const isAheadOfCopy = seenEvent !== undefined && seenEvent.position > this.mirror.head;
+    if (!isAheadOfCopy) return undefined;
+    const serverEvent = await this.connection.readAt(seenEvent.position);
+    if (serverEvent && isSameEvent(seenEvent, serverEvent)) return undefined;
+    // The error lists only the lost events that the copy holds, and the copy does not hold this one.
+    return new EventsLost([]);
   }
 }

@@ -29,10 +29,15 @@ export async function prepareCopy(
   const copy = inspectCopy(directory);
   const isOfThisLog =
     copy?.logId === identity.logId && copy.restoreEpoch === identity.restoreEpoch && copy.clock === identity.clock;
-  if (!copy?.hasEvents) removeDatabase(logPath(directory));
-  else if (!isOfThisLog || !(await matchesServer())) {
-    const advice = isOfThisLog ? ` ${staleReadModelsAdvice}` : '';
-    onMoved(`${rebuildNotice} The former copy is kept in ${moveAside(directory)}.${advice}`);
+  if (copy?.hasEvents) {
+    const isUsable = isOfThisLog && (await matchesServer());
+    if (!isUsable) {
+      const newFolder = moveAside(directory);
+      const advice = isOfThisLog ? ` ${staleReadModelsAdvice}` : '';
+      onMoved(`${rebuildNotice} The former copy is kept in ${newFolder}.${advice}`);
+    }
+  } else {
+    removeDatabase(logPath(directory));
   }
   prepareLog(directory, identity.clock, identity);
 }
@@ -58,10 +63,11 @@ function moveAside(directory: string): string {
 function inspectCopy(directory: string): (LogIdentity & { readonly hasEvents: boolean }) | undefined {
   const log = openIfThere(directory);
   if (!log) return undefined;
-  const table = log.db.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(checkpointTable);
+  const findTable = log.db.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?");
+  const isCopy = findTable.get(checkpointTable) !== undefined;
   const hasEvents = log.db.prepare('SELECT 1 FROM events LIMIT 1').get() !== undefined;
   log.db.close();
-  if (!table && hasEvents) throw new NotACopy(directory);
+  if (!isCopy && hasEvents) throw new NotACopy(directory);
   return { ...log.identity, hasEvents };
 }
 

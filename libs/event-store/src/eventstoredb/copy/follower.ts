@@ -26,6 +26,7 @@ const appendAnswerTimeout = 250;
  * damaged.
  */
 const maxGapsInARow = 8;
+const beforeFirstPosition = -1n;
 
 export interface FollowerOptions extends StatusListeners {
   /** The status of the copy when this follower was created. */
@@ -41,8 +42,11 @@ export interface FollowerOptions extends StatusListeners {
 /** The parts that a follower works with. Its thread has one of each. */
 export interface FollowerParts {
   readonly connection: Connection;
+  /** Checks that the server has not lost events that this process knows. */
   readonly continuity: Continuity;
+  /** Finds where the server's log ends, and where our events in it end. Other applications may write there too. */
   readonly heads: HeadSearch;
+  /** The events that the server has confirmed as written, and that the copy must therefore get. */
   readonly acknowledged: Acknowledged;
   readonly mirror: Mirror;
 }
@@ -57,7 +61,7 @@ export class Follower {
   private feed: Feed | undefined;
   private receivedItems = 0;
   /** The furthest position reached so far. Reading the same events again is no progress. */
-  private furthestPosition = -1n;
+  private furthestPosition = beforeFirstPosition;
   /** How many subscriptions found a gap since the last progress. Failed connections do not count. */
   private gapsInARow = 0;
   private readonly statusRecord: StatusRecord;
@@ -74,10 +78,12 @@ export class Follower {
       const fault = await this.runSubscription().catch((error: Error) => error);
       if (this.stopped) return;
       this.parts.continuity.interrupted();
-      const failuresInARow = this.statusRecord.failed(isDenial(fault) ? new Error(missingRights) : fault);
+      const faultToShow = isDenial(fault) ? new Error(missingRights) : fault;
+      const failuresInARow = this.statusRecord.failed(faultToShow);
       const finalFault = this.prepareRetry(fault);
       if (finalFault) return this.statusRecord.stopped(finalFault);
-      await sleep(Math.min(firstWait * 2 ** (failuresInARow - 1), longestWait));
+      const doubledWait = firstWait * 2 ** (failuresInARow - 1);
+      await sleep(Math.min(doubledWait, longestWait));
     }
   }
 
@@ -101,7 +107,8 @@ export class Follower {
     const { feed } = this;
     if (!feed) return;
     breakOnError(() => {
-      const expectedEvents = acknowledged.expectedBy(mirror.checkpoint?.commit ?? -1n);
+      const readUpTo = mirror.checkpoint?.commit ?? beforeFirstPosition;
+      const expectedEvents = acknowledged.expectedBy(readUpTo);
       mirror.checkContains(expectedEvents, mirror.head);
       acknowledged.remove(expectedEvents);
     }, feed);
@@ -167,8 +174,8 @@ export class Follower {
       const position = 'checkpoint' in item ? item.checkpoint : item.event?.position;
       if (!position || position.commit === noPosition) continue;
       through = position;
-      if ('event' in item && item.event && isOurs(item.event.streamId))
-        events.push({ event: fromWire(item.event), position: position.commit });
+      const event = 'event' in item ? item.event : undefined;
+      if (event && isOurs(event.streamId)) events.push({ event: fromWire(event), position: position.commit });
     }
     if (through) this.write(events, through);
     if (items.some((item) => 'caughtUp' in item)) this.statusRecord.reachedTheEnd();
@@ -192,11 +199,14 @@ export class Follower {
    */
   private async advanceToEnd(feed: Feed): Promise<boolean> {
     const { heads, mirror } = this.parts;
-    const { all: end, ours: ourLastPosition } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
+    const logEnds = await heads.read().catch(() => undefined);
     if (this.feed !== feed) return true; // the subscription was cut meanwhile, so the answer says nothing about it
-    if (ourLastPosition === undefined || ourLastPosition > mirror.head) return false;
+    if (!logEnds) return false;
+    const copyLacksEvents = logEnds.ours > mirror.head;
+    if (copyLacksEvents) return false;
+    const endOfServerLog = { commit: logEnds.all, prepare: logEnds.all };
     breakOnError(() => {
-      this.write([], { commit: end, prepare: end });
+      this.write([], endOfServerLog);
       this.progressed();
     }, feed);
     return true;
@@ -210,17 +220,17 @@ export class Follower {
   /** Treats a subscription as broken if it is silent twice in a row although it may have events to deliver. */
   private watchForSilence(feed: Feed): NodeJS.Timeout {
     let itemsAtLastLook = this.receivedItems;
-    let isSuspicious = false;
+    let mayHaveMissedEvents = false;
     return setInterval(() => {
       const isSilent = this.receivedItems === itemsAtLastLook;
       itemsAtLastLook = this.receivedItems;
       if (!isSilent) {
-        isSuspicious = false;
+        mayHaveMissedEvents = false;
         return;
       }
       void this.advanceToEnd(feed).then((isComplete) => {
-        if (!isComplete && isSuspicious) feed.break(new CallFailed('a subscription', 'it has gone silent'));
-        isSuspicious = !isComplete;
+        if (!isComplete && mayHaveMissedEvents) feed.break(new CallFailed('a subscription', 'it has gone silent'));
+        mayHaveMissedEvents = !isComplete;
       });
     }, this.options.quiet);
   }
@@ -230,7 +240,8 @@ export class Follower {
     const { mirror } = this.parts;
     const hasGap = fault instanceof FeedSkipped;
     if (hasGap) this.gapsInARow++;
-    const effectiveFault = hasGap && this.gapsInARow >= maxGapsInARow ? new CopyDamaged(fault.message) : fault;
+    const isLastingGap = hasGap && this.gapsInARow >= maxGapsInARow;
+    const effectiveFault = isLastingGap ? new CopyDamaged(fault.message) : fault;
     try {
       if (effectiveFault instanceof CopyDamaged) mirror.markDamaged();
       else if (hasGap) mirror.moveCheckpointBack();
@@ -241,8 +252,11 @@ export class Follower {
   }
 }
 
-const isFinal = (fault: Error): boolean =>
-  fault instanceof ForeignEvent || fault instanceof CopyDamaged || (fault instanceof CopyNotWritten && fault.final);
+/** Whether every further subscription would end with the same fault. */
+function isFinal(fault: Error): boolean {
+  if (fault instanceof ForeignEvent || fault instanceof CopyDamaged) return true;
+  return fault instanceof CopyNotWritten && fault.final;
+}
 
 /** Runs `work`. If it throws, the error ends the subscription and not the whole thread. */
 function breakOnError(work: () => void, feed: Feed): void {

@@ -27,6 +27,19 @@ interface Copy {
   readonly checkpoint: WirePosition | undefined;
 }
 
+/** A part of the log that a search has read backwards. So `from` is the higher position. */
+interface SearchedRange {
+  readonly from: bigint;
+  readonly downTo: bigint;
+}
+
+/** Returns where a search goes on: at the lower end of the range if the cursor lies in it, and else at the cursor. */
+function skipRange(cursor: bigint, range: SearchedRange | undefined): bigint {
+  if (!range) return cursor;
+  const isInRange = cursor <= range.from && cursor > range.downTo;
+  return isInRange ? range.downTo : cursor;
+}
+
 /**
  * Searches backwards from the end for our last event. Parts that an earlier search or the copy has read are skipped. So
  * each event of another application is read only once, however many there are.
@@ -36,7 +49,7 @@ export class HeadSearch {
   pages = 0;
   private lastResult: Heads = { all: 0n, ours: 0n };
   /** The range in which an unfinished search found no event of ours. If it fails, the next search skips the range. */
-  private searchedRange: { readonly from: bigint; readonly downTo: bigint } | undefined;
+  private searchedRange: SearchedRange | undefined;
   private runningSearch: Promise<Heads> | undefined;
   /** The search that begins when the running one has ended. */
   private nextSearch: Promise<Heads> | undefined;
@@ -86,23 +99,29 @@ export class HeadSearch {
       for (const event of events) {
         cursor = requirePosition(event);
         end ??= cursor;
-        if (cursor <= knownHeads.all) return this.finish({ all: end, ours: knownHeads.ours });
+        const hasReachedKnownPart = cursor <= knownHeads.all;
+        if (hasReachedKnownPart) return this.finish({ all: end, ours: knownHeads.ours });
         if (isOurs(event.streamId)) return this.finish({ all: end, ours: cursor });
       }
-      // The log is empty, or the search has reached its beginning.
-      if (end === undefined || cursor === undefined || events.length < pageSize)
-        return this.finish({ all: end ?? 0n, ours: knownHeads.ours });
-      // The search jumps over the range that an earlier, unfinished search has read.
-      if (earlierRange && cursor <= earlierRange.from && cursor > earlierRange.downTo) cursor = earlierRange.downTo;
-      // Only one searched range is remembered. The earlier range is replaced only when this search has covered it too.
-      if (!earlierRange || cursor <= earlierRange.downTo) this.searchedRange = { from: end, downTo: cursor };
+      // Both positions are still unset only if the log is empty.
+      if (end === undefined || cursor === undefined) return this.finish({ all: 0n, ours: knownHeads.ours });
+      const hasReachedBeginning = events.length < pageSize;
+      if (hasReachedBeginning) return this.finish({ all: end, ours: knownHeads.ours });
+
+      cursor = skipRange(cursor, earlierRange);
+      // Only one searched range is remembered, so the earlier one stays until this search has covered it too.
+      const coversEarlierRange = earlierRange === undefined || cursor <= earlierRange.downTo;
+      if (coversEarlierRange) this.searchedRange = { from: end, downTo: cursor };
     }
   }
 
   /** What the copy and the last search know. It is read for each page, since the copy grows during a search. */
   private knownHeads(): Heads {
-    const { head = 0n, checkpoint } = this.copy() ?? {};
-    return { all: maximum(checkpoint?.commit ?? 0n, this.lastResult.all), ours: maximum(head, this.lastResult.ours) };
+    const copy = this.copy();
+    return {
+      all: maximum(copy?.checkpoint?.commit ?? 0n, this.lastResult.all),
+      ours: maximum(copy?.head ?? 0n, this.lastResult.ours),
+    };
   }
 
   private finish(heads: Heads): Heads {

@@ -123,9 +123,11 @@ export class Mirror {
   checkContains(expectedEvents: readonly ExpectedEvent[], head: Position): void {
     for (const { stream, revision, position } of expectedEvents) {
       const nextRevision = this.readNextRevision(stream);
-      if (revision < nextRevision) continue;
+      const isInCopy = revision < nextRevision;
+      if (isInCopy) continue;
       if (position < head) throw new CopyDamaged(`it lacks revision ${nextRevision} of ${stream}`);
-      throw new FeedSkipped(stream, nextRevision, undefined);
+      const noDeliveredRevision = undefined;
+      throw new FeedSkipped(stream, nextRevision, noDeliveredRevision);
     }
   }
 
@@ -165,8 +167,9 @@ export class Mirror {
     }
     this.storedTrees.save(trees);
     this.checkContains(expectedEvents, headBefore);
-    if (through.commit > (this.checkpoint?.commit ?? -1n))
-      this.saveCheckpoint.run(String(through.commit), String(through.prepare));
+    const { checkpoint } = this;
+    const hasReadFurther = checkpoint === undefined || through.commit > checkpoint.commit;
+    if (hasReadFurther) this.saveCheckpoint.run(String(through.commit), String(through.prepare));
   }
 
   private readNextRevision(stream: StreamId): number {

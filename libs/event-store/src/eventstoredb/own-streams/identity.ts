@@ -19,6 +19,8 @@ const createdType = 'LogCreated';
 const restoredType = 'LogRestored';
 /** The number of events that are read from the identity stream. It has far fewer. */
 const readLimit = 1_000;
+/** With this expected revision, the server refuses an append if the stream exists already. */
+const streamMustBeNew = -1;
 
 /**
  * Returns the identity of the existing log. If there is none and a clock is given, a new log is created. If several
@@ -29,8 +31,7 @@ export async function identify(connection: Connection, clock: ClockKind | undefi
   if (existingIdentity || !clock) return existingIdentity;
   const data = { logId: randomUUID(), clock };
   const id = uuidV5(data.logId, uuidV5.URL);
-  // With -1, the server refuses the event if the stream exists already.
-  await connection.appendEvents(identityStream, -1, [
+  await connection.appendEvents(identityStream, streamMustBeNew, [
     { id, contentType: 'application/json', type: createdType, data, metadata: {} },
   ]);
   return readIdentity(connection);
@@ -45,7 +46,8 @@ export async function markRestored(connection: Connection): Promise<LogIdentity 
   const existingIdentity = parseIdentity(history);
   if (!existingIdentity) return undefined;
   const data = { epoch: Math.max(existingIdentity.restoreEpoch + 1, Date.now()) };
-  await connection.appendEvents(identityStream, history.length - 1, [
+  const lastRevision = history.length - 1;
+  await connection.appendEvents(identityStream, lastRevision, [
     { id: randomUUID(), contentType: 'application/json', type: restoredType, data, metadata: {} },
   ]);
   return readIdentity(connection);
@@ -57,8 +59,9 @@ const readIdentity = async (connection: Connection): Promise<LogIdentity | undef
 function parseIdentity([first, ...laterEvents]: readonly Recorded[]): LogIdentity | undefined {
   if (!first) return undefined;
   const { logId, clock } = first.data as { logId?: unknown; clock?: unknown };
-  if (first.type !== createdType || typeof logId !== 'string' || (clock !== 'wall' && clock !== 'controlled'))
-    throw new ForeignEvent(identityStream, first.revision, 'it does not say which log this is');
+  const isKnownClock = clock === 'wall' || clock === 'controlled';
+  const identifiesLog = first.type === createdType && typeof logId === 'string' && isKnownClock;
+  if (!identifiesLog) throw new ForeignEvent(identityStream, first.revision, 'it does not say which log this is');
   const restores = laterEvents.filter(({ type }) => type === restoredType);
   return { logId, restoreEpoch: restores.reduce(nextEpoch, 0), clock };
 }
@@ -67,7 +70,9 @@ function parseIdentity([first, ...laterEvents]: readonly Recorded[]): LogIdentit
  * The epoch after a `LogRestored` event. An operator may have appended the event with another tool and without an
  * epoch. The epoch then grows by one.
  */
-function nextEpoch(epoch: number, { data }: Recorded): number {
-  const { epoch: next } = (data ?? {}) as { epoch?: unknown };
-  return typeof next === 'number' && Number.isSafeInteger(next) && next > epoch ? next : epoch + 1;
+function nextEpoch(previousEpoch: number, { data }: Recorded): number {
+  const { epoch: statedEpoch } = (data ?? {}) as { epoch?: unknown };
+  const isWholeNumber = typeof statedEpoch === 'number' && Number.isSafeInteger(statedEpoch);
+  if (isWholeNumber && statedEpoch > previousEpoch) return statedEpoch;
+  return previousEpoch + 1;
 }

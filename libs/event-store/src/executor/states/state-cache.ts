@@ -38,7 +38,8 @@ export class StateCache<Folded extends object> {
     this.delete(stream);
     // With the default size, a state is heavy above 500 kB.
     const isHeavy = bytes > this.maxBytes / 500;
-    const part = isHeavy || this.droppedStreams.get(stream) ? this.largePart : this.smallPart;
+    const deservesLargePart = isHeavy || this.wasDropped(stream);
+    const part = deservesLargePart ? this.largePart : this.smallPart;
     // A single state counts as a tenth of the cache at most, so that even the heaviest one is kept.
     const countedBytes = Math.min(bytes, this.maxBytes / 10);
     part.set(stream, folded, { size: Math.ceil(countedBytes) });
@@ -47,5 +48,10 @@ export class StateCache<Folded extends object> {
   delete(stream: StreamId): void {
     this.smallPart.delete(stream);
     this.largePart.delete(stream);
+  }
+
+  private wasDropped(stream: StreamId): boolean {
+    // Unlike `has`, `get` counts as a use, so the name is remembered for longer.
+    return this.droppedStreams.get(stream) === true;
   }
 }
