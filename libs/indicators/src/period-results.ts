@@ -93,12 +93,13 @@ export function calculateActionResults(
 ) {
   // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
   // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
-  const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)
+  const earnedObligations = withoutUnearned(obligations, asOf);
+  const commitments = countedResults(earnedObligations, asOf)
     .map((commitment) => ({ ...commitment, at: earliest(commitment.dueAt, now) }))
     .filter(({ at }) => at >= period.from && at < period.until);
   return {
     steps: countStepsPerAction(involvements, asOf),
-    declines: involvements.filter(declineReasonOf),
+    declines: involvements.filter((involvement) => Boolean(declineReasonOf(involvement))),
     takingPart: listFulfilments(involvements, period),
     commitments,
   };
@@ -138,16 +139,19 @@ export function calculatePeriodParticipation(
   monthEnds: readonly Instant[],
   membersAtEnd: readonly EnterpriseId[],
 ): Omit<PeriodResults, 'savings' | 'hardShare'> {
-  const memberFigures = buildMemberFigures(sumByMember(actions.flatMap(({ steps }) => steps)));
+  const stepsInActions = actions.flatMap(({ steps }) => steps);
+  const memberFigures = buildMemberFigures(sumByMember(stepsInActions));
   const declined = countDeclines(actions.flatMap(({ declines }) => declines));
   const stepsByMember = indexBy(memberFigures, 'enterpriseId');
   const { months, participants, commitments } = summariseMonths(actions, monthEnds);
+  const possibleParticipants = new Set([...membersAtEnd, ...participants]);
+  const inactiveMembers = membersAtEnd.filter((id) => !participants.has(id));
+  const findSteps = (enterpriseId: EnterpriseId) =>
+    stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 };
   return {
     months,
-    tookPart: ratio(participants.size, new Set([...membersAtEnd, ...participants]).size),
-    inactive: membersAtEnd
-      .filter((id) => !participants.has(id))
-      .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
+    tookPart: ratio(participants.size, possibleParticipants.size),
+    inactive: inactiveMembers.map(findSteps),
     funnel: buildFunnel(memberFigures),
     declined: orderBy(declined, ['count'], ['desc']),
     kept: calculateKeptRatio(commitments),

@@ -38,7 +38,10 @@ export const targetsByResults = (linesByAction: readonly (readonly ResultLine[])
 
 /** Gives the figures of `targetsByResults` for the lines before each of these moments, which must be in order. */
 export function targetsByResultsBefore(ends: readonly Instant[], lines: readonly ResultLine[], currency: Currency) {
-  const byEnd = linesByEnd(lines, ends);
-  const sums = new ResultSums();
-  return ends.map((end) => toTargetFigures(sums.add(byEnd.get(end) ?? []).row(currency)));
+  const linesOfPeriods = linesByEnd(lines, ends);
+  const runningTotal = new ResultSums();
+  return ends.map((end) => {
+    runningTotal.add(linesOfPeriods.get(end) ?? []);
+    return toTargetFigures(runningTotal.row(currency));
+  });
 }

@@ -10,6 +10,8 @@ export interface Invitations {
   readonly actions: readonly ActionRef[] | null;
 }
 
+const afterAnswering: Invitations = { actions: null };
+
 interface InvitationsByEnterprise {
   get(enterprise: EnterpriseId): Invitations | undefined;
   put(enterprise: EnterpriseId, invitations: Invitations): unknown;
@@ -22,11 +24,13 @@ interface InvitationsByEnterprise {
 export function spreadOverInvitations(fact: Fact, invitations: InvitationsByEnterprise): Fact[] {
   if (fact.fact !== 'invited' && fact.fact !== 'responded' && fact.fact !== 'duplicate') return [fact];
   const { actions } = invitations.get(fact.enterprise) ?? { actions: [] };
-  if (actions === null) return [fact];
+  const hasAnswered = actions === null;
+  if (hasAnswered) return [fact];
   if (fact.fact === 'duplicate') {
     const copies = actions.map((action) => ({ ...fact, id: `${fact.id}/${action.id}`, action }));
     return [fact, ...copies];
   }
-  invitations.put(fact.enterprise, { actions: fact.fact === 'invited' ? [...actions, fact.action] : null });
+  if (fact.fact === 'invited') invitations.put(fact.enterprise, { actions: [...actions, fact.action] });
+  if (fact.fact === 'responded') invitations.put(fact.enterprise, afterAnswering);
   return [fact];
 }

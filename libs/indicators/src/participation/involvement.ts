@@ -53,7 +53,8 @@ function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partia
     case 'invited':
       return { wasInvited: true };
     case 'duplicate':
-      return involvement && { isDuplicate: fact.isJoined };
+      if (!involvement) return undefined;
+      return { isDuplicate: fact.isJoined };
     case 'responded': {
       // NONE takes back an answer that was entered for the wrong enterprise.
       if (fact.response === 'NONE') return { response: null, declineReason: null, intended: false, isMoved: true };
@@ -62,19 +63,19 @@ function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partia
     }
     case 'intended':
       return { intended: true };
-    case 'committed':
+    case 'committed': {
       // A fact that is not `binding` says that the commitment was withdrawn.
-      return {
-        committed: fact.binding,
-        withdrawn: !fact.binding,
-        ...(fact.binding && involvement?.isMoved && { isMoved: false }),
-      };
+      const changes = { committed: fact.binding, withdrawn: !fact.binding };
+      const commitsAfterMove = fact.binding && involvement?.isMoved === true;
+      return commitsAfterMove ? { ...changes, isMoved: false } : changes;
+    }
     case 'obligationDue':
     case 'obligationDischarged':
       return { obligations: noteDuty(involvement?.obligations ?? {}, fact) };
     case 'obligationSetAside':
       // This fact creates no involvement. The dispute may be about dues, which belong to no joint action.
-      return involvement && { obligations: noteDuty(involvement.obligations, fact) };
+      if (!involvement) return undefined;
+      return { obligations: noteDuty(involvement.obligations, fact) };
     default:
       return undefined;
   }

@@ -1,6 +1,7 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
 // An involvement holds what one enterprise did in one joint action. A shared asset has one involvement for each
 // booking. The involvements of one enterprise in one action are called its "pieces", and their counts are added up.
+// A duty is an obligation with the time at which it was met. A timeline holds how counts change at each moment.
 import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, getChange, momentsOf, buildCountTimeline, type Counts, type CountTimeline } from './count-timeline';
@@ -41,27 +42,31 @@ function isCounted(duty: Duty, asOf: Instant): boolean {
  * @param sums the counts of all pieces, added up
  */
 export function deriveSteps(sums: Counts): Counts {
-  const { pieces = 0, responded = 0, committed = 0, due = 0, fulfilled = 0, kept = 0, payments = 0, onTime = 0 } = sums;
-  const hasFulfilled = kept > 0 && fulfilled === due;
+  const { pieces = 0, responded = 0, committed = 0, payments = 0, onTime = 0 } = sums;
+  const { due = 0, fulfilled: met = 0, kept: metAndQualifying = 0 } = sums;
+  const hasTakenPart = metAndQualifying > 0;
+  const hasFulfilled = hasTakenPart && met === due;
   const hasCommitted = hasFulfilled || committed > 0;
+  const hasResponded = hasCommitted || responded > 0;
+  const isInvolved = pieces + responded + committed + due > 0;
   return {
-    invited: pieces + responded + committed + due > 0 ? 1 : 0,
-    responded: hasCommitted || responded > 0 ? 1 : 0,
+    invited: isInvolved ? 1 : 0,
+    responded: hasResponded ? 1 : 0,
     committed: hasCommitted ? 1 : 0,
-    tookPart: kept > 0 ? 1 : 0,
+    tookPart: hasTakenPart ? 1 : 0,
     fulfilled: hasFulfilled ? 1 : 0,
     due,
-    met: fulfilled,
+    met,
     payments,
     onTime,
   };
 }
 
 /** The counts of an involvement from `asOf` on, if no further fact is recorded. */
-export const timelineOfPiece = (involvement: Involvement, asOf: Instant): CountTimeline =>
-  buildCountTimeline([asOf, ...listMomentsOfChange(involvement, asOf)], (moment) =>
-    countInvolvement(involvement, moment),
-  );
+export function timelineOfPiece(involvement: Involvement, asOf: Instant): CountTimeline {
+  const moments = [asOf, ...listMomentsOfChange(involvement, asOf)];
+  return buildCountTimeline(moments, (moment) => countInvolvement(involvement, moment));
+}
 
 /** Builds the timeline of an enterprise's steps in a joint action, from the summed timelines of all its pieces. */
 export function timelineOfSteps(sums: CountTimeline): CountTimeline {

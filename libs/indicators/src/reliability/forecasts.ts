@@ -77,7 +77,8 @@ function isUndecided(obligation: Obligation): boolean {
   const { discharges, unpaid } = obligation;
   if (discharges.length === 0) return true;
   // Once the grace period has ended, a discharge reports the rest as unpaid.
-  return unpaid > 0 && !discharges.some((discharge) => discharge.unpaid);
+  const hasGracePeriodEnded = discharges.some((discharge) => discharge.unpaid);
+  return unpaid > 0 && !hasGracePeriodEnded;
 }
 
 /**
@@ -92,9 +93,10 @@ export function replayForecasts(
   const [obligationsKnownNow = {}] = obligationsAt(facts, [asOf]);
   const obligations = Object.values(obligationsKnownNow);
   const undecidedMonths = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
-  const decidedMonths = observe(obligations, asOf).months.filter(
-    ({ month }) => month < monthNumber(asOf) && !undecidedMonths.has(month),
-  );
+  // `observe` adds up the obligations of each month: their `value`, and how much of that value was `kept`.
+  const finishedMonths = observe(obligations, asOf).months.filter(({ month }) => month < monthNumber(asOf));
+  const decidedMonths = finishedMonths.filter(({ month }) => !undecidedMonths.has(month));
+
   // A forecast uses only what was recorded up to the last millisecond before its month.
   const cutOffBefore = (month: number) => instant(startOfMonth(month) - 1);
   const cutOffs = decidedMonths.map(({ month }) => cutOffBefore(month));
@@ -104,7 +106,8 @@ export function replayForecasts(
     const obligationsKnownThen = orThrow(knownAtCutOffs[index], 'the obligations before a month');
     const observations = observe(Object.values(obligationsKnownThen), cutOffBefore(month));
     const expected = calculatePublishedFigure(observations, startOfMonth(month), rules);
-    if (expected) forecasts.push({ expected: Number(expected), outcome: kept / value });
+    const wasPublished = expected !== null;
+    if (wasPublished) forecasts.push({ expected: Number(expected), outcome: kept / value });
   }
   return forecasts;
 }
@@ -122,8 +125,9 @@ function summariseBand(from: number, byMember: readonly (readonly Forecast[])[],
   const inBandByMember = byMember.map((forecasts) => forecasts.filter((forecast) => findBand(forecast) === from));
   const inBand = inBandByMember.flat();
   const band = { from: sixDigits(from), n: inBand.length };
-  const isShown =
-    hasEnoughData && inBand.length >= enoughForecasts.inBand && countMembers(inBandByMember) >= enoughForecasts.members;
+  const hasEnoughForecasts = inBand.length >= enoughForecasts.inBand;
+  const hasEnoughMembers = countMembers(inBandByMember) >= enoughForecasts.members;
+  const isShown = hasEnoughData && hasEnoughForecasts && hasEnoughMembers;
   if (!isShown) return { ...band, expected: null, outcome: null, keptInFull: null };
   return {
     ...band,
@@ -141,8 +145,11 @@ export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: 
   const forecasts = byMember.flat();
   const members = countMembers(byMember);
   const hasEnoughData = forecasts.length >= enoughForecasts.inAll && members >= enoughForecasts.members;
-  const meanSquaredError = (predict: (forecast: Forecast) => number) =>
-    hasEnoughData ? sixDigits(mean(forecasts, (forecast) => (predict(forecast) - forecast.outcome) ** 2)) : null;
+  const meanSquaredError = (predict: (forecast: Forecast) => number): string | null => {
+    if (!hasEnoughData) return null;
+    const squaredError = (forecast: Forecast) => (predict(forecast) - forecast.outcome) ** 2;
+    return sixDigits(mean(forecasts, squaredError));
+  };
   const meanOutcome = mean(forecasts, ({ outcome }) => outcome);
   return {
     n: forecasts.length,

@@ -95,6 +95,7 @@ function stateObligation(
   const { enterprise, action, dueAt, value, unpaid = 0, writtenOff } = fact;
   // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
+  // Of the earlier fields, those that are set below are overwritten. `writtenOff` is not always set, so it is removed.
   const earlierFields = existingObligation && omit(existingObligation, ['writtenOff']);
   return {
     ...earlierFields,
@@ -125,13 +126,14 @@ export function addDischarge(
  * Returns the discharges that are known at `asOf` and count for or against the enterprise. If the obligation was
  * excused in a dispute, only the discharges that were kept in full count.
  */
-export const observedParts = (
-  { discharges, aside }: Pick<Obligation, 'discharges' | 'aside'>,
+export function observedParts(
+  { discharges, aside: isSetAside }: Pick<Obligation, 'discharges' | 'aside'>,
   asOf: Instant,
-): Discharge[] =>
-  discharges.filter(
-    ({ outcome, observedAt }) => outcome !== neutral && observedAt <= asOf && (!aside || outcome === '1'),
-  );
+): Discharge[] {
+  const observedDischarges = discharges.filter(({ outcome, observedAt }) => outcome !== neutral && observedAt <= asOf);
+  if (!isSetAside) return observedDischarges;
+  return observedDischarges.filter(({ outcome }) => outcome === '1');
+}
 
 /** Whether a part of the obligation is unpaid after its due date. No dispute, excuse or write-off changes this. */
 export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
@@ -144,8 +146,11 @@ export const calculateOverdueMinor = ({ unpaid, writtenOff = 0, dueAt }: Obligat
 export type WeightedObligation = Obligation & { readonly value: Money };
 
 /** Whether the obligation can enter the reliability figure. Dues, other debts and obligations without a value can't. */
-export const hasWeight = (obligation: Obligation): obligation is WeightedObligation =>
-  obligation.of !== 'OTHER_DEBT' && (obligation.value?.minor ?? 0) > 0;
+export function hasWeight(obligation: Obligation): obligation is WeightedObligation {
+  if (obligation.of === 'OTHER_DEBT') return false;
+  const valueMinor = obligation.value?.minor ?? 0;
+  return valueMinor > 0;
+}
 
 /**
  * Returns the time at which an obligation was met, which is when its last share was met. The met and the excused shares
@@ -170,5 +175,9 @@ const wholeShare = 10 ** shareDecimals;
  * Whether the shares add up to 1. Rounding may have taken half a unit of the last digit from each share, so that half
  * is added back: three thirds still count as a whole.
  */
-const isWhole = (parts: readonly Discharge[]): boolean =>
-  sumBy(parts, ({ share }) => Math.round(Number(share) * wholeShare) + 0.5) >= wholeShare;
+function isWhole(discharges: readonly Discharge[]): boolean {
+  const roundingAllowance = 0.5;
+  const toUnits = ({ share }: Discharge) => Math.round(Number(share) * wholeShare);
+  const totalUnits = sumBy(discharges, (discharge) => toUnits(discharge) + roundingAllowance);
+  return totalUnits >= wholeShare;
+}

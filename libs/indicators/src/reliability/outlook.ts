@@ -1,4 +1,5 @@
 // What would raise an enterprise's reliability: paying what is overdue, and keeping its commitments from now on.
+// "The figure" is that reliability, from 0 to 1. It is published only once enough obligations were observed.
 import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, orThrow, paymentOutcome, type Instant } from '@jointly/kernel';
@@ -51,7 +52,8 @@ function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
     observedAt: asOf,
     paidAt: asOf,
   };
-  return { ...obligation, unpaid: 0, discharges: [...discharges.filter((part) => !part.unpaid), latePayment] };
+  const otherDischarges = discharges.filter((discharge) => !discharge.unpaid);
+  return { ...obligation, unpaid: 0, discharges: [...otherDischarges, latePayment] };
 }
 
 /**
@@ -63,31 +65,46 @@ function projectFigures(observations: Observed, asOf: Instant, rules: Reliabilit
   const figures = [calculatePublishedFigure(observations, Date.parse(asOf), rules)];
   for (let ahead = 1; ahead <= monthsAhead; ahead++) {
     const month = monthNumber(asOf) + ahead;
+    // Without a usual amount, the month is weighed against its own value, so any value gives the same figure.
     const value = usualAmount(months, month) ?? 1;
     months.push({ month, value, kept: value, missed: 0, unpaid: 0 });
-    figures.push(calculatePublishedFigure({ months, n: observations.n + ahead }, startOfMonth(month + 1), rules));
+    const obligationCount = observations.n + ahead;
+    const endOfMonth = startOfMonth(month + 1);
+    figures.push(calculatePublishedFigure({ months, n: obligationCount }, endOfMonth, rules));
     // This is checked last, since `afterNextMonth` needs one further month even if the figure is high enough now.
     if (figures.some(isHighEnough)) break;
   }
   return figures;
 }
 
+/** Adds up what is still owed of overdue obligations. The result is null if there are none. */
+function sumOverdue(overdueObligations: readonly Obligation[], asOf: Instant): Outlook['overdueAmount'] {
+  const [firstObligation] = overdueObligations;
+  if (!firstObligation) return null;
+  const overdueMinor = sumBy(overdueObligations, (obligation) => calculateOverdueMinor(obligation, asOf));
+  return money(overdueMinor, requireValue(firstObligation).currency);
+}
+
 /** Calculates how an enterprise's reliability would develop if it paid what is overdue and then kept everything. */
 export function calculateOutlook(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
-  const overdueObligations = obligations.filter((obligation) => calculateOverdueMinor(obligation, asOf) > 0);
+  const isOverdue = (obligation: Obligation) => calculateOverdueMinor(obligation, asOf) > 0;
+  const overdueAmount = sumOverdue(obligations.filter(isOverdue), asOf);
+  const hasOverdueDebt = overdueAmount !== null;
+
   const obligationsAfterPaying = obligations.map((obligation) =>
-    calculateOverdueMinor(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
+    isOverdue(obligation) ? asIfPaid(asOf, obligation) : obligation,
   );
-  const figures = projectFigures(observe(obligationsAfterPaying, asOf), asOf, rules);
-  const [ifPaidNow = null, afterNextMonth = null] = figures;
-  const [firstOverdue] = overdueObligations;
-  const monthsNeeded = figures.findIndex(isHighEnough);
-  const overdueMinor = sumBy(overdueObligations, (obligation) => calculateOverdueMinor(obligation, asOf));
+  const figuresByMonthsAhead = projectFigures(observe(obligationsAfterPaying, asOf), asOf, rules);
+  const [ifPaidNow = null, afterNextMonth = null] = figuresByMonthsAhead;
+
+  const monthsNeeded = figuresByMonthsAhead.findIndex(isHighEnough);
+  const becomesHighEnough = monthsNeeded !== -1;
   const hasWriteOff = obligations.some((obligation) => obligation.writtenOff && isUnpaid(obligation, asOf));
+  const canReachGoodRecord = becomesHighEnough && !hasWriteOff;
   return {
-    overdueAmount: firstOverdue ? money(overdueMinor, requireValue(firstOverdue).currency) : null,
-    ifPaidNow: firstOverdue ? ifPaidNow : null,
+    overdueAmount,
+    ifPaidNow: hasOverdueDebt ? ifPaidNow : null,
     afterNextMonth,
-    monthsToGoodRecord: monthsNeeded < 0 || hasWriteOff ? null : monthsNeeded,
+    monthsToGoodRecord: canReachGoodRecord ? monthsNeeded : null,
   };
 }

@@ -95,7 +95,9 @@ export type MemberRecord = Static<typeof recordShape>;
  */
 function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
   const paymentTimes = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
-  const until = calculateOverdueMinor(obligation, asOf) > 0 ? asOf : paymentTimes.sort().at(-1);
+  const lastPaidAt = paymentTimes.sort().at(-1);
+  const isOverdue = calculateOverdueMinor(obligation, asOf) > 0;
+  const until = isOverdue ? asOf : lastPaidAt;
   if (!until) return null;
   const daysLate = countDaysLate(obligation.dueAt, until);
   return daysLate === 0 ? null : daysLate;
@@ -153,8 +155,10 @@ export function buildMemberRecord(obligations: Obligations, asOf: Instant, rules
   return {
     kept: calculateKeptRatio(results),
     get keptInARow() {
-      const indexOfLatestBroken = orderBy(results, ['dueAt'], ['desc']).findIndex(({ result }) => result !== 'KEPT');
-      return indexOfLatestBroken < 0 ? results.length : indexOfLatestBroken;
+      const latestFirst = orderBy(results, ['dueAt'], ['desc']);
+      const indexOfLatestBroken = latestFirst.findIndex(({ result }) => result !== 'KEPT');
+      const hasKeptAll = indexOfLatestBroken === -1;
+      return hasKeptAll ? results.length : indexOfLatestBroken;
     },
     get byKind() {
       return keptByKind(results);

@@ -36,7 +36,11 @@ export const monthsLookedBack = 24;
 const heaviestMiss = 12;
 
 /** Numbers the month of a moment in UTC, from January of the year 0: March 2026 is 2026 × 12 + 2. */
-export const monthNumber = (at: Instant): number => Number(at.slice(0, 4)) * 12 + Number(at.slice(5, 7)) - 1;
+export function monthNumber(at: Instant): number {
+  const year = Number(at.slice(0, 4));
+  const monthOfYear = Number(at.slice(5, 7));
+  return year * 12 + monthOfYear - 1;
+}
 
 /** The first moment of a numbered month, in milliseconds since 1970. */
 export const startOfMonth = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
@@ -87,6 +91,7 @@ export interface Observed {
 
 /** Adds up the obligations by the month of their due dates. Months after that of `asOf` are left out. */
 export function observe(obligations: readonly Obligation[], asOf: Instant): Observed {
+  // `withoutUnearned` removes the credit for some kept obligations, such as for a booking whose bill is overdue.
   const partsByObligation = withoutUnearned(obligations, asOf)
     .filter(hasWeight)
     .map((obligation) => measureParts(obligation, asOf));
@@ -94,7 +99,8 @@ export function observe(obligations: readonly Obligation[], asOf: Instant): Obse
   const byMonth = new Map<number, Month>();
   for (const parts of partsByObligation) {
     for (const part of parts) {
-      if (part.value > 0 && part.month <= lastMonth) byMonth.set(part.month, addParts(part, byMonth.get(part.month)));
+      const isCounted = part.value > 0 && part.month <= lastMonth;
+      if (isCounted) byMonth.set(part.month, addParts(part, byMonth.get(part.month)));
     }
   }
   const observedCount = partsByObligation.filter((parts) => parts.length > 0).length;
@@ -146,16 +152,21 @@ interface MonthContext {
  */
 function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, decay }: MonthContext): Evidence {
   const cappedMiss = Math.min(missed, heaviestMiss * usual);
-  // `value - kept - missed` is what was lost without being a missed payment, mostly by lateness. The divisor counts
-  // missed payments only up to the cap. Otherwise missing more would shrink the late share, and so raise the figure.
-  const lateShare = Math.max(0, value - kept - missed) / Math.max(value - missed + cappedMiss, usual);
+  // This much was lost without being a missed payment, mostly by lateness.
+  const lateValue = Math.max(0, value - kept - missed);
+  // The divisor counts missed payments only up to the cap. Otherwise missing more would shrink the late share, and so
+  // raise the figure.
+  const valueWithCappedMiss = value - missed + cappedMiss;
+  const lateShare = lateValue / Math.max(valueWithCappedMiss, usual);
+  const lateWeight = decay * lateShare;
+
   // A missed payment does not fade with age while some of it is unpaid.
   const decayOfMiss = unpaid > 0 ? 1 : decay;
-  return {
-    // Arrears enlarge the divisor, so small payments earn little while a large debt is unpaid.
-    kept: (decay * kept) / Math.max(value, usual, arrears),
-    broken: decay * lateShare + (decayOfMiss * cappedMiss) / usual,
-  };
+  const missedWeight = (decayOfMiss * cappedMiss) / usual;
+
+  // Arrears enlarge the divisor, so small payments earn little while a large debt is unpaid.
+  const keptWeight = (decay * kept) / Math.max(value, usual, arrears);
+  return { kept: keptWeight, broken: lateWeight + missedWeight };
 }
 
 /**

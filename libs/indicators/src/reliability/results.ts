@@ -33,7 +33,9 @@ export function classifyCommitment(obligation: Obligation, asOf: Instant): Resul
   }
   if (isExcused) return 'EXCUSED';
   if (isLeftUnpaid) return 'UNPAID';
-  if (kind === 'RETURN' || brokenParts.every(({ paidAt }) => paidAt)) return 'LATE';
+  const isLateReturn = kind === 'RETURN';
+  const isPaidLate = brokenParts.every(({ paidAt }) => Boolean(paidAt));
+  if (isLateReturn || isPaidLate) return 'LATE';
   const isPartlyDelivered = kind === 'QUANTITY' && brokenParts.some(({ outcome }) => Number(outcome) > 0);
   return isPartlyDelivered ? 'SHORT' : 'MISSED';
 }

@@ -12,20 +12,26 @@ const longestDelay = days(90);
 /** Whether a share of a payment has the outcome 0, and the enterprise did not pay it within `longestDelay`. */
 export function isMissedPayment({ of: kind, dueAt }: Obligation, { outcome, paidAt }: Discharge): boolean {
   if (kind !== 'PAYMENT' || Number(outcome) !== 0) return false;
-  return !paidAt || paidAt > later(dueAt, longestDelay);
+  if (!paidAt) return true;
+  return paidAt > later(dueAt, longestDelay);
 }
 
 /** Returns a key that a booking or a joint run has in common with its bill. */
-const billKey = ({ enterprise, action, invoice = action.part }: Obligation): string =>
-  `${enterprise}/${action.id}/${invoice}`;
+function billKey({ enterprise, action, invoice: monthlyInvoice }: Obligation): string {
+  // `action.part` is the id of a booking, a joint run or a monthly invoice within the joint action.
+  const billId = monthlyInvoice ?? action.part;
+  return `${enterprise}/${action.id}/${billId}`;
+}
 
 /**
  * Returns the share of an obligation's value that can earn trust. A booking is valued before it is used, and earns no
  * more than twice its bill: one that was valued at 1,000 and billed at 100 earns a share of 0.2.
  */
-function calculateEarnedShare({ value, billed = Infinity }: Obligation): number {
-  if (!value?.minor) return 1;
-  return Math.min(1, (2 * billed) / value.minor);
+function calculateEarnedShare({ value, billed }: Obligation): number {
+  const valueMinor = value?.minor ?? 0;
+  if (valueMinor === 0 || billed === undefined) return 1;
+  const earnableMinor = 2 * billed;
+  return Math.min(1, earnableMinor / valueMinor);
 }
 
 /**
@@ -33,20 +39,22 @@ function calculateEarnedShare({ value, billed = Infinity }: Obligation): number 
  * a late return. An outcome of 0.8 with an earned share of 0.5 leaves 0.4 kept and 0.2 broken: the share shrinks to 0.6
  * of what it was, with an outcome of 0.4 / 0.6. The list is empty if nothing remains.
  */
-function withEarnedShare(part: Discharge, earnedShare: number): Discharge[] {
-  if (part.outcome === neutral) return [part];
-  const keptShare = Number(part.outcome) * earnedShare;
-  const brokenShare = 1 - Number(part.outcome);
+function withEarnedShare(discharge: Discharge, earnedShare: number): Discharge[] {
+  if (discharge.outcome === neutral) return [discharge];
+  const keptShare = Number(discharge.outcome) * earnedShare;
+  const brokenShare = 1 - Number(discharge.outcome);
   const remainingShare = brokenShare + keptShare;
-  if (remainingShare > 0)
-    return [
-      { ...part, outcome: String(keptShare / remainingShare), share: String(Number(part.share) * remainingShare) },
-    ];
+  if (remainingShare > 0) {
+    const outcome = String(keptShare / remainingShare);
+    const share = String(Number(discharge.share) * remainingShare);
+    return [{ ...discharge, outcome, share }];
+  }
   return [];
 }
 
 const isOverdueOrMissed = (obligation: Obligation, asOf: Instant): boolean =>
-  isUnpaid(obligation, asOf) || observedParts(obligation, asOf).some((part) => isMissedPayment(obligation, part));
+  isUnpaid(obligation, asOf) ||
+  observedParts(obligation, asOf).some((discharge) => isMissedPayment(obligation, discharge));
 
 /**
  * Returns the obligation with only the credit that it has earned.
@@ -60,7 +68,7 @@ function reduceToEarned(obligation: Obligation, unpaidBills: ReadonlySet<string>
   if (obligation.of === 'PAYMENT') return obligation;
   const earnedShare = unpaidBills.has(billKey(obligation)) ? 0 : calculateEarnedShare(obligation);
   if (earnedShare === 1) return obligation;
-  return { ...obligation, discharges: discharges.flatMap((part) => withEarnedShare(part, earnedShare)) };
+  return { ...obligation, discharges: discharges.flatMap((discharge) => withEarnedShare(discharge, earnedShare)) };
 }
 
 /**
@@ -69,9 +77,9 @@ function reduceToEarned(obligation: Obligation, unpaidBills: ReadonlySet<string>
  * missed. A prepayment earns nothing until its purchase is billed.
  */
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
-  const unpaidObligations = obligations.filter(
-    (obligation) => obligation.action.part && isOverdueOrMissed(obligation, asOf),
-  );
+  // Only an obligation in a part of a joint action, such as a booking or a monthly invoice, can be such a bill.
+  const possibleBills = obligations.filter(({ action }) => Boolean(action.part));
+  const unpaidObligations = possibleBills.filter((obligation) => isOverdueOrMissed(obligation, asOf));
   const unpaidBills = new Set(unpaidObligations.map(billKey));
   return obligations.map((obligation) => reduceToEarned(obligation, unpaidBills));
 }

@@ -1,5 +1,9 @@
 // Turns facts into result lines. A line says what counts for one member in one joint action at one time, such as a
 // saving or a kept commitment. Every figure of a period is a sum of such lines.
+//
+// `facts.named(name)` returns a joint action's facts of one name. An `item` is an entry on a member's account.
+// `compared` is a purchase, sale or use whose price is compared with acting alone. `borne` is a cost or fee of the
+// association.
 import { sortBy, sumBy } from 'es-toolkit';
 import { earliest, groupBy, latest, orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
@@ -14,6 +18,9 @@ import { placeKey, StandingFacts } from './standing-facts';
  * kept a member's gain in a sale after its advance was corrected.
  */
 export const resultsFormulaVersion = 3;
+
+/** The association's own lines have this in place of an enterprise. */
+const noMember = null;
 
 /**
  * Builds all lines: those that follow from facts, and those for commitments whose result is known.
@@ -47,10 +54,13 @@ function buildActionLines(factsOfAction: readonly ResultFact[]): ResultLine[] {
 const hasAnyAmount = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);
 
 /** Each time that a member did something, such as receiving goods or using a machine, is one deed. */
-const buildDeedLines = (facts: StandingFacts): ResultLine[] =>
-  facts
-    .named('tookPart')
-    .flatMap(({ action, enterprise, times }) => times.map((at) => ({ action, enterprise, at, amounts: { deeds: 1 } })));
+function buildDeedLines(facts: StandingFacts): ResultLine[] {
+  const lines: ResultLine[] = [];
+  for (const { action, enterprise, times } of facts.named('tookPart')) {
+    for (const at of times) lines.push({ action, enterprise, at, amounts: { deeds: 1 } });
+  }
+  return lines;
+}
 
 /**
  * Builds one deed for each contribution to a funding and each purchase of shares. The deed is dated when the member was
@@ -62,7 +72,8 @@ function buildContributionLines(facts: StandingFacts): ResultLine[] {
   // group. An issue of shares has no part, and is a group by itself.
   const itemsByContribution = groupBy(contributions, (item) => (item.action.part ? placeKey(item) : item.id));
   return [...itemsByContribution.values()].map((items) => {
-    const deeds = sumBy(items, ({ minor, lost }) => minor - lost) > 0 ? 1 : 0;
+    const contributedMinor = sumBy(items, ({ minor, lost: writtenOff }) => minor - writtenOff);
+    const deeds = contributedMinor > 0 ? 1 : 0;
     const { action, enterprise, at } = orThrow(items[0], 'the first item of a call');
     return { action, enterprise, at, amounts: { deeds } };
   });
@@ -95,7 +106,9 @@ function buildAccountLines(facts: StandingFacts): ResultLine[] {
 function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
   const lastUses = new Map<string | undefined, Instant>();
   for (const use of facts.named('compared')) {
-    const bill = facts.about(use, 'invoiced')[0]?.invoice ?? use.action.part;
+    const [invoicing] = facts.about(use, 'invoiced');
+    // A use that is on no monthly invoice has a bill of its own.
+    const bill = invoicing?.invoice ?? use.action.part;
     const at = facts.dateOf(use);
     if (bill) lastUses.set(bill, latest(at, lastUses.get(bill) ?? at));
   }
@@ -109,25 +122,24 @@ function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instan
  */
 function buildBurdenLines(facts: StandingFacts): ResultLine[] {
   const lastUses = findLastUseByBill(facts);
-  const datedEntries = facts
-    .named('borne')
-    .map((entry) => ({ ...entry, at: lastUses.get(entry.action.part) ?? facts.dateOf(entry) }));
+  const datedEntries = facts.named('borne').map((costOrFee) => {
+    const lastUseOnBill = lastUses.get(costOrFee.action.part);
+    return { ...costOrFee, at: lastUseOnBill ?? facts.dateOf(costOrFee) };
+  });
   const entries = sortBy(datedEntries, ['at']);
   const lines: ResultLine[] = [];
   // What a dispute took off a prepayment that no bill has used is no burden: the member would get it back anyway.
-  let balance = -sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
+  const reductionsOfPrepayments = sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
+  let balance = -reductionsOfPrepayments;
   let previousBurden = 0;
   for (const [index, { action, at, minor }] of entries.entries()) {
     balance += minor;
     // Entries of the same moment make one line.
-    if (entries[index + 1]?.at === at) continue;
-    lines.push({
-      action,
-      enterprise: null,
-      at,
-      amounts: { borneByAssociation: Math.max(0, balance) - previousBurden },
-    });
-    previousBurden = Math.max(0, balance);
+    const isLastOfMoment = entries[index + 1]?.at !== at;
+    if (!isLastOfMoment) continue;
+    const burden = Math.max(0, balance);
+    lines.push({ action, enterprise: noMember, at, amounts: { borneByAssociation: burden - previousBurden } });
+    previousBurden = burden;
   }
   return lines;
 }

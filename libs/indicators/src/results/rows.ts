@@ -71,28 +71,27 @@ export const rowsByKind = (sheet: ResultSheet): ResultRow[] =>
   linesByKind(sheet).map(({ kind, lines }) => ({ ...totalRow(sheet, lines), kind }));
 
 export function rowsByAction(sheet: ResultSheet): ResultRow[] {
-  const rows = linesByKind(sheet).flatMap(({ kind, lines }) =>
-    [...groupBy(lines, ({ action }) => action.id)].map(([actionId, actionLines]) => ({
-      ...totalRow(sheet, actionLines),
-      kind,
-      actionId,
-    })),
-  );
+  const rows: ResultRow[] = [];
+  for (const { kind, lines } of linesByKind(sheet)) {
+    const linesByAction = groupBy(lines, ({ action }) => action.id);
+    for (const [actionId, actionLines] of linesByAction) rows.push({ ...totalRow(sheet, actionLines), kind, actionId });
+  }
   return largestFirst(rows);
 }
 
 export function rowsByMember(sheet: ResultSheet): ResultRow[] {
-  const byMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? '');
-  // The association's own lines have the empty key, which is left out.
-  const members = uniq([...sheet.membersBefore(sheet.period.until), ...byMember.keys()]).filter(Boolean);
-  return largestFirst(
-    members.map((enterpriseId) => ({
-      ...addUpResults(byMember.get(enterpriseId) ?? [], sheet.currency, [enterpriseId]),
-      enterpriseId,
-    })),
-  );
+  const keyOfAssociation = '';
+  const linesByMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? keyOfAssociation);
+  const membersAtEnd = sheet.membersBefore(sheet.period.until);
+  const membersWithLines = [...linesByMember.keys()].filter((key) => key !== keyOfAssociation);
+  const rows = uniq([...membersAtEnd, ...membersWithLines]).map((enterpriseId) => {
+    const memberLines = linesByMember.get(enterpriseId) ?? [];
+    return { ...addUpResults(memberLines, sheet.currency, [enterpriseId]), enterpriseId };
+  });
+  return largestFirst(rows);
 }
 
+/** Sorts rows by their saving. Rows with the same saving are sorted by their ids. */
 const largestFirst = (rows: readonly ResultRow[]): ResultRow[] =>
   orderBy(rows, [({ saved }) => saved.minor, (row) => row.actionId ?? row.enterpriseId], ['desc', 'asc']);
 
@@ -117,8 +116,11 @@ export const savingsByBaseline = (lines: readonly ResultLine[], currency: Curren
  */
 export function listResults(lines: readonly ResultLine[]): string[] {
   const sums = new Map<string, number>();
-  for (const { action, enterprise, at, amounts } of lines)
-    for (const [name, amount] of Object.entries(amounts))
-      addTo(sums, [action.id, enterprise, at, name].join(' '), amount);
-  return [...sums].map((entry) => entry.join(' ')).sort();
+  for (const { action, enterprise, at, amounts } of lines) {
+    for (const [name, amount] of Object.entries(amounts)) {
+      const sumKey = [action.id, enterprise, at, name].join(' ');
+      addTo(sums, sumKey, amount);
+    }
+  }
+  return [...sums].map(([sumKey, sum]) => `${sumKey} ${sum}`).sort();
 }

@@ -40,8 +40,10 @@ export function savingLines(facts: StandingFacts): ResultLine[] {
 }
 
 /** Returns minor × part / whole, rounded. If the whole is zero, the amount stays as it is. */
-const scale = (minor: number, part: number, whole: number): number =>
-  part === whole || whole === 0 ? minor : new Decimal(minor).times(part).div(whole).round().toNumber();
+function scale(minor: number, part: number, whole: number): number {
+  if (part === whole || whole === 0) return minor;
+  return new Decimal(minor).times(part).div(whole).round().toNumber();
+}
 
 /** Returns where the bill for a use is: on a monthly invoice if the use was put on one, or else with the use itself. */
 function locateBill(facts: StandingFacts, use: FactNamed<'compared'>): BillPlace {
@@ -78,7 +80,8 @@ function compareUse(
   const total = billedMinor + changeByDisputes + facts.unbilledReduction(billPlace);
   const bill = { total, items: places.flatMap((place) => facts.about(place, 'item')) };
   // A use that nobody confirmed and nobody paid for may not have happened, so its saving is soft.
-  const isUnproven = facts.about(use, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
+  const [participation] = facts.about(use, 'tookPart');
+  const isUnproven = participation?.isUnconfirmed === true && !isPaid(bill);
   const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
   const compared = scale(use.compared, bill.total, billedMinor);
   return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: 0, bill };
@@ -109,6 +112,8 @@ const isPaid = ({ items }: Bill): boolean =>
 
 const asSoft = (baseline: AmountAlone): AmountAlone => ({ ...baseline, class: 'SOFT' });
 
+const withoutAmount = (baseline: AmountAlone): AmountAlone => ({ ...baseline, minor: 0 });
+
 /**
  * Lists the comparisons of a campaign, whose members pay into a pool, such as for stands at a fair. A contributor that
  * had no stand pays for the others' stands, and so has a loss. Grants are shared equally among those that had a stand.
@@ -117,23 +122,25 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
   const [pool] = facts.named('pooled');
   const [campaignEnd] = facts.named('happened');
   if (!pool || !campaignEnd) return [];
-  const { action, spent, users } = pool;
+  const { action, spent, users: standHolders } = pool;
   const grantedMinor = clamp(sumMinor(facts.named('granted')), 0, spent);
-  const contributions = groupBy(
-    facts.named('item').filter(({ isContribution }) => isContribution),
-    ({ enterprise }) => enterprise,
-  );
-  return uniq([...users, ...contributions.keys()] as EnterpriseId[]).map((enterprise) => {
-    const items = contributions.get(enterprise) ?? [];
-    const isUser = users.includes(enterprise);
+  const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
+  const contributionsByMember = groupBy(contributions, ({ enterprise }) => enterprise);
+  const members = uniq([...standHolders, ...contributionsByMember.keys()] as EnterpriseId[]);
+  return members.map((enterprise) => {
+    const items = contributionsByMember.get(enterprise) ?? [];
+    const contributedMinor = sumMinor(items);
+    const hadStand = standHolders.includes(enterprise);
+    // Of all that the pool has `spent`, only `pool.compared` was for the compared things. Contributions and grants
+    // count in that proportion.
     return {
       action,
       enterprise,
       at: campaignEnd.at,
-      baselines: isUser ? pool.baselines : pool.baselines.map((baseline) => ({ ...baseline, minor: 0 })),
-      compared: scale(sumMinor(items), pool.compared, spent),
-      subsidy: isUser ? scale(grantedMinor, pool.compared, spent * users.length) : 0,
-      bill: { total: sumMinor(items), items },
+      baselines: hadStand ? pool.baselines : pool.baselines.map(withoutAmount),
+      compared: scale(contributedMinor, pool.compared, spent),
+      subsidy: hadStand ? scale(grantedMinor, pool.compared, spent * standHolders.length) : 0,
+      bill: { total: contributedMinor, items },
     };
   });
 }
@@ -144,7 +151,9 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
  */
 function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Comparison): ResultLine {
   const billMinor = Math.abs(bill.total);
-  const writtenOffMinor = clamp(Math.sign(bill.total) * sumBy(bill.items, (item) => item.lost), 0, billMinor);
+  // A write-off has the sign of its bill, so it is negative for a credit.
+  const signedWriteOff = sumBy(bill.items, (item) => item.lost);
+  const writtenOffMinor = clamp(Math.sign(bill.total) * signedWriteOff, 0, billMinor);
   const withoutWriteOff = (minor: number) => scale(minor, billMinor - writtenOffMinor, billMinor);
   const baselines = beforeWriteOff.baselines.map((baseline) => ({
     ...baseline,
@@ -158,7 +167,8 @@ function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Compa
     ? calculateIncomeAmounts(baselines, -compared)
     : calculateCostAmounts(baselines, compared, subsidy);
   // A deed makes the member a participant. A contributor that got nothing has baselines of 0, and so no deed here.
-  const deeds = beforeWriteOff.baselines.some(({ minor }) => minor > 0) ? 1 : 0;
+  const gotSomething = beforeWriteOff.baselines.some(({ minor }) => minor > 0);
+  const deeds = gotSomething ? 1 : 0;
   const comparison = { baselines, together: isIncome ? -compared : compared + subsidy };
   return { action, enterprise, at, amounts: { ...amounts, deeds }, comparison };
 }
@@ -172,7 +182,8 @@ function calculateCostAmounts(
 ): ResultLine['amounts'] {
   const lowestHard = minBy(baselines.filter(isHard), ({ minor }) => minor);
   if (lowestHard) return { costAlone: lowestHard.minor, costTogether, subsidy };
-  return { softSaved: Math.min(...baselines.map(({ minor }) => minor)) - costTogether - subsidy };
+  const lowestSoftMinor = Math.min(...baselines.map(({ minor }) => minor));
+  return { softSaved: lowestSoftMinor - costTogether - subsidy };
 }
 
 function calculateIncomeAmounts(baselines: readonly AmountAlone[], incomeTogether: number): ResultLine['amounts'] {

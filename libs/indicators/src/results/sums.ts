@@ -46,6 +46,7 @@ export class ResultSums {
     const gained = sum('incomeTogether') - sum('incomeAlone');
     const membersSaved = sum('costAlone') - sum('costTogether') - sum('subsidy') + gained;
     const amount = (name: keyof ResultAmounts): Money => money(sum(name), currency);
+    const possibleParticipants = new Set([...members, ...this.participants]);
     return {
       ...ungroupedFields,
       saved: money(membersSaved - sum('borneByAssociation'), currency),
@@ -59,7 +60,7 @@ export class ResultSums {
       incomeTogether: amount('incomeTogether'),
       softSaved: amount('softSaved'),
       reportedSales: amount('reportedSales'),
-      participants: ratio(this.participants.size, new Set([...members, ...this.participants]).size),
+      participants: ratio(this.participants.size, possibleParticipants.size),
       actions: this.actions.size,
       kept: ratio(sum('kept'), sum('due')),
       account: {
@@ -81,5 +82,8 @@ const sumsOfList = oncePerState((lines: readonly ResultLine[]) => new ResultSums
 /**
  * Adds up lists of lines that don't change, such as those of finished joint actions. The sums of each list are cached.
  */
-export const addUpLists = (lists: readonly (readonly ResultLine[])[], currency: Currency): ResultRow =>
-  lists.reduce((total, lines) => total.include(sumsOfList(lines)), new ResultSums()).row(currency);
+export function addUpLists(lists: readonly (readonly ResultLine[])[], currency: Currency): ResultRow {
+  const total = new ResultSums();
+  for (const lines of lists) total.include(sumsOfList(lines));
+  return total.row(currency);
+}

@@ -134,29 +134,36 @@ export function periodSavings(changes: readonly SavingChange[], monthEnds: reado
 /** Breaks the savings of one basis, class and currency down by month, by joint action and by member. */
 function breakDown({ changes, sums }: ChangeGroup, monthEnds: readonly Instant[]): PeriodSavings {
   const firstChange = orThrow(changes[0], 'the first change of a group');
-  const changesByMonth = groupBy(changes, ({ recordedAt }) => monthEnds.find((end) => recordedAt < end) ?? '');
+  const findMonthEnd = ({ recordedAt }: SavingChange) => monthEnds.find((end) => recordedAt < end) ?? '';
+  const changesByMonth = groupBy(changes, findMonthEnd);
+  const savedMinorByMonth = monthEnds.map((end) => addUpSavings(changesByMonth.get(end) ?? []));
   const actionGroups = sumByKey(changes, ({ action }) => action.id);
   const memberGroups = sumByKey(changes, ({ enterprise }) => enterprise);
   return {
     basis: firstChange.basis,
     class: firstChange.class,
     ...sums,
-    byMonth: monthEnds.map((end) => money(addUpSavings(changesByMonth.get(end) ?? []), sums.saving.currency)),
+    byMonth: savedMinorByMonth.map((minor) => money(minor, sums.saving.currency)),
     byAction: actionGroups.map((group) => ({ actionId: group.key, ...group.sums })),
     byMember: memberGroups.map((group) => ({ enterpriseId: group.key, ...group.sums })),
   };
 }
 
+/**
+ * Returns what one purchase cost. A purchase that is compared with several baselines has a line for each, and each
+ * repeats its cost. So the cost is the largest total of one basis, and not the sum of all lines.
+ */
+function costCountedOnce(linesOfPurchase: readonly SavingChange[]): number {
+  const linesByBasis = groupBy(linesOfPurchase, ({ basis }) => basis);
+  const costOfEachBasis = [...linesByBasis.values()].map(sumJointCost);
+  return Math.max(0, ...costOfEachBasis);
+}
+
 /** Returns the share of all compared spending that has a hard baseline, or null if no spending was compared. */
 export function hardShare(changes: readonly SavingChange[], currency: Currency): string | null {
   // Lines against gate prices and campaign sales hold income, not spending.
-  const costs = changes.filter(
-    ({ basis, jointCost }) => jointCost.currency === currency && basis !== gatePrice && basis !== campaignSales,
-  );
-  // A purchase that is compared with several baselines has a line for each, and each repeats its cost. So the cost is
-  // the largest total of one basis, and not the sum of all lines.
-  const costCountedOnce = (lines: readonly SavingChange[]): number =>
-    Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(sumJointCost));
+  const isSpending = ({ basis }: SavingChange) => basis !== gatePrice && basis !== campaignSales;
+  const costs = changes.filter((change) => change.jointCost.currency === currency && isSpending(change));
   const costsByPurchase = groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`);
   let hardCost = 0;
   let comparedCost = 0;

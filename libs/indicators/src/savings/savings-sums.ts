@@ -16,10 +16,10 @@ import { actionKey } from '../scope';
 // proof. A saving has one line for each stage that it has reached: ESTIMATED, CONTRACTED, REALISED or VERIFIED.
 
 /** An integer. It is kept as text if it is too large for a JavaScript number to hold exactly. */
-type Whole = number | string;
+type ExactInteger = number | string;
 
 /** Amounts by their names, such as `saving`. `n` is the number of savings. */
-type Amounts = Readonly<Record<string, Whole>>;
+type Amounts = Readonly<Record<string, ExactInteger>>;
 
 /**
  * Sums of savings. The first key is a group of savings with the same basis, class and currency. The second key is a
@@ -30,18 +30,19 @@ type Amounts = Readonly<Record<string, Whole>>;
 export type SavingsSums = Readonly<Record<string, Readonly<Record<string, Amounts>>>>;
 
 /** Adds exactly. It uses BigInt only where a number would lose digits. */
-function plus(a: Whole, b: Whole): Whole {
+function plus(a: ExactInteger, b: ExactInteger): ExactInteger {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a + b)) return a + b;
-  return toWhole(BigInt(a) + BigInt(b));
+  return toExactInteger(BigInt(a) + BigInt(b));
 }
 
-const toWhole = (exact: bigint | string): Whole => (Number.isSafeInteger(Number(exact)) ? Number(exact) : `${exact}`);
+const toExactInteger = (exact: bigint | string): ExactInteger =>
+  Number.isSafeInteger(Number(exact)) ? Number(exact) : `${exact}`;
 
 const groupKey = ({ basis, class: baselineClass, baselineCost }: SavingLine): string =>
   `${basis} ${baselineClass} ${baselineCost.currency}`;
 
 /** Returns the key that all stages of one saving share: the joint action or its part, and the enterprise. */
-const partKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
+const savingKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
 
 /** The sums of one group, by stage, LEAKAGE and BOTH. */
 type GroupSums = SavingsSums[string];
@@ -59,8 +60,8 @@ function sumGroup(lines: readonly SavingLine[]): GroupSums {
     stages[stage] = addAmounts(stages[stage], amounts);
   };
   for (const line of lines) add(line.stage, toAmounts(line));
-  for (const linesOfPart of groupBy(lines, partKey).values()) {
-    const findStage = (stage: SavingStage) => linesOfPart.find((line) => line.stage === stage);
+  for (const linesOfSaving of groupBy(lines, savingKey).values()) {
+    const findStage = (stage: SavingStage) => linesOfSaving.find((line) => line.stage === stage);
     const contracted = findStage('CONTRACTED');
     const realised = findStage('REALISED');
     if (contracted && realised) add('LEAKAGE', calculateLeakage(contracted, realised));
@@ -94,7 +95,7 @@ function filterAndSort<Value>(values: Readonly<Record<string, Value>>, hasConten
 
 function addAmounts(total: Amounts | undefined, change: Amounts, sign: 1 | -1 = 1): Amounts {
   if (!total && sign === 1) return change;
-  const sum: Record<string, Whole> = { ...total };
+  const sum: Record<string, ExactInteger> = { ...total };
   for (const name in change) {
     const amount = orThrow(change[name], 'an amount of a saving');
     sum[name] = plus(sum[name] ?? 0, sign === 1 ? amount : negated(amount));
@@ -102,7 +103,8 @@ function addAmounts(total: Amounts | undefined, change: Amounts, sign: 1 | -1 = 
   return sum;
 }
 
-const negated = (value: Whole): Whole => (typeof value === 'number' ? -value : toWhole(-BigInt(value)));
+const negated = (value: ExactInteger): ExactInteger =>
+  typeof value === 'number' ? -value : toExactInteger(-BigInt(value));
 
 /** Savings on these bases compare what members earned, and not what they spent. */
 const incomeBases: readonly string[] = [gatePrice, campaignSales];
@@ -129,21 +131,22 @@ const toAmounts = (line: SavingLine): Amounts => ({
  */
 function calculateLeakage(contractedLine: SavingLine, realisedLine: SavingLine): Amounts {
   const realisedShare = quantityToDecimal(realisedLine.quantity).div(contractedLine.quantity.value);
+  const unrealisedShare = new Decimal(1).minus(realisedShare);
   const contracted = savedMinor(contractedLine);
   // The price of buying alone is fixed when a member commits, so `market` is 0 for a purchase. A sale is compared with
   // the gate price, which traders pay. That price changes until the goods are handed over, and `market` is the part of
   // the gain that this change took away.
-  const baselineAtContractPrice =
-    contractedLine.basis === gatePrice
-      ? rounded(realisedShare.times(contractedLine.baselineCost.minor))
-      : realisedLine.baselineCost.minor;
+  const isSale = contractedLine.basis === gatePrice;
+  const baselineAtContractPrice = isSale
+    ? rounded(realisedShare.times(contractedLine.baselineCost.minor))
+    : realisedLine.baselineCost.minor;
   return {
     n: 1,
     contracted,
     realised: savedMinor(realisedLine),
-    volume: rounded(new Decimal(1).minus(realisedShare).times(contracted)),
+    volume: rounded(unrealisedShare.times(contracted)),
     market: plus(realisedLine.baselineCost.minor, negated(baselineAtContractPrice)),
   };
 }
 
-const rounded = (minor: Decimal): Whole => toWhole(minor.toFixed(0, Decimal.ROUND_HALF_UP));
+const rounded = (minor: Decimal): ExactInteger => toExactInteger(minor.toFixed(0, Decimal.ROUND_HALF_UP));
