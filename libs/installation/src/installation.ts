@@ -46,15 +46,19 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const inDataDir = (...path: string[]): string => join(settings.dataDir, ...path);
   makeDataDirectory(settings.dataDir);
   const { filesOf, bucket } = await openSharedFiles(settings);
-  if (settings.eventStoreUrl !== embeddedLog && !settings.papersDir) log.warn(papersNotShared);
+  // An embedded log is a file in the data directory. Any other log is on EventStoreDB, where servers can share it.
+  const isLogEmbedded = settings.eventStoreUrl === embeddedLog;
+  // Papers are uploaded files, such as photos and PDFs.
+  const arePapersShared = Boolean(settings.papersDir);
+  if (!isLogEmbedded && !arePapersShared) log.warn(papersNotShared);
   /**
    * Opens the "first data", a shared copy of what another server computed from the log. With it, a new server need not
    * read the whole log. It exists only for a log on EventStoreDB whose servers share a folder or bucket.
    */
-  const openFirstData = (logKeys: Keys): FirstData | undefined =>
-    settings.eventStoreUrl === embeddedLog || !settings.papersDir
-      ? undefined
-      : new FirstData(filesOf('first-data'), logKeys.secrets.firstData, settings.dataDir);
+  const openFirstData = (logKeys: Keys): FirstData | undefined => {
+    if (isLogEmbedded || !arePapersShared) return undefined;
+    return new FirstData(filesOf('first-data'), logKeys.secrets.firstData, settings.dataDir);
+  };
 
   // The log may be on a server that other API servers use too. This API server then reads from a local copy.
   const {
@@ -71,7 +75,8 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   // This waits until the other servers on the log can find this server's keys.
   await keys.settled();
   // A controlled clock continues at the time of the last event, so it needs the whole log.
-  const clock = await openClock(settings, settings.clock === 'wall' ? localFeed : feed, clockAhead);
+  const feedForClock = settings.clock === 'wall' ? localFeed : feed;
+  const clock = await openClock(settings, feedForClock, clockAhead);
   await localFeed.close();
 
   const snapshotsPath = inDataDir('snapshots.db');
@@ -79,7 +84,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
 
   const readDirectory = inDataDir('read');
   // The start fails with `LogShortened` if the read models have seen events that the log lacks.
-  if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
+  if (isLogEmbedded) await requireWholeLog(feed, readDirectory, readModels);
   const rows = new LogRows(logDirectory);
   const countEvents = rows.eventsBetween.bind(rows);
   const endAtStart = await store.head();
@@ -88,8 +93,8 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     countEvents,
   );
   const preparationReporter = reportPreparation(projections.status, log);
-  // Queries wait for no particular revision of a stream, so the second argument is undefined.
-  const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);
+  const anyRevision = undefined;
+  const load: Load = (stream, asOf) => executor.load(stream, anyRevision, asOf);
   const channels = openChannels(settings);
   const models = openReadModels(readDirectory, {
     status: projections.status,
@@ -143,9 +148,12 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     processes: runningProcesses.processes,
   });
   if (bucket) health.others.push(bucket);
-  const place = { files: filesOf('bids'), isShared: Boolean(settings.papersDir) };
-  const otherPlaceWarning = markOfPapers && (await reportOtherPlaceOfPapers({ ...place, mark: markOfPapers, log }));
-  if (otherPlaceWarning) health.others.push({ health: otherPlaceWarning });
+  // Only a log that servers can share has `markOfPapers`. It names a file that all these servers must be able to find.
+  if (markOfPapers) {
+    const place = { files: filesOf('bids'), isShared: arePapersShared, mark: markOfPapers };
+    const otherPlaceWarning = await reportOtherPlaceOfPapers({ ...place, log });
+    if (otherPlaceWarning) health.others.push({ health: otherPlaceWarning });
+  }
 
   return {
     executor,

@@ -39,6 +39,8 @@ interface ProcessParts {
   readonly listening: Promise<void> | undefined;
 }
 
+const beginningOfLog = 0n;
+
 /** Starts all processes. They read the log again from where they stopped. */
 export async function runProcesses({
   executor,
@@ -55,9 +57,9 @@ export async function runProcesses({
     database,
     aggregates,
     clock,
-    // The position `0n` saves asking the log for its end. A state that lacks the newest events does no harm, since the
-    // timers get those events from the feed later.
-    load: (stream, atLeast) => executor.load(stream, atLeast, 0n),
+    // Loading as of the log's beginning saves asking the log for its end. A state that lacks the newest events does no
+    // harm, since the timers get those events from the feed later.
+    load: (stream, atLeast) => executor.load(stream, atLeast, beginningOfLog),
     tick: (stream) => executor.recordDueDeadlines(stream),
     onFault: ({ stream, name }, err) => log.error({ err, stream, deadline: name }, 'a deadline could not be recorded'),
   });
@@ -83,7 +85,10 @@ export async function runProcesses({
   });
   timers.start();
   /** Executes a command, and answers when the automatic commands that follow from it are done too. */
-  const carryOut = async (request: CommandRequest) => consequences.of(await executor.execute(request), processes);
+  const carryOut = async (request: CommandRequest) => {
+    const outcome = await executor.execute(request);
+    return consequences.of(outcome, processes);
+  };
   const toMovable = (controlledClock: ControlledClock): MovableClock => ({
     now: () => controlledClock.now(),
     async advance(to) {

@@ -22,8 +22,11 @@ export class LogProbe {
     const probeError = await this.askForHead();
     const { state, failedAttempts, error, ...status } = this.log.status();
     const lag = calculateLagSeconds({ state, ...status });
-    if (probeError !== undefined && state !== 'stopped')
-      return { ready: false, state: 'retrying', lag, error: [probeError, error].filter(Boolean).join(' ') };
+    const isUnreachable = probeError !== undefined && state !== 'stopped';
+    if (isUnreachable) {
+      const messages = [probeError, error].filter((message) => Boolean(message));
+      return { ready: false, state: 'retrying', lag, error: messages.join(' ') };
+    }
     const ready = state !== 'stopped' && failedAttempts < maxFailedAttempts;
     return { ready, state, lag, ...ifSet({ error }) };
   }

@@ -12,6 +12,7 @@ import { readModels } from '@jointly/read-models';
 
 // "First data" lets a new server start without reading a long log from the beginning. A running server uploads a copy
 // of its databases to the folder or bucket that all servers share, compressed and encrypted. A new server downloads it.
+// `wrap` encrypts bytes together with a label, and `unwrap` decrypts them only if it is given the same label.
 
 const logCopy = join('log-copy', 'log.db');
 
@@ -74,8 +75,10 @@ export class FirstData {
     const contents = await this.readContents();
     if (!contents) return false;
     const [logId, restoreEpoch, position, eventId] = contents.last;
-    if (logId !== log.identity.logId || restoreEpoch !== log.identity.restoreEpoch) return false;
-    if ((await log.eventAt(BigInt(position))) !== eventId) return false;
+    const isOfThisLog = logId === log.identity.logId && restoreEpoch === log.identity.restoreEpoch;
+    if (!isOfThisLog) return false;
+    const logHasLastEvent = (await log.eventAt(BigInt(position))) === eventId;
+    if (!logHasLastEvent) return false;
     const sharedDatabases = databases.filter((name) => name in contents.parts);
     await this.withDraft(async () => {
       await Promise.all(sharedDatabases.map((name) => this.download(name, contents)));
@@ -94,22 +97,29 @@ export class FirstData {
     const neededBytes = isOfThisLog
       ? Math.max(this.minLogBytes, previousContents.logBytes * growthFactor)
       : this.minLogBytes;
-    if (logBytes < neededBytes || !(await this.claimTurn())) return false;
-    const place = { folder: previousContents?.folder === 'a' ? 'b' : 'a', id: randomUUID() } as const;
+    if (logBytes < neededBytes) return false;
+    const hasTurn = await this.claimTurn();
+    if (!hasTurn) return false;
+
+    const unusedFolder = previousContents?.folder === 'a' ? 'b' : 'a';
+    const place: Place = { folder: unusedFolder, id: randomUUID() };
     const parts: Record<string, number> = {};
     await this.withDraft(async () => {
       for (const name of databases) parts[name] = await this.upload(name, place, signal);
     });
     const contents: Contents = { ...place, last: await this.lastEvent(), logBytes, parts };
-    await this.files.write('contents', wrap(this.key, Buffer.from(JSON.stringify(contents)), 'contents'));
+    const sealedContents = wrap(this.key, Buffer.from(JSON.stringify(contents)), 'contents');
+    await this.files.write('contents', sealedContents);
     return true;
   }
 
   /** Reads the table of contents. It is undefined if there is none, or if it was encrypted with another log's key. */
   private async readContents(): Promise<Contents | undefined> {
     const sealedContents = await this.files.read('contents');
+    if (!sealedContents) return undefined;
     try {
-      return sealedContents && (JSON.parse(unwrap(this.key, sealedContents, 'contents').toString()) as Contents);
+      const json = unwrap(this.key, sealedContents, 'contents').toString();
+      return JSON.parse(json) as Contents;
     } catch {
       return undefined;
     }
@@ -149,7 +159,8 @@ export class FirstData {
     for await (const bytes of createReadStream(this.draftOf(name), { highWaterMark: partBytes, end })) {
       signal.throwIfAborted();
       const compressedBytes = await promisify(gzip)(bytes as Buffer, { level: constants.Z_BEST_SPEED });
-      await this.files.write(`${folder}/${name}/${part}`, wrap(this.key, compressedBytes, `${id}/${name}/${part}`));
+      const sealedPart = wrap(this.key, compressedBytes, `${id}/${name}/${part}`);
+      await this.files.write(`${folder}/${name}/${part}`, sealedPart);
       part++;
     }
     rmSync(this.draftOf(name));
@@ -162,7 +173,8 @@ export class FirstData {
     for (let part = 0; part < partCount; part++) {
       const sealedPart = await this.files.read(`${folder}/${name}/${part}`);
       if (!sealedPart) throw new Error(`Part ${part} of ${name} is missing.`);
-      const bytes = await promisify(gunzip)(unwrap(this.key, sealedPart, `${id}/${name}/${part}`));
+      const compressedBytes = unwrap(this.key, sealedPart, `${id}/${name}/${part}`);
+      const bytes = await promisify(gunzip)(compressedBytes);
       await appendFile(this.draftOf(name), bytes, { mode: 0o600 });
     }
   }
@@ -186,4 +198,5 @@ export class FirstData {
   }
 }
 
+/** Where a copy is written, and the id that labels its parts. */
 type Place = Pick<Contents, 'folder' | 'id'>;

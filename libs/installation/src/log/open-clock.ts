@@ -17,7 +17,9 @@ export async function openClock(
 ): Promise<TrustedClock | ControlledClock> {
   const lastEventTime = await lastRecordedAt(feed);
   if (clock === 'wall') return trustClock(lastEventTime, clockConfirmed, ahead);
-  return new ControlledClock(lastEventTime ? latest(lastEventTime, clockStart as Instant) : (clockStart as Instant));
+  const earliestStart = clockStart as Instant;
+  const start = lastEventTime ? latest(lastEventTime, earliestStart) : earliestStart;
+  return new ControlledClock(start);
 }
 
 /**

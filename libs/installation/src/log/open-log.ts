@@ -58,7 +58,8 @@ export async function openLog(
   const onDenied = (advice: string): void => log.error({ advice }, 'the database denies this server access');
   const beforeCopy: Parameters<typeof openSharedLog>[0]['beforeCopy'] = async (remoteLog, keys) => {
     try {
-      if (await firstData(keys)?.take(remoteLog)) log.info('this server starts with data that another one has shared');
+      const hasDownloaded = await firstData(keys)?.take(remoteLog);
+      if (hasDownloaded) log.info('this server starts with data that another one has shared');
     } catch (err) {
       log.warn({ err }, 'the data that another server has shared can’t be used; the log is read from the beginning');
     }
@@ -79,10 +80,11 @@ const eventTypes = registry
 function statusLogger(log: Logger): (status: LogStatus) => void {
   let lastState: LogStatus['state'] = 'running';
   return ({ state, error }) => {
-    if (state === 'stopped' && lastState !== state) log.error({ error }, 'the event log has stopped');
-    else if (state === 'retrying' && lastState !== state) log.warn({ error }, 'the event log is unavailable');
-    else if (state === 'running' && (lastState === 'retrying' || lastState === 'stopped'))
-      log.warn('the event log is available again');
+    if (state === lastState) return;
+    const wasFailing = lastState === 'retrying' || lastState === 'stopped';
+    if (state === 'stopped') log.error({ error }, 'the event log has stopped');
+    if (state === 'retrying') log.warn({ error }, 'the event log is unavailable');
+    if (state === 'running' && wasFailing) log.warn('the event log is available again');
     lastState = state;
   };
 }

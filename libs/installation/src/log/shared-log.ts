@@ -42,7 +42,9 @@ export async function openSharedLog(options: Options, place: KeyPlace) {
   // If the database has no keys yet, all servers will get this server's keys. So these keys must belong to the log.
   if (keys.areFirst) await requireOwnKeys(log, keys.store);
   const store = withKeys(log, keys);
+  /** The milliseconds by which this machine's clock is ahead of the database's. */
   const clockAhead = (): number => log.clockAhead;
+  /** Returns the name of the file by which servers recognise their shared folder of uploads. */
   const markOfPapers = (proposed?: string) => log.markOfPapers(proposed);
   // `ownFirst` holds the events of other servers back for some seconds, so that each server carries out the
   // consequences of its own events first. It needs the real age of events, so it is not used with a clock that is set
@@ -70,12 +72,13 @@ const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
     await keys.settled(neededKeyIds);
     // A key is gone if another server made a key for the same person at the same time. Reporting a conflict makes the
     // executor decide the command again, with the other server's key.
-    if (!neededKeyIds.every((id) => keys.store.has(id)))
-      throw new RevisionConflict(append.stream, append.expected, undefined);
+    const hasAllKeys = neededKeyIds.every((id) => keys.store.has(id));
+    const unknownActualRevision = undefined;
+    if (!hasAllKeys) throw new RevisionConflict(append.stream, append.expected, unknownActualRevision);
     return log.append(append);
   },
-  async *readStream(...place) {
-    for await (const page of log.readStream(...place)) {
+  async *readStream(...streamAndRange) {
+    for await (const page of log.readStream(...streamAndRange)) {
       await keys.fetch(listKeyIds(page));
       yield page;
     }

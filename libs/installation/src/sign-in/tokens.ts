@@ -68,10 +68,9 @@ export class TokenVerifier {
     const payload = await this.verifyJwt(token).catch((error: unknown) => {
       throw explainError(error);
     });
-    const { iss, sub, exp, iat, iat_ms: issuedAtMs } = payload;
+    const { iss, sub, exp } = payload;
     if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
-    // The standard claim `iat` has whole seconds. The installation's own tokens also have milliseconds.
-    const issuedAt = typeof issuedAtMs === 'number' ? issuedAtMs : iat && iat * 1_000;
+    const issuedAt = readIssuedAt(payload);
     const holder = { issuer: iss, subject: sub, ...ifSet({ issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
     if (ttl > 0) this.holdersByToken.set(token, holder, { ttl });
@@ -112,6 +111,15 @@ export class TokenVerifier {
   }
 }
 
+/**
+ * Returns when a token was issued, in milliseconds since 1970. The standard claim `iat` has whole seconds. The
+ * installation's own tokens also have milliseconds.
+ */
+function readIssuedAt({ iat: seconds, iat_ms: milliseconds }: JWTPayload): number | undefined {
+  if (typeof milliseconds === 'number') return milliseconds;
+  return seconds === undefined ? undefined : seconds * 1_000;
+}
+
 /** The clocks of an identity provider and of this server may differ by so much. */
 const clockToleranceSeconds = 60;
 
@@ -124,7 +132,9 @@ export function tokenVerifier(
   const { authJwksUrl, authIssuer, authAudience: audience } = settings;
   if (authJwksUrl === undefined || authIssuer === undefined) {
     const options = { issuer: localIssuerName, audience, algorithms: ['EdDSA'] };
-    return new TokenVerifier(() => Promise.resolve(local.publicKey), options, undefined, accessTokens);
+    const findLocalKey = () => Promise.resolve(local.publicKey);
+    const noProviderFault = () => undefined;
+    return new TokenVerifier(findLocalKey, options, noProviderFault, accessTokens);
   }
   const algorithms = ['EdDSA', 'ES256', 'ES384', 'RS256', 'PS256'];
   const options = { issuer: authIssuer, audience, algorithms, clockTolerance: clockToleranceSeconds };
