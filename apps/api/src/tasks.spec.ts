@@ -46,7 +46,7 @@ async function viewing({ world }: Story, person: PersonId, files: object) {
   return { viewer: await Viewer.of(person, models), models };
 }
 
-it('A booking from the waitlist that needs approval waits for a custodian, and not for the member', async () => {
+it('Approving a booking that came off the waitlist is a task of the custodian, not of the member', async () => {
   const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
   const from = monday('12:00');
   const until = monday('13:00');
@@ -125,7 +125,7 @@ it('The association still has to answer a dispute after the member has made two 
   expect([await waiting(delegate, delegate), await waiting(delegate, treasurer)]).toEqual([1, 0]);
 });
 
-it('The treasurer’s task for an old campaign with only a voided cost is listed even behind 60 closed campaigns', async () => {
+it('The treasurer’s task list includes an old open campaign even if 60 closed campaigns are newer', async () => {
   const story = new CampaignStory().budgets(100);
   const budget = { lines: [{ name: 'Stand' }] };
   const old = { id: story.id, phase: 'UNDERWAY', budget, costs: [{ line: 'Stand', status: 'VOIDED' }], open: [] };

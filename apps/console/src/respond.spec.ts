@@ -41,7 +41,7 @@ describe('The console, when a person is over the rate limit,', () => {
     expect(await page.text()).toMatch(/id="again".*value="ABCDE".*Send again/);
   });
 
-  it('answers a form with a page that holds only the key of its long uploaded list, not the list', async () => {
+  it('answers a form that has a large upload with a small page that refers to the upload by its key', async () => {
     const fields = { 'kept.file': 'its-key', file: 'x'.repeat(1_000_000) };
     const page = await (await answerTo('/village/money', { method: 'POST', body: new URLSearchParams(fields) })).text();
     expect(page).toContain(fields['kept.file']);

@@ -35,7 +35,7 @@ describe('The key and checkpoint that an auditor gives to the offline verifier',
     expect(() => read(...texts)).toThrow(reason);
   });
 
-  it('are read if they are from both before and after a move of the log', () => {
+  it('are accepted as two pairs, from before and after the log moved to another store', () => {
     const movedKey = formatNoteKey(checkpointKey('log2', privateKey));
     const movedNote = signCheckpoint({ ...checkpoint, logId: 'log2', size: 20 }, privateKey);
     expect(read(key, note, movedKey, movedNote).kept).toMatchObject([{ size: 12 }, { size: 20 }]);

@@ -18,6 +18,6 @@ function acceptsDisplacement(isDown: boolean): boolean {
   return history.isDue({ ...events[place]!, type: 'BookingDisplaced' });
 }
 
-it('The audit accepts an earlier release’s BookingDisplaced for a no-show only if there was a downtime', () => {
+it('The audit accepts that an earlier release displaced a no-show booking only if the asset was out of service', () => {
   expect([acceptsDisplacement(true), acceptsDisplacement(false)]).toEqual([true, false]);
 });

@@ -98,7 +98,7 @@ describe('Verifying an audit export detects tampering if', () => {
     expect(await first(forked)).toEqual([undefined, undefined, 1]);
   });
 
-  it('an event was changed together with its hash, and names the range between the checkpoints around it', async () => {
+  it('an event was changed together with its hash', async () => {
     const ends = [at - 5, at + 5, entries.length];
     const withCheckpoints = ends.flatMap((end, place) => exported(entries.slice(0, end)).slice(ends[place - 1] ?? 0));
     expect((await verified(withCheckpoints)).faults).toEqual([]);
@@ -152,7 +152,7 @@ describe('Verifying an audit export detects tampering if', () => {
     expect(faults[0]).toMatchObject({ sequence: place + 1, says: expect.stringContaining(says) as string });
   });
 
-  it('a revocation is passed off as a hidden event', async () => {
+  it('an event that revokes a role was hidden in the export', async () => {
     const { world } = purchase();
     const { stream, revision } = world.log.find(({ type }) => type === 'RoleGranted')!;
     const exportEntries = entriesOf(world.log);

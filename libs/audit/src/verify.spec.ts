@@ -76,7 +76,7 @@ describe('an export of a whole purchase', () => {
     ]);
   });
 
-  it('has the figures that the server showed recomputed only if they used the current version of the formula', async () => {
+  it('gets a fault for a wrong figure that the server showed, but only a remark if an older formula produced it', async () => {
     const sequence = entries.length;
     const figure = 'savings';
     const shown = { is: 'shown', association: testAssociation, sequence, figure, digest: 'another' } as const;
@@ -132,13 +132,13 @@ describe('The audit of an action under a revoked role', () => {
     return verified(exported(exportEntries.with(-1, parseLogEntry(exportEntries.length, leafBody(acted)))));
   };
 
-  it('gives a remark, not a fault, if action and revocation were concurrent', async () => {
+  it('gives a remark, not a fault, if the role was revoked at the same time as the action', async () => {
     const { faults, remarks } = await relyingOn(revision);
     const says = expect.stringContaining('a later one ended this right at the same time') as string;
     expect([faults, remarks]).toEqual([[], [expect.objectContaining({ says })]]);
   });
 
-  it('gives a fault if the action relied on a revision after the revocation', async () => {
+  it('reports a fault if the action was decided after the role was revoked', async () => {
     const { faults } = await relyingOn(revision + 1);
     expect(faults[0]?.says).toContain(`${coordinator} was not allowed to`);
   });
@@ -224,7 +224,7 @@ describe('an export under a limited audit permit', () => {
     (await verified(exported(logEntries), [], auditor)).faults.map(({ says }) => says);
   const otherScope = { actions: ['purchase_other'] };
 
-  it('is valid, and shows what the permit names, the parties, and only the position of other events', async () => {
+  it('is valid with the contents of events outside the permit hidden', async () => {
     expect(under(entries, { actions: [purchaseId] })).toEqual(entries);
     const logEntries = logWith({ person_selam: otherScope });
     const elsewhere = exported(under(logEntries, otherScope));
@@ -242,7 +242,7 @@ describe('an export under a limited audit permit', () => {
     expect([some.some(({ event }) => !event), await faultsIn(some)]).toEqual([true, []]);
   });
 
-  it('may hide members and people only if they were recorded after the period of the permit', async () => {
+  it('is valid with members and people hidden only if they were registered after the permit’s period', async () => {
     const period = { end: entries[0]!.place.recordedAt };
     const withoutParties = under(logWith({ person_selam: period }), period);
     expect(exported(withoutParties).join()).not.toMatch(/EnterpriseRegistered|DelegateAppointed/);
@@ -253,7 +253,7 @@ describe('an export under a limited audit permit', () => {
   });
 
   it.each([{}, { actions: [purchaseId] }])(
-    'is invalid if it hides a baseline that the permit %j covers',
+    'is invalid if it hides a comparison price that the permit %j covers',
     async (scope) => {
       const logEntries = under(logWith({ person_selam: scope, person_hirut: otherScope }), scope);
       expect(await faultsIn(withoutBaselines(logEntries))).toContain(

@@ -54,14 +54,11 @@ describe('A bank statement’s column of fees', () => {
     ['OWN_ROW', ownRow, ['+80', '+40', '-2']],
     ['BESIDE_AMOUNT', ownRow, ['+80', '+40 FEE_TWICE BALANCE', '-2 FEE_TWICE BALANCE', '-2']],
     ['IN_AMOUNT', ownRow, ['+80', '+42 FEE_TWICE', '-2 FEE_TWICE', '-2']],
-  ])(
-    'is read as %s if the user answers so, and rows that contradict the answer only get a warning',
-    async (answer, list, amounts) => {
-      expect(await read(list, { answers: { FEES: answer } })).toEqual(amounts);
-    },
-  );
+  ])('is applied to the amounts as the user answers: %s', async (answer, list, amounts) => {
+    expect(await read(list, { answers: { FEES: answer } })).toEqual(amounts);
+  });
 
-  it('is read in an unattended import only if the balance shows each fee deducted on top of its amount', async () => {
+  it('stops an unattended import with a question, unless the balances show that fees are charged on top', async () => {
     const isUnattended = true;
     expect(await read(gross, { isUnattended })).toEqual(['+80', '+40', '-2']);
     const onlyInFirstRow = ['Date,Name,Amount,Fee,Balance', '2026-03-02,Mill,80.00,2.00,78.00'];
@@ -73,7 +70,7 @@ describe('A bank statement’s column of fees', () => {
     expect(await read(billedTogether, { isUnattended })).toEqual(['FEES']);
   });
 
-  it('is added to a second column of fees, and a fee in another currency is refused', async () => {
+  it('is summed with a second column of fees, such as "Commission"', async () => {
     const list = [
       'Date,Paid in,Paid out,Fee,Commission',
       '2026-03-02,120.00,,2.00,1.00',
@@ -105,7 +102,7 @@ it.each([
   expect(await read([headings, row])).toEqual(['+10']);
 });
 
-it('Importing a statement without a balance reads unsigned amounts as money in, and lets the user reverse that', async () => {
+it('Importing a statement without a balance asks which way unsigned amounts go, with money in preselected', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
   expect((await reading(list)).questions).toMatchObject([
     { code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } },

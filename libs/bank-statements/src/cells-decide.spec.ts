@@ -49,7 +49,7 @@ describe('The direction of a payment in an imported bank statement', () => {
     expect(await read('Type,Amount', lines)).toEqual(['-5', '-6', '+70', '4 DIRECTION']);
   });
 
-  it('follows from a running balance below an unknown heading', async () => {
+  it('is worked out from the running balance, even if that column has an unknown heading', async () => {
     const lines = ['Mill,120.00,120.00', 'Shop,20.00,100.00', 'Mill,5.00,105.00'];
     expect(await read('Name,Amount,Kolom', lines)).toEqual(['-20', '+5', '2 NO_DIRECTION', 'SIGNS_BY_BALANCE']);
   });
@@ -75,7 +75,7 @@ describe('The fee of a payment in an imported bank statement', () => {
     expect(await read(headings, lines)).toEqual(['+120', '-3 fee', '-50', '-1 fee']);
   });
 
-  it('becomes a row of its own when it is given back with a refund', async () => {
+  it('becomes a row of money in if the fee is returned with a refund', async () => {
     expect(await read('Gross,Fee,Net', ['-120.00,3.00,-117.00'])).toEqual(['-120', '+3 fee']);
   });
 

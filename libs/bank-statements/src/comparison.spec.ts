@@ -73,7 +73,7 @@ describe('Comparing a bank statement with the cash book', () => {
     });
   });
 
-  it('pairs a row with an entry dated before the statement, unless the balances agree without that pairing', () => {
+  it('pairs a row with an entry from just before the statement’s period, unless the balances already agree', () => {
     const rows = [on(15, -500)];
     const lines = [on(12, -500)];
     expect(compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
@@ -82,7 +82,7 @@ describe('Comparing a bank statement with the cash book', () => {
     expect(places([on(17, -500, 'WAGES')], [on(10, -500, 'WAGES')])).toEqual([-1]);
   });
 
-  it('pairs a row with an entry that awaits approval or is dated later, but still lists it as a difference', () => {
+  it('lists a row as a difference if its matching entry awaits approval or is dated after the period', () => {
     const rows = [on(15, 5, 'A'), on(29, 7, 'B')];
     const lines = [on(13, 5, 'waits', { isCounted: false }), on(31, 7, 'later', { isCounted: false })];
     expect(places(rows, lines, 12)).toEqual([0, 1]);
@@ -94,11 +94,11 @@ describe('Comparing a bank statement with the cash book', () => {
     expect(places(rows, [on(16, 50, 'dues', abay)])).toEqual([-1, 0]);
   });
 
-  it('pairs equal payments that were entered late in their order, not each with the nearest entry', () => {
+  it('pairs two equal payments with their late entries in chronological order, not by nearest date', () => {
     expect(places([on(15, 5, 'X'), on(21, 5, 'X')], [on(20, 5, 'first'), on(26, 5, 'second')])).toEqual([0, 1]);
   });
 
-  it('pairs a row with an entry in another account only if day and text match, and each entry only once', () => {
+  it('pairs a row with an entry in another account only if their day and text match', () => {
     const lines = ['Salt', 'Mill 1'].map((text) => on(16, 52, text, { isExact: true }));
     expect(places([on(16, 52, 'Salt Mill 12'), on(16, 52, 'Salt Mill 12'), on(17, 52, 'Mill 1')], lines)).toEqual([
       0, -1, -1,
@@ -111,7 +111,7 @@ describe('Comparing a bank statement with the cash book', () => {
     expect([places(rows, [message]), places(rows.slice(0, 1), [message])]).toEqual([[-1, 0], [-1]]);
   });
 
-  it('leaves out the rows up to the day of the opening balance', () => {
+  it('does not report rows dated up to the cash book’s opening balance as differences', () => {
     const rows = [on(15, 50), on(20, 9), on(21, 50)];
     const opening = on(20, 1000, 'opening', { isOpening: true });
     expect(places(rows, [opening])).toEqual([0, 0, -1]);

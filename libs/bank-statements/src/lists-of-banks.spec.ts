@@ -19,7 +19,7 @@ describe('Statements from banks and mobile money providers', () => {
     expect(await read([...january, ...february])).toEqual(['01-18 +250', '01-19 -2', '02-18 +100']);
   });
 
-  it('may have only few rows between a summary above and totals below', async () => {
+  it('are read even if a single payment stands between a summary and totals', async () => {
     const above = ['Número de Clientes,Nombre,Moneda,Saldo inicial', '123,COOPERATIVA,NIO,"10,000.00"', ''];
     const rows = [
       'Fecha de Transacción,Descripción de Transacción,Débito,Crédito',
@@ -37,7 +37,7 @@ describe('Statements from banks and mobile money providers', () => {
     expect(await read(rows, 'INR')).toEqual(['01-18 +125000']);
   });
 
-  it('may begin dates with a two-digit year, and the order is asked for if the other rows do not show it', async () => {
+  it('are read with dates that begin with a two-digit year, such as 26-01-18', async () => {
     const days = (...texts: string[]) => ['Date;Text;Amount', ...texts.map((day) => `${day};ABAY;5,00`)].join('\n');
     const daysIn = async (list: string) =>
       (await readBankList(list, { currency: 'EUR', decimals: 2 })).rows.map(({ day }) => day);
@@ -48,7 +48,7 @@ describe('Statements from banks and mobile money providers', () => {
     await expect(daysIn(days('26-01-18'))).rejects.toThrow('DAY_ORDER');
   });
 
-  it('may give the direction as "N/C", "Af" or "Bij", and an unknown word is asked about', async () => {
+  it('are read with the direction of payment given as "N/C", "N/D", "Af" or "Bij"', async () => {
     expect(await read(['Fecha;Tipo;Concepto;Monto', '18/01/2026;N/C;A;5,00', '19/01/2026;N/D;B;6,00'])).toEqual([
       '01-18 +5',
       '01-19 -6',
@@ -81,13 +81,13 @@ describe('Statements from banks and mobile money providers', () => {
     expect(await read(['Date;Libellé;Crédit', ...payers, ...others])).toEqual(['01-18 +5', '01-18 +5', '01-18 +5']);
   });
 
-  it('may mark a returned debit with a minus, unless all debits have one', async () => {
+  it('are read with a negative debit as money in, unless all debits are negative', async () => {
     const head = 'Date;Text;Paid in;Paid out';
     expect(await read([head, '18/01/2026;FEE;;5,00', '19/01/2026;REFUND;;-5,00'])).toEqual(['01-18 -5', '01-19 +5']);
     expect(await read([head, '18/01/2026;FEE;;-5,00', '19/01/2026;A;6,00;'])).toEqual(['01-18 -5', '01-19 +6']);
   });
 
-  it('may be messages whose date is only in the transaction number', async () => {
+  it('are dated from the transaction number if a message has no other date', async () => {
     const message =
       'Vous avez recu 5000 FCFA du 770000001 AWA. Nouveau solde: 12500 FCFA. Reference: PP260118.1012.A12345.';
     expect(await read([message], 'XOF', 0)).toEqual(['01-18 +5000']);

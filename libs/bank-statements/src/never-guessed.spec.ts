@@ -19,7 +19,7 @@ describe('A bank statement', () => {
     expect(await read(text)).toEqual(['2026-04-14 +52 /CNTP/Mill-North/', '2026-04-16 -3.5 Fees']);
   });
 
-  it('takes the lines below an MT940 booking as its text if no field 86 describes it', async () => {
+  it('in MT940 takes a payment’s text from the lines below it if its description field (:86:) is missing', async () => {
     const text = mt940(':61:2604140414C52,NTRFNONREF\nMill', ':61:2604160416D3,50NTRFNONREF\n:NS:01Fees\n15of April');
     expect(await read(text)).toEqual(['2026-04-14 +52 Mill', '2026-04-16 -3.5 Fees of April']);
   });
@@ -59,7 +59,7 @@ describe('A bank statement', () => {
     ]);
   });
 
-  it('reports a row with an unknown status, and reads it once the status column is ignored', async () => {
+  it('reports a row with an unknown payment status instead of importing it', async () => {
     const text = 'Date;Text;Amount;Status\n2026-04-14;Mill;52;Booked\n2026-04-16;Fees;-3,5;Stage 2';
     expect(await read(text)).toEqual([both[0], 'UNKNOWN_STATUS']);
     expect(await read(text, { columns: [{ column: 'D', meaning: 'none' }] })).toEqual(both);

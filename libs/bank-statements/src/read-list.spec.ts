@@ -43,7 +43,7 @@ describe('readBankList: a bank statement', () => {
     expect(await read(list)).toEqual(['2026-01-18 +5 CHEQUE', '2026-01-19 -5 RETURNED', '2026-01-20 -1 FEE']);
   });
 
-  it('may give the direction in words, and is dated by its booking day, not its value day', async () => {
+  it('is dated by its booking day, not its value day', async () => {
     const list = [
       'F. Valor;F. Operación;Tipo;Concepto;Importe',
       '20/03/2026;18/03/2026;Pago recibido;A;5,00',
@@ -68,7 +68,7 @@ describe('readBankList: a bank statement', () => {
     expect(await read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).toContain('2 NO_DIRECTION');
   });
 
-  it('without signs gets its directions from occasional balances, and reports rows that stay ambiguous', async () => {
+  it('gets the directions of unsigned amounts from balances that only some rows have', async () => {
     const listed = (...rows: string[]): string =>
       ['Date,Text,Amount,Balance', '13/01/2026,OPENING BALANCE,,100.00', ...rows].join('\n');
     const days = ['14/01/2026,A,5.00,', '15/01/2026,B,10.00,95.00', '16/01/2026,C,7.00,', '17/01/2026,D,2.00,100.00'];
@@ -181,7 +181,7 @@ describe('Standard formats of bank statements', () => {
     expect(await read(list, euros)).toEqual(['2025-12-31 +12.5 AWA', '2026-01-03 -2 RETURN Bread MILL']);
   });
 
-  it('MT940: the bank’s reference follows two slashes, and an unread booking is named with its line', async () => {
+  it('MT940: the text after two slashes is read as the bank’s reference', async () => {
     const bookings = [
       ':61:260102C5,NTRFINV/12//8821',
       ':61:260103C6,NTRFNONREF',

@@ -62,7 +62,7 @@ describe('the conventions of the API', () => {
     expect(bare.filter((field) => !within.test(field))).toEqual(exceptions);
   });
 
-  it('an input that has the id of a part does not also need the id of its joint action', () => {
+  it('an input that names something inside a joint action by its id does not also require the joint action’s id', () => {
     const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
     const whole = new Set<string>([
       ...actions,

@@ -24,7 +24,7 @@ describe('A table that is downloaded as CSV or Excel', () => {
     expect((await bytes('csv', 'es-MX')).toString()).toContain("'=1+1,-12.5");
   });
 
-  it('has real dates and numbers in Excel, and the same days and all decimals in CSV', async () => {
+  it('has date and number cells in Excel, and the same values as text in CSV', async () => {
     const rows = [[{ day: '2026-12-31' }, { day: '2026-12-31T23:05' }, { amount: '-1250.50' }]];
     const file = async (format: 'xlsx' | 'csv') =>
       Buffer.from(await downloadResponse({ ...table, rows }, format, 'fr').arrayBuffer());
@@ -58,7 +58,7 @@ describe('A workbook', () => {
     expect(sheet!.data[1]).toEqual(['<a> & "b"\nወንጂ 🌾', 'bell']);
   });
 
-  it('has more columns than the alphabet has letters', async () => {
+  it('keeps all 60 cells of a row that runs past column Z', async () => {
     const [sheet] = await readSheet(await open({ ...table, rows: [range(60)] }));
     expect(sheet!.data[1]).toEqual(range(60));
   });

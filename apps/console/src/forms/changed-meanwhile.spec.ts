@@ -61,7 +61,7 @@ it('The member chosen in a form stays chosen if another member is meanwhile adde
   expect([fields['enterpriseId'], codes]).toEqual(['b', []]);
 });
 
-it('Sending the form for a lot does not include a delivery that arrived after the form was opened', async () => {
+it('Submitting the form for a sale lot leaves out a delivery that arrived after the form was opened', async () => {
   const tick = (value: string, place: number) =>
     h(Checkbox, { name: `deliveries.${place}.deliveryId`, value, checked: true, children: value });
   const lotOf = (...ids: string[]) => formWith({}, ...ids.map(tick));

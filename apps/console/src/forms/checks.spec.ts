@@ -11,7 +11,7 @@ const check = async (mutation: Mutation, fields: Readonly<Record<string, string>
 const requestsAfter = async (...form: Parameters<typeof check>) =>
   splitIntoRequests((await check(...form)) as FormData);
 
-it('typedParties books a bank row to the party whose name was typed, and to nobody if it is unknown', async () => {
+it('typedParties assigns a bank statement row to the member or supplier whose exact name was typed', async () => {
   const [sent] = await requestsAfter('enterPayments', {
     parties: JSON.stringify({ 'Gera Press': 'party.kind=MEMBER&party.id=gera' }),
     'each.payments.0.': 'party.id=abay&obligationId=item_1',

@@ -41,7 +41,7 @@ it.each([
   expect((await weigh(typed)).reasons).toHaveLength(count);
 });
 
-it('Confirming an unusual figure lets that figure pass, and a different unusual figure is questioned again', async () => {
+it('Confirming an unusual figure accepts only that figure, so another unusual one is questioned again', async () => {
   expect((await weigh('1372', await weigh('1,372'))).reasons).toEqual([]);
   expect((await weigh('137', await weigh('1,372'))).reasons).toHaveLength(1);
 });

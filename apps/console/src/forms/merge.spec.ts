@@ -57,7 +57,7 @@ it('If two people each add a row to the same form at the same time, both rows ar
   expect([readLines(form), asked]).toEqual([{ flour: '5', oil: '1', salt: '2' }, []]);
 });
 
-it('A form row that somebody else removed meanwhile stays removed, and the user is told only if they edited it', () => {
+it('Saving a form does not bring back a row that somebody else removed meanwhile', () => {
   const first = lines({ flour: '5', oil: '1' });
   const untouched = save(first, lines({ flour: '5', oil: '2' }), lines({ oil: '1' }));
   expect([readLines(untouched.form), untouched.hasLostRow]).toEqual([{ oil: '2' }, false]);

@@ -15,6 +15,6 @@ it.each([
   ['PaymentInput', { amount: { amount: '0' } }, false],
   ['ListedBasketInput', { lines: [] }, true],
   ['ListedBasketInput', { lines: [{}] }, false],
-])('reader.isBlank of a row of the type %s with %j is %s', (type, row, isBlank) => {
+])('A form row of the type %s with the values %j counts as blank: %s', (type, row, isBlank) => {
   expect(reader.isBlank(row, type)).toBe(isBlank);
 });

@@ -39,7 +39,7 @@ it('The tariff form sends the meter basis, all prices, the minimum and both fees
   });
 });
 
-it('The form for a plan keeps the names of targets, a second target for one figure, and every linked joint action', () => {
+it('The form to revise a plan sends all its targets and linked joint actions back unchanged', () => {
   const target = (name: string, value: string) => ({ name, value, indicator: 'JOINT_ACTIONS', level: 'OUTPUT' });
   const activities = [{ name: 'Buy together', actions: [{ id: 'purchase_9', title: 'Seed' }] }];
   const plan = { targets: [target('Purchases', '4'), target('At best', '6')], activities, objectives: [] } as never;
@@ -87,7 +87,7 @@ it.each([
   [true, 'MOBILE'],
   [false, 'BANK'],
 ])(
-  'A grant that has no party is recorded from an imported statement (mobile money: %s) in the account %s',
+  'A grant payment in an imported statement (mobile money: %s) is recorded in the account %s',
   async (isMessage, through) => {
     const items = [{ id: 'grant_1', party: null, action: { title: 'Fair' }, open: etb('500.00') }];
     const row = { day: '2026-02-01', text: 'Ministry', reference: 'Ministry', direction: 'IN', certainty: 'SURE' };

@@ -49,7 +49,7 @@ describe('The import pages for lists', () => {
     expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
   });
 
-  it('say beside the import button how many rows are not imported, and fold confirmed columns away', async () => {
+  it('say beside the import button how many rows will not be imported', async () => {
     const form = new FormData();
     form.set('cells', 'Name\tVillage\nMill\tAmbo\nPress\tAmbo');
     form.set('said', JSON.stringify({ ...confirmed, 'out.3': 'true' }));
@@ -182,7 +182,7 @@ describe('The page of a purchase for officers', () => {
     expect(html).toContain('Freight (ETB): 1,200.00\nDelivery time (days): 14');
   });
 
-  it('warns before confirming that an answer on paper still waits for approval', async () => {
+  it('warns the officer who confirms the purchase that a member’s answer on paper still awaits approval', async () => {
     const viewerActions = [{ command: 'confirmPurchase', refusal: null }];
     expect(await pageOf({ waiting: [{ kind: 'WORD' }], viewerActions })).toContain(
       '1 answer on paper is still waiting for approval.',
@@ -235,7 +235,7 @@ it('The home page shows equal tasks once, with their number', async () => {
   expect(home.match(/Does this match the paper\?[^<]*/g)).toEqual(['Does this match the paper? (2)']);
 });
 
-it('The home page shows each bill of a supplier as a task of its own, and refunds together', async () => {
+it('The home page shows one task for each supplier’s bill, and a single task for all refunds', async () => {
   const item = (__typename: string, name: string) => ({
     ...{ __typename: 'AccountItem', party: { __typename, name }, action: { title: 'Seed' } },
     open: { amount: '100.00', currency: 'ETB' },
@@ -268,7 +268,7 @@ it('The home page asks to send codes only while somebody has not signed in', asy
   expect(await home(true, true)).not.toContain('Send your half of each code');
 });
 
-it('The home page asks again to send sign-in codes if sending one failed, even if their sheet was marked as sent', async () => {
+it('The home page shows the task to send sign-in codes again if sending one of them failed', async () => {
   const page = (hasFailed: boolean, ...path: [string, ...string[]]) => {
     const codes = [{ half: 'ABCDE', hasFailed }];
     const sheet = { id: 'sheet_1', expiresAt: '2026-03-04T08:00:00Z', codes, persons: [], mandates: [] };

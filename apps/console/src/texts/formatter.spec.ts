@@ -58,7 +58,7 @@ describe('The formatter', () => {
     },
   );
 
-  it('writes figures and days in refusals as it does on pages', () => {
+  it('writes a timestamp in a refusal’s message in the reader’s language and local time', () => {
     const spanish = formatterFor('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
     const said = (writer: Formatter) => writer.withMoments('Until 2026-01-29T11:00:00.000Z. Wait.');
     expect(said(english)).toBe('Until 29 January, 14:00. Wait.');

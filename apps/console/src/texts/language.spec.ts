@@ -10,7 +10,7 @@ describe('The language of the console', () => {
     expect(chooseLanguage(headers('am, ti'))).toBe('en');
   });
 
-  it('applies to refusals and their figures, and the API’s message is used where a translation is missing', () => {
+  it('is used for refusal messages, which fall back to the API’s text if there is no translation', () => {
     const values = [{ name: 'most', text: '50 kg' }];
     const texts = translatorFor('es').refusal;
     expect(texts({ code: 'QUANTITY_TOO_LARGE', message: '', values })).toBe(

@@ -59,7 +59,7 @@ describe('The audit of a log from an earlier release', () => {
     expect((await expelledByCoordinatorOf('cluster_other'))[0]).toEqual([expect.stringContaining('was not allowed')]);
   });
 
-  it('accepts that an officer confirmed their own further role', async () => {
+  it('accepts that an officer approved an additional role for themselves', async () => {
     const story = new AssetStory().knows(hawi);
     story.grant(hawi, 'VERIFIER');
     story.does(GrantRole, { personId: hawi, role: 'INSPECTOR' });
@@ -79,7 +79,7 @@ describe('The audit of a log from an earlier release', () => {
   });
 });
 
-describe('The audit of a consortium’s book from an earlier release', () => {
+describe('The audit of a consortium’s accounts from an earlier release', () => {
   const aFault = [expect.stringContaining('was not allowed')];
 
   function paymentEnteredBy(actor: PersonId, payer: string) {
@@ -98,13 +98,13 @@ describe('The audit of a consortium’s book from an earlier release', () => {
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 
-  it('accepts that the association’s treasurer kept the account of the consortium itself, and no other', async () => {
+  it('accepts a payment entered by the association’s treasurer only on the consortium’s own account', async () => {
     expect(await paymentEnteredBy(hawi, theCompany)).toEqual(onlyANote);
     expect((await paymentEnteredBy(hawi, memberId(1)))[0]).toEqual(aFault);
     expect((await paymentEnteredBy(delegateOf(memberId(2)), theCompany))[0]).toEqual(aFault);
   });
 
-  it('accepts a baseline verified in place of a missing third officer only if a member’s delegate verified it', async () => {
+  it('accepts that a member’s delegate verified a comparison price when there was no third officer', async () => {
     const story = new ConsortiumStory().seats();
     const { log } = new PurchaseStory({ members: 4, book: story.id }, story.world).open().close().baseline().world;
     const place = log.findLastIndex(({ type }) => type === 'BaselineVerified');

@@ -21,7 +21,7 @@ const withLastBy = (log: readonly RecordedEvent[], actor: typeof treasurer) =>
   log.map((event) => (event === log.at(-1) ? { ...event, metadata: { ...event.metadata, actor } } : event));
 
 describe('The audit', () => {
-  it('accepts that a proposer without the right to reject withdrew their own proposal, but not that others did', async () => {
+  it('accepts the withdrawal of a proposal by its proposer, and reports one by an unauthorised person', async () => {
     const story = new AssetStory();
     const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('350'), quotedAt: morning } as const;
     const baselineId = idIn(
@@ -37,7 +37,7 @@ describe('The audit', () => {
     ]);
   });
 
-  it('accepts a signed paper that replaces an earlier, unconfirmed one', async () => {
+  it('accepts that a member’s signed order on paper replaces its earlier one that was not yet approved', async () => {
     const story = new PurchaseStory().commit();
     const commitment = { enterpriseId: memberId(1), maximumLandedUnitPrice: price('99'), termsVersion: 1 };
     for (const kilos of [150, 160]) story.does(MakeCommitment, { ...commitment, quantity: kg(kilos), evidence: paper });

@@ -37,7 +37,7 @@ describe('The format version of the opening states in an audit export', () => {
     },
   );
 
-  it('is checked for every carried-over stream category that has no versioned snapshot of its own', () => {
+  it('is guarded by a recorded sample for each kind of stream whose state has no version of its own', () => {
     const unversioned = allAggregates.filter(({ category, snapshot }) => carriedCategories.has(category) && !snapshot);
     expect(Object.keys(golden.categories)).toEqual(unversioned.map(({ category }) => category).sort());
   });

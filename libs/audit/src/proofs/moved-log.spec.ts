@@ -67,14 +67,14 @@ describe('An export whose log id differs from the one in the auditor’s key', (
     expect(JSON.stringify(verdict)).not.toContain('[2J');
   });
 
-  it('fails against a later checkpoint if it comes from a copy that has diverged', async () => {
+  it('is reported as not matching the auditor’s later checkpoint if it comes from a diverged copy of the log', async () => {
     const copy = rewritten(30);
     const lines = exportWith(noteOf(copy, 'copy'), copy);
     expect(await verified(lines, kept)).toMatchObject({ unmet: [], otherLogIds: ['copy'] });
     expect((await verified(lines, [readKept(note, key)])).unmet).toHaveLength(1);
   });
 
-  it('does not match the kept checkpoint if an event was rewritten or the end was dropped in the move', async () => {
+  it('is reported as not matching the auditor’s checkpoint if an event was rewritten or dropped', async () => {
     for (const events of [rewritten(10), entries.slice(0, 19)])
       expect(await verified(exportWith(noteOf(events), events), kept)).toMatchObject({
         unmet: [expect.stringContaining('checkpoint that was kept')],
@@ -83,16 +83,16 @@ describe('An export whose log id differs from the one in the auditor’s key', (
   });
 });
 
-describe('An export that was continued after a move', () => {
+describe('An audit export that was continued after the log moved to another store', () => {
   const lines = [...exported(before), ...exportWith(noteOf(entries)).slice(20)];
   const faultsIn = async (changed: readonly string[]) =>
     (await verified(changed, kept)).faults.map(({ sequence, says }) => [sequence, says]);
 
-  it('is accepted', async () => {
+  it('passes verification without faults', async () => {
     expect(await verified(lines, kept)).toMatchObject({ faults: [], unmet: [], otherLogIds: ['moved'] });
   });
 
-  it.each([21, 25])('is refused if event %d names a log that no checkpoint has', async (sequence) => {
+  it.each([21, 25])('is refused if event %d carries a log id that no checkpoint has', async (sequence) => {
     const unmoved = [...exported(before), ...exported(entries).slice(20)];
     expect(await faultsIn(unmoved.with(sequence, unmoved[sequence]!.replace('a-log', 'other')))).toEqual([
       [sequence, 'its attributes were changed, or belong to another log'],

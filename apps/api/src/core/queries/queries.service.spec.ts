@@ -21,7 +21,7 @@ describe('A query of the read models', () => {
       ...(recorded !== undefined && { recorded: { position: recorded, until: Date.now() + 100 } }),
     });
 
-  it('waits until the read model has caught up with the log only if a decision depends on the answer', async () => {
+  it('waits for the latest events if a decision depends on the answer, and otherwise answers at once', async () => {
     reach(6n);
     const answers = [asks(false), asks(true)];
     setTimeout(() => reach(7n), 20);

@@ -78,7 +78,7 @@ describe('The server’s settings', () => {
     expect(message).not.toContain('secret');
   });
 
-  it('accept a directory or a bucket for papers, and leave the bucket’s secret out of errors', () => {
+  it('accept only a directory or a valid bucket address as the place for uploaded files', () => {
     for (const place of ['./papers', '/mnt/jointly', 'https://id:secret@s3.example.org/papers?region=here'])
       expect(readSettings({ JOINTLY_PAPERS_DIR: place }).papersDir).toBe(place);
     for (const place of ['s3://papers', 'https://s3.example.org/papers', 'http://id:secret@s3.example.org/papers']) {

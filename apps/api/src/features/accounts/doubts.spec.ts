@@ -12,11 +12,11 @@ describe('A money entry with the same party and amount as an earlier entry', () 
     expect([isRepeat({ ...second, ...same }, first), isRepeat(second, first)]).toEqual([true, false]);
   });
 
-  it('does not count as a duplicate merely because both lack a reference and a paper', () => {
+  it('does not count as a duplicate merely because both lack a reference and an attached document', () => {
     expect(isRepeat({ day: second.day, reference: '–' }, { day: first.day, reference: '–' })).toBe(false);
   });
 
-  it('counts as a duplicate only with the same day and text, if both come from bank statements', () => {
+  it('needs the same day and text to count as a duplicate when both were imported from bank statements', () => {
     const row = { ...first, isFromList: true };
     const others = [row, { ...row, day: second.day }, { ...row, reference: second.reference }];
     expect(others.map((entry) => isRepeat(entry, row))).toEqual([true, false, false]);

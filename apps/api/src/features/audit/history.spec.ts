@@ -53,7 +53,7 @@ describe('The cause and the effects of an event', () => {
     expect(await linksOfSecond({})).toEqual([cause, effect]);
   });
 
-  it('are hidden from an auditor outside the period of the permit', async () => {
+  it('are hidden from an auditor if they happened outside the period that the audit permit covers', async () => {
     expect(await linksOfSecond({ end: '2026-03-01T00:00:00.000Z' })).toEqual([cause, hidden]);
     expect(await linksOfSecond({ start: '2026-02-02T00:00:00.000Z' })).toEqual([hidden, effect]);
   });

@@ -21,7 +21,7 @@ test('Every event field for large whole numbers is classified as either money in
   expect([...names].filter((name) => !fieldsInMinorUnits.has(name) && !counts.test(name))).toEqual([]);
 });
 
-test('A number in minor units is shown as money, while a percentage in a field such as `fee` stays as it is', () => {
+test('An event’s amounts in minor units are shown as money, and its percentages are left unchanged', () => {
   const goods = { field: 'sums.goods', type: 'NUMBER', value: 94_000 } as const;
   const fee = { field: 'fee', type: 'SHARE', value: '0.02' } as const;
   expect(withAmounts([{ field: 'sums', before: [], after: [goods, fee] }], 'ETB')[0]?.after).toEqual([

@@ -30,7 +30,7 @@ function spiedOn(rivalTakes: string): unknown[] {
   });
 }
 
-it('A purchase keeps its banded disclosure after the association switches to open disclosure', () => {
+it('A running purchase still shows totals only as ranges after the association switches to open disclosure', () => {
   const story = new PurchaseStory().commit();
   const rules = { ...defaultRules('ETB'), disclosure: 'OPEN', version: 2 };
   story.world.tell(associationStream(testAssociation), { type: 'RulesChanged', data: { rules } });

@@ -35,7 +35,7 @@ describe('an iCalendar feed', () => {
     expect(linesOf(ics)).toEqual(expect.arrayContaining(['X-WR-CALNAME:Abay Oil Press', 'SUMMARY:Abay Oil Press']));
   });
 
-  it('gives times in UTC, and dates each entry by its last event', () => {
+  it('writes an entry’s start, end and last change in UTC', () => {
     expect(linesOf(text(event()))).toEqual(
       expect.arrayContaining([
         'UID:booking_1@reop.jointly',

@@ -37,16 +37,13 @@ it.each([
   ['a restore of an older backup', 'abc1x', 'a2', 1],
   ['a restore of a newer backup from before the first restore', 'ab1xy', 'abcdef2', 2],
   ['a replacement that left no notice', 'abc', 'axyz', 0],
-])(
-  'After %s, an event feed cursor gives CURSOR_VOID with the last event that survived',
-  (_, read, log, lastSequence) => {
-    const cursors = logOf(log);
-    expect(cursors.find(after(read))).toBeUndefined();
-    const { code, extensions } = cursors.faultOf(after(read));
-    expect([code, extensions['lastSequence']]).toEqual(['CURSOR_VOID', lastSequence]);
-    expect(cursors.find(extensions['cursor'] as string)).toBe(lastSequence);
-  },
-);
+])('After %s, a feed cursor that points to a lost event is refused as CURSOR_VOID', (_, read, log, lastSequence) => {
+  const cursors = logOf(log);
+  expect(cursors.find(after(read))).toBeUndefined();
+  const { code, extensions } = cursors.faultOf(after(read));
+  expect([code, extensions['lastSequence']]).toEqual(['CURSOR_VOID', lastSequence]);
+  expect(cursors.find(extensions['cursor'] as string)).toBe(lastSequence);
+});
 
 it.each([
   ['abcd', 'ab'],

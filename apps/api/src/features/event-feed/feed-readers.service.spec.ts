@@ -15,7 +15,7 @@ it.each(['account', 'batch', 'financialYears', 'paymentRecord', 'invoiceNumbers'
   (category) => expect(scopesOf(category, 'SomethingHappened')).toEqual(['MONEY']),
 );
 
-it('A program key gets the changes of a person’s entry, and nothing about how they sign in', () => {
+it('A program key’s feed includes changes to a person’s details, but no sign-in events', () => {
   for (const type of ['PersonRegistered', 'EntryCorrected', 'EntryErased', 'EntriesJoined', 'ContactConfirmed'])
     expect(scopesOf('person', type)).toEqual(['MEMBERS']);
   for (const type of ['SessionEnded', 'SignedOutEverywhere', 'LoginConfirmed', 'LostPhoneReported', 'SomethingNew'])

@@ -14,7 +14,7 @@ const saving = (basis: string, day: string) => ({
   jointCost: birr(400),
 });
 
-test('An annual statement that an earlier release closed still counts members’ savings against every kind of baseline', async () => {
+test('An annual statement closed by an earlier release still counts savings against any kind of comparison price', async () => {
   const changes = [
     saving('STANDALONE', '2026-01-01'),
     saving('STANDALONE', '2026-05-01'),

@@ -10,7 +10,7 @@ it.each([
   ['left within the period', 'FORMER', '2027-02-01T08:00:00Z', false],
   ['has not left', 'MEMBER', null, false],
 ])(
-  'A reminder of dues is held back only if the member left before their period: a member that %s',
+  'A member gets no reminder of dues for a period after it left (case: it %s)',
   async (_what, membership, end, isHeldBack) => {
     const models = {
       clock: { now: () => '2027-03-01T08:00:00Z' },

@@ -25,7 +25,7 @@ describe('The graph of members that acted together', () => {
     expect(new TieGraph(members, [...apart, tie('mill', 'b'), tie('mill', 'd')]).countLinked()).toBe(4);
   });
 
-  it('links nobody through an enterprise that is left out', () => {
+  it('ignores links that run through an enterprise outside the counted group', () => {
     expect(graph.countLinked(['a', 'b', 'd'])).toBe(2);
     expect(graph.countActions(['a', 'b', 'd'])).toBe(2);
   });

@@ -61,12 +61,12 @@ describe('Counts of a training’s attendees by sex and age', () => {
     ['one whose time has not begun', { start: '2026-03-01T00:00:00.000Z' }],
     ['one whom nobody confirmed', { start: '2025-03-01T00:00:00.000Z', given: 'RECORDED_ON_BEHALF' }],
     ['the leader of a network', { start: '2025-03-01T00:00:00.000Z', given: 'ELECTED' }],
-  ])('use the member’s present delegate, not %s', async (_whom, terms) => {
+  ])('take a member’s sex and age from its present delegate, not from %s', async (_whom, terms) => {
     const other = mandateOf('person_other', 0, terms);
     expect(await counts('COORDINATOR', 1, [...ownDelegates, other])).toMatchObject({ women: 1, men: 0, under35: 1 });
   });
 
-  it('use the elected officer who speaks for a consortium', async () => {
+  it('take a consortium’s sex and age from the elected officer who represents it', async () => {
     const officer = mandateOf('person_other', 0, { given: 'ELECTED' });
     expect(await counts('COORDINATOR', 1, [officer], 'CONSORTIUM')).toMatchObject({ women: 0, men: 1, under35: 0 });
   });

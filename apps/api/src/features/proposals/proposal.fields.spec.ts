@@ -7,7 +7,7 @@ import { rulesLetDecide } from './rights';
 
 const member = memberId(1);
 
-it('A proposed refund of a payment that then bounced stays the second treasurer’s task until it is rejected', async () => {
+it('A proposed refund stays on the second treasurer’s task list after the payment to be refunded bounces', async () => {
   const story = new PurchaseStory().charge();
   const paid = idIn(story.pay(member, 10_000_00), 'itemId');
   const refund = story.enter(member, 1_000_00, { direction: 'OUT' });

@@ -20,7 +20,7 @@ describe('people who guess sign-in codes', () => {
     await expect(codes.use('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
   });
 
-  it('get ten tries at the second half of a code, on all servers together', async () => {
+  it('are limited to ten tries at a code’s second half, counted across all servers', async () => {
     const secrets = deriveSecrets(Buffer.alloc(32, 1));
     const reop = associationId('reop');
     const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };

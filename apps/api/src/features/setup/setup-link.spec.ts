@@ -20,7 +20,7 @@ describe('The link to the form for the first association', () => {
 
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it('is valid on every server for a day, and is not stored', async () => {
+  it('is accepted by every server for a day, and refused after that', async () => {
     const secret = await one.renew();
     expect(readFileSync(join(directory, 'files/setup-link'), 'utf8')).not.toContain(secret);
     now = later(now, 86_399_000);
@@ -29,7 +29,7 @@ describe('The link to the form for the first association', () => {
     expect(await other.isValid(secret)).toBe(false);
   });
 
-  it('can be claimed by one server at a time, and a claim that is never released expires after a minute', async () => {
+  it('can be claimed by only one server at a time, for at most a minute', async () => {
     expect((await Promise.all([one.claim(), other.claim()])).sort()).toEqual([false, true]);
     await one.release();
     expect([await other.claim(), await one.claim()]).toEqual([true, false]);

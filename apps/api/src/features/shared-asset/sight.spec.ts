@@ -77,14 +77,14 @@ describe('The visibility of other members’ use of a shared asset', () => {
     expect(await visibility(looks)).toEqual({ ...expected, own: [own] });
   });
 
-  it('includes everybody’s shares for a custodian, and only its own for a member', async () => {
+  it('lets a custodian see every member’s share, and a member only its own', async () => {
     const parts = [{ enterpriseId: own }, { enterpriseId: other }];
     expect(visibleParts(parts, await visibility({}))).toEqual([{ enterpriseId: own }]);
     expect(visibleParts(parts, await visibility({ disclosure: 'OPEN' }))).toEqual([{ enterpriseId: own }]);
     expect(visibleParts(parts, await visibility({ person: custodian }))).toEqual(parts);
   });
 
-  it('lets a member see a total only if it sums at least three parts, two of them from other members', async () => {
+  it('hides a total from a member who could work out another member’s figure from it', async () => {
     const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
     const seenBy = async (looks: Looks, ...enterprises: string[]) =>
       maySeeSum(parts(...enterprises), await visibility(looks));

@@ -44,7 +44,7 @@ describe('A table', () => {
     for (const text of ['101–120 of 120', 'Owes (KES)', '7,152.00']) expect(html).toContain(text);
   });
 
-  it('repeats a column’s label in its cells, unless the column explains itself', () => {
+  it('gives each cell its column’s label as data-label, unless the column is marked self-explanatory', () => {
     const name = { label: 'Name', value: ({ name }: Member) => name };
     const code = { label: 'Code', value: ({ id }: Member) => id };
     expect(shown('', { columns: { name, code } }).html).toContain('data-label="Code"');
@@ -116,7 +116,7 @@ describe('A table', () => {
     expect(html.match(/<input[^>]*type="checkbox"[^>]*>/g)!.filter((box) => !box.includes(' checked'))).toEqual([]);
   });
 
-  it('leaves searching and paging to the API, and downloads all its pages', async () => {
+  it('shows one page of a list that the API pages, but downloads all pages', async () => {
     const load = ({ first, after }: { first: number; after: string | null }) => {
       const end = Number(after) + first;
       return Promise.resolve({

@@ -39,7 +39,7 @@ describe('The page "Was it worth it?"', () => {
     expect(await textOf()).toContain('Press No use billed so far 1,500.00 1,200.00');
   });
 
-  it('shows the billed amount beside the compared cost, and says why they differ', async () => {
+  it('explains why the billed amount differs from the cost that the saving is calculated from', async () => {
     expect(await textOf()).toContain('Billed 460.00 380.00 400.00 -20.00');
     expect(await textOf('Glue')).toMatch(
       /60.00 ETB is not compared. The saving leaves out tax.* 10.00 not paid yet .* 460.00/,

@@ -1,6 +1,6 @@
 import { shown, visitBy } from '../../shown-pages.fixture';
 
-it('Only officers read "Nobody has signed yet", since a member can’t see the other signatures', async () => {
+it('A consortium’s page says "Nobody has signed yet" only to officers, since members can’t see others’ signatures', async () => {
   const consortium = {
     ...{ id: 'consortium_1', title: 'REOP plc', phase: 'SIGNING', currency: 'ETB', exchange: null, accounts: null },
     ...{ statutesVersion: 1, signatures: [], rules: [], law: [], officers: [], capTable: [], viewerActions: [] },

@@ -21,7 +21,7 @@ const pageOf = (more: object, visit: object = {}) => {
   return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
-it('The delivery form prefills the quantity that a member has yet to deliver, and skips members awaiting approval', async () => {
+it('The delivery form prefills the quantity that a member has yet to deliver', async () => {
   const part = (id: string, delivered: string) => ({
     ...{ enterprise: { id, name: id }, isExcused: false, promised: [{ grade: 'fermented', quantity: kg('400') }] },
     deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered), advance }],
@@ -38,7 +38,7 @@ it('The delivery form prefills the quantity that a member has yet to deliver, an
   expect(page).toMatch(/<option [^>]*selected[^>]*>next<[^]*value="250"/);
 });
 
-it('The page of a sale lists rejected entries from paper, with the reason', async () => {
+it('The page of a sale lists a delivery that was entered from a paper slip and rejected, with the reason', async () => {
   const terms = [{ field: 'command', value: 'RecordSaleDelivery' }];
   const paper = { proposedAt: '2026-02-02T08:00:00Z', enterprise: { name: 'Mill' }, supplier: null, terms };
   const page = await pageOf({ rejectedPapers: [{ ...paper, reason: 'The slip says <b>48 kg.' }] });
@@ -50,7 +50,7 @@ describe('The form to correct a cost of a joint sale', () => {
   const amount = { amount: '1250.00', currency: 'ETB' };
   const costs = [{ id: 'cost_1', what: 'Transport', borneBy: 'SHORT', amount, supplier: { id: 'supplier_1' } }];
 
-  it('keeps the cost’s creditor, its bearers and its values', async () => {
+  it('is prefilled with the recorded cost, including who is owed it and who bears it', async () => {
     const page = await pageOf({ costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] });
     const [, form = ''] = /<summary>Correct<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
     const values = [...form.matchAll(/name="([\w.]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);

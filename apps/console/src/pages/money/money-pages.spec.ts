@@ -21,7 +21,7 @@ describe('The money pages', () => {
     expect(await shown(treasurer, 'people', 'suppliers')).toContain('<a href="print/statement/supplier_1">Union</a>');
   });
 
-  it('show whoever confirms cash what the member owes, and why a payment is taken back', async () => {
+  it('show the approver of a cash entry what the member owes, and the reason for a reversal', async () => {
     const proposal = {
       kind: 'PAYMENT',
       proposedAt: '2026-02-01T08:00:00Z',
@@ -53,7 +53,7 @@ describe('The money pages', () => {
     expect(shownWith({ amount: '0.00', currency: 'ETB' })).not.toContain('paid out');
   });
 
-  it('show the net total of a bank list, and other currencies apart', async () => {
+  it('show the net total of an imported bank statement separately for each currency', async () => {
     const form = new FormData();
     form.set('text', '2026-02-01;X;100.00\n2026-02-01;X;-30.00\n2026-02-01;X;7.00 USD');
     const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({

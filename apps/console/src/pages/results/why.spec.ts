@@ -3,7 +3,7 @@ import { shown, visitBy } from '../../shown-pages.fixture';
 const birr = (amount: string) => ({ amount, currency: 'ETB' });
 const line = (kind: string, amount: string) => ({ kind, amount: birr(amount) });
 
-it('The page that explains a saving lists only the corrected invoice’s costs, less later reductions', async () => {
+it('The page that explains a saving shows the costs of the corrected invoice, not of the one it replaced', async () => {
   const allocations = [
     { lines: [line('GOODS', '900.00'), line('DUTY', '5.00')] },
     { lines: [line('GOODS', '-900.00'), line('DUTY', '-5.00')] },
@@ -28,7 +28,7 @@ it('The page that explains a saving lists only the corrected invoice’s costs, 
   ]);
 });
 
-it('An officer sees the prices behind a member’s saving, and goes back to that member’s bills', async () => {
+it('The page that explains a member’s saving shows an officer the prices that were compared', async () => {
   const results = { costAlone: birr('1000.00'), costTogether: birr('800.00'), membersSaved: birr('200.00') };
   const schedule = [{ from: '0', unitPrice: birr('10.00') }];
   const baselines = [{ status: 'VERIFIED', source: 'Town shop', schedule, quotedAt: '2026-02-01T08:00:00Z' }];

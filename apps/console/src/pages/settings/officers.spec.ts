@@ -9,7 +9,7 @@ const page = (...roles: object[]) =>
   );
 
 describe('The list of officers', () => {
-  it('offers to remove a proposed change of a role separately from the role in force', async () => {
+  it('has separate "Remove role" forms for a current role and for a proposed change to it', async () => {
     const forms = (await page(role, { ...role, awaits: true, clusters: [{ name: 'Ambo' }] })).match(
       /<form.*?<\/form>/g,
     )!;

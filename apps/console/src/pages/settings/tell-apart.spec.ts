@@ -4,7 +4,7 @@ import { tellApart } from './tell-apart';
 const t = translatorFor('en');
 const maria = { name: 'María López', phone: '+50588001123' };
 
-describe('tellApart', () => {
+describe('tellApart, which labels people of the same name,', () => {
   it('names the member that a person speaks for, and the last digits of their phone number', () => {
     expect(tellApart(t, maria, [{ name: 'Mill of Ambo', memberNumber: null }])).toBe('Mill of Ambo, …123');
   });

@@ -50,7 +50,7 @@ it.each([
   [[], ['COORDINATOR']],
   [[{ id: 'mill', name: 'Mill' }], ['COORDINATOR', 'TREASURER']],
 ])(
-  'The form for a new asset ticks the treasurer as second custodian if the coordinator acts for a member (%j: %j)',
+  'The form for a new asset preselects the treasurer as a custodian if the coordinator represents a member (%j: %j)',
   async (enterprises, ticked) => {
     const roles = ['COORDINATOR', 'TREASURER', 'AUDITOR'].map((role) => ({ role, person: { id: role, name: role } }));
     const me = { roles: ['COORDINATOR'], person: { id: 'COORDINATOR' }, enterprises };
@@ -82,7 +82,7 @@ describe('The list of an asset’s unused bookings', () => {
     expect(page('person_1', [], '2026-02-28T08:00:00Z')).not.toContain('occurredAt.at');
   });
 
-  it('offers to excuse a no-show or a late release, but not to somebody who acts for that member', () => {
+  it('offers to excuse a missed or late-cancelled booking only to somebody who does not represent that member', () => {
     const excusable = (...own: string[]) =>
       [
         ...page('person_1', own).matchAll(

@@ -6,7 +6,7 @@ const at = (day: number, time: string): string => new Date(`2026-01-0${day}T${ti
 const limits = { minimumMinutes: 60, maximumMinutes: 10_080 };
 
 describe('The start and end times that the booking form offers', () => {
-  it('are full hours after a start such as 9:20', () => {
+  it('continue in full hours (10:00, 11:00) if the free time begins at 9:20', () => {
     const free = { start: at(5, '09:20'), end: at(5, '12:30') };
     expect(listHours(free, addis)).toEqual(['09:20', '10:00', '11:00', '12:00', '12:30'].map((time) => at(5, time)));
   });

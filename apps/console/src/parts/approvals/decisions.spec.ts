@@ -114,7 +114,7 @@ describe('The approver of a proposal', () => {
     expect(page(waiting('PAYMENT', changes))).toContain('|Entry Received in cash|');
   });
 
-  it('sees a whole day without a time, and a deadline at midnight as the day before', () => {
+  it('sees dates at midnight without a time, and a deadline at midnight as the day before', () => {
     const midnight = [value('TIME', { at: '2026-01-05T00:00:00Z' })];
     const text = page(waiting('INVOICE', [change('invoicedAt', midnight), change('expiresAt', midnight)]));
     expect(text).toContain('|Invoice date January 5|Valid until January 4|');
@@ -170,12 +170,12 @@ describe('The approver of a proposal', () => {
     expect(text).not.toContain('900.00');
   });
 
-  it('is told if the changes are withheld', () => {
+  it('reads "You can’t see the details" if the API withholds the proposed changes', () => {
     expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
   });
 });
 
-it('The summary of an invoice that awaits approval gives the reasons, and the agreed price of each line that differs', () => {
+it('The summary of an invoice that awaits approval shows the agreed price of each line that differs from it', () => {
   const line = (name: string, price: string) => [value('TEXT', { text: name }, 'article'), birr(price, 'unitPrice')];
   const tax = value('SHARE', { text: '0.15' }, 'taxRate');
   const changes = [

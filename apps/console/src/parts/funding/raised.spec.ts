@@ -18,7 +18,7 @@ it.each([
   expect(totalShown(outcome)).toBe(total);
 });
 
-it('raisedBeyond returns how much more than a price was raised, and ignores cancelled fundings', () => {
+it('raisedBeyond returns by how much the money raised exceeds a price, not counting cancelled fundings', () => {
   const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('40.00') };
   const fundings = ['CANCELLED', 'REACHED'].map((outcome) => ({ ...sums, outcome }) as unknown as Funding);
   expect(['80.00', '100.00'].map((price) => raisedBeyond(birr(price), fundings))).toEqual([birr('20.00'), undefined]);

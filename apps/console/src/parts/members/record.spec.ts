@@ -5,15 +5,15 @@ import { VisitContext } from '../../visit';
 import { loadRecord, RecordCard } from './record';
 import { listTicks } from './record-in-brief';
 
-describe('A member’s record', () => {
+describe('A member’s record of kept commitments', () => {
   const dues = { kind: 'OTHER_DEBT', result: 'UNPAID', dueAt: '2026-02-01T00:00:00.000Z', daysLate: 29 };
 
-  it('has a tick for each commitment that “Kept on time” counts, and none for dues', () => {
+  it('shows one mark for each bill paid on time or late, and none for dues or excused bills', () => {
     const bills = ['KEPT', 'EXCUSED', 'LATE'].map((result) => ({ kind: 'PAYMENT', result }));
     expect(listTicks([dues, ...bills])).toEqual([false, true]);
   });
 
-  it('names the last day to pay, as the bill does', async () => {
+  it('shows the same last day to pay dues as their bill does', async () => {
     const record = { kept: { k: 0, n: 0 }, entries: [dues], notKept: [dues], outlook: {} };
     const visit = visitBy([], () => ({ enterprise: { record, reliability: {} } }));
     const of = (await loadRecord(visit, 'mill'))!;

@@ -68,7 +68,7 @@ describe('The check for a price of acting alone that is implausibly far from the
     expect(await ask('declareHireBaseline', { 'rate.amount': '99', per: 'METER' }, asset)).toEqual([]);
   });
 
-  it('asks for confirmation at a campaign’s end if the cost alone is far from each member’s share', async () => {
+  it('asks for confirmation when a campaign is ended with a cost of acting alone far from each member’s share', async () => {
     const budget = { lines: [{ name: 'Stand', amount: { amount: '100' }, alone: { amount: '150' } }] };
     const members = { 'enterpriseIds.0': 'mill', 'enterpriseIds.1': 'press' };
     expect(await ask('endCampaign', members, { __typename: 'Campaign', budget })).toEqual([
@@ -82,7 +82,7 @@ describe('The check for a price of acting alone that is implausibly far from the
   });
 
   it.each([false, true])(
-    'asks once for a proposed price list, and counts the other such articles (many changes: %s)',
+    'asks a single question for a proposed price list with several implausible prices (many changes: %s)',
     async (hasNextPage) => {
       const nodes = ['15', '120', '130'].map((amount) => ({
         name: 'Glue',

@@ -6,13 +6,13 @@ const sale = { __typename: 'JointSale', id: 'sale_1', title: 'Sesame' };
 const list = (...tasks: object[]) => listToDos(visitBy([]), tasks as Waiting[]);
 
 describe('listToDos', () => {
-  it('names an officer’s task after its step', () => {
+  it('titles an officer’s task with what is to be done, such as "Send a lot to the buyer"', () => {
     expect(list({ command: 'sendSaleLot', subject: sale })).toMatchObject([
       { title: 'Send a lot to the buyer', as: 'Sesame', href: 'sales/sale_1' },
     ]);
   });
 
-  it('names a member’s task after the joint action, and says what is asked', () => {
+  it('titles a member’s task with the name of the joint action', () => {
     const enterprise = { id: 'enterprise_1', name: 'Hawi Farm' };
     expect(list({ command: 'promiseToSell', subject: sale, enterprise })).toMatchObject([
       { title: 'Sesame', go: 'Send your answer', as: 'Hawi Farm' },

@@ -57,7 +57,7 @@ describe('A GraphQL query that is used often', () => {
   });
 
   it.each([...values.entries()])(
-    'gives the same answer after it is compiled, for value %i, %p, in a field of each type',
+    'returns the same answer before and after compilation when fields of every type hold sample %i, %p',
     async (index) => {
       const fields = valueFields.map((field) => `${field}: sack(value: ${index}) { ${field} }`);
       expect(await steadyAnswerTo(`{ ${fields.join(' ')} }`)).toMatchObject({ status: 200 });

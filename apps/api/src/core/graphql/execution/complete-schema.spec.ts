@@ -63,7 +63,7 @@ describe('The generated id of an object nested in an entity', () => {
     expect((await ask('{ things { terms { price } } }', things)).data).toEqual({ things: [{ terms: { price: 7 } }] });
   });
 
-  it('differs by owner, field, arguments and key, also where keys are hidden', async () => {
+  it('is different for each nested object of each entity, even if the query does not select their keys', async () => {
     const parts =
       'terms { id } draft: terms(draft: true, like: { price: 1 }) { id } proposed { id } notice { id } shares { id }';
     expect(new Set(await idsIn(`{ things { ${parts} } }`, [thing('a'), thing('b')])).size).toBe(16);
@@ -76,7 +76,7 @@ describe('The generated id of an object nested in an entity', () => {
     expect(await idsIn('{ things { shares(first: 1, skip: 1) { id } } }', [thing('a')])).toEqual([ben]);
   });
 
-  it('differs between notices reported at different times, and between two viewers of `me`', async () => {
+  it('differs between objects that differ only in their report time or in who is signed in', async () => {
     const query = '{ me { id } things { notice { id } } }';
     const later = await idsIn(query, [thing('a', { notice: { reportedAt: 'Friday' } })], 'ben');
     expect(new Set([...(await idsIn(query, [thing('a')])), ...later]).size).toBe(4);

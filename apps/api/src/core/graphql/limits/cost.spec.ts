@@ -19,7 +19,7 @@ describe('The cost limit of a GraphQL document', () => {
     expect([refused(query, cost - 1), refused(query, cost)]).toEqual([true, false]);
   });
 
-  it('is checked quickly for 60 layers of nested fragments', () => {
+  it('refuses a document with 60 layers of nested fragments without hanging', () => {
     const layers = Array.from({ length: 60 }, (_, n) => `fragment f${n} on Thing { ...f${n + 1} ...f${n + 1} }`);
     expect(refused(`{ things { ...f0 } } ${layers.join(' ')} fragment f60 on Thing { name }`, 10_000)).toBe(true);
   });

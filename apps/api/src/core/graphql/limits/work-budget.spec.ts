@@ -25,11 +25,11 @@ describe('a person’s work budget (rate limit)', () => {
     expect(written(10, 86_400)).toBe(864_000);
   });
 
-  it('slows 67 writes a second down to 20 once its reserve is spent', () => {
+  it('slows a person who keeps sending 67 writes a second down to 20 a second', () => {
     expect(written(67, 600)).toBeCloseTo(20 * (600 + 60), -1);
   });
 
-  it('has a separate allowance for console pages, which lasts for ten large downloads', () => {
+  it('still allows API writes after ten large downloads have used up the allowance for console pages', () => {
     const budget = new WorkBudget(100, () => 0);
     for (let download = 0; download < 10; download++) budget.spend(almaz, 600_000, true);
     expect(() => budget.spend(almaz, mutation, true)).toThrow(expect.objectContaining({ code: 'RATE_LIMITED' }));

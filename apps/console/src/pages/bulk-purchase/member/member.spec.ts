@@ -66,12 +66,15 @@ describe('The page of a purchase for a member', () => {
   it.each([
     ['STANDALONE', true],
     ['BUDGET', false],
-  ])('promises a saving only against a proven price of buying alone (basis %s: %s)', async (basis, isPromised) => {
-    const html = await pageOf('COMMITTING', {}, 'makeCommitment', { baselines: [{ status: 'VERIFIED', basis }] });
-    expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
-  });
+  ])(
+    'shows what buying alone costs only if that price is a real quote, not a budget (basis %s, shown: %s)',
+    async (basis, isPromised) => {
+      const html = await pageOf('COMMITTING', {}, 'makeCommitment', { baselines: [{ status: 'VERIFIED', basis }] });
+      expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
+    },
+  );
 
-  it('says who corrects a confirmed order', async () => {
+  it('tells a member to ask a coordinator to correct a confirmed order', async () => {
     expect(await pageOf('ORDERED', order('BINDING'))).toMatch(/ask a coordinator to correct it[^]*350 kg/);
   });
 

@@ -51,7 +51,7 @@ describe('The members on the officers’ page of a purchase', () => {
     expect(sumUnorderedRequests({ participants: [declined] } as never)).toBe(0);
   });
 
-  it('count towards the requested but unordered total only if they have a request and no order', () => {
+  it('add their request to the total "requested but not ordered" only if they have placed no order', () => {
     const participants = [
       member('Mill', { demand: { quantity: kg('350') } }),
       member('Press', { demand: { quantity: kg('210') }, ...ordered('160') }),

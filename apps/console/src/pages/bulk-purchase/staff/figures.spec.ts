@@ -17,7 +17,7 @@ function figures(holdsBack: boolean): string {
   return renderToString(h(VisitContext.Provider, { value }, h(BeforeOrder, { purchase } as never)));
 }
 
-it('The officers’ page of a purchase does not show the minimum as reached while members’ price limits block it', () => {
+it('The officers’ page of a purchase says that the minimum quantity is not reached if members’ price limits are too low', () => {
   expect(figures(false)).toMatch(/Minimum of 100.kg reached/);
   expect(figures(true)).toMatch(/Too little of it counts for the minimum of 100.kg/);
 });

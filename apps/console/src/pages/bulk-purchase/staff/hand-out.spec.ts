@@ -37,7 +37,7 @@ describe('The hand-out form for 250 members', () => {
     expect([quantities.size, quantities.get(99), quantities.get(200)]).toEqual([101, '', '10']);
   });
 
-  it('compares a correction with the recorded quantities, and not with what was typed before', async () => {
+  it('uses the recorded quantities, not unsaved input, as the original values of a correction', async () => {
     const form = toForm([['members.200.quantity.value', '7']]);
     const onForm = jest.fn();
     const visit = visitBy(['COORDINATOR'], () => ({ bulkPurchase }), { form, forms: declaredForms, onForm });

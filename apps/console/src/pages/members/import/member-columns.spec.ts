@@ -28,7 +28,7 @@ describe('The columns of a list of members', () => {
     );
   });
 
-  it('are not guessed to hold member names if the heading is "Region name" and the value repeats', async () => {
+  it('are not read as member names if headed "Region name", so a list with no other names is refused', async () => {
     const list = withRows('Region name;Phone', (number) => `North;091122334${number}`);
     expect(await read(list)).toBe('NO_COLUMN');
   });

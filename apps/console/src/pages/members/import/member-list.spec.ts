@@ -13,7 +13,7 @@ const read = async (...lines: string[]): Promise<string[]> =>
   );
 
 describe('An imported list of members', () => {
-  it('may have family names in a column called only "Name"', async () => {
+  it('joins a column of first names and a column of family names into full names', async () => {
     expect(await read('Prénom;Nom;Village', 'Awa;NDIAYE;Thiès')).toEqual(['Awa NDIAYE, Awa NDIAYE, Thiès']);
     expect(await read('First name;Father name;Village', 'Sara;Alemu;Ambo')).toEqual(['Sara Alemu, Sara Alemu, Ambo']);
   });
@@ -100,7 +100,7 @@ describe('An imported list of members', () => {
       for (const cell of cells) expect([cell, ...(await sexes(cell))]).toEqual([cell, sex]);
     });
 
-    it('reads "M" as a woman if men are marked "H"', async () => {
+    it('reads "M" as female (Spanish "mujer") if other rows have "H" ("hombre")', async () => {
       expect(await sexes('M', 'H')).toEqual(['FEMALE', 'MALE']);
       expect(await sexes('M', 'F')).toEqual(['MALE', 'FEMALE']);
       expect(await sexes('M', 'F', 'H')).toEqual([undefined, 'FEMALE', 'MALE']);

@@ -25,7 +25,7 @@ async function read(content: string, choices: ListChoices = {}) {
 }
 
 describe('An imported list of opening debts', () => {
-  it('reads a member’s amount as receivable and a supplier’s as payable, and a minus as the opposite', async () => {
+  it('reads a member’s amount as owed to the association, and a supplier’s as owed by it', async () => {
     expect(
       await read(
         'Debtors 2025\nName;Amount;Due date;Invoice\nalmaz  oil;1,250.50;31/12/2025;A-1\nHAWI CAFE;-20;;\nTotal Energy;900;;\nTotal;2130.50;;',
@@ -105,7 +105,7 @@ describe('An imported list of opening debts', () => {
     expect(await read(content, { answers })).toEqual(['almaz RECEIVABLE 55.00']);
   });
 
-  it('does not take a year’s debits and credits for the open debt', async () => {
+  it('asks whether the opening or the closing balance is the debt, and ignores the debit and credit columns', async () => {
     const content = 'Name;Opening balance;Debit;Credit;Closing balance\nAlmaz Oil;700.00;100.00;300.00;500.00';
     expect((await readList(opening, { content, known })).questions).toMatchObject([{ options: ['B', 'E'] }]);
   });
@@ -116,7 +116,7 @@ describe('An imported list of opening debts', () => {
     expect(notes).toMatchObject([{ code: 'UNUSED_COLUMNS', values: { text: 'Amount, Credit limit' } }]);
   });
 
-  it('asks if a date can be read in two ways, and follows the answer', async () => {
+  it('asks for the order of day and month if a date is ambiguous, and uses the answer', async () => {
     const list = 'Name;Amount;Due\nAlmaz Oil;5;02/03/2025';
     expect(await read(list)).toEqual(['2 DAY_ORDER']);
     const answers = [{ question: 'DAY_ORDER', answer: 'MONTH_FIRST' }];

@@ -5,7 +5,7 @@ const amount = { amount: '100.00', currency: 'ETB' };
 const firm = { id: 'enterprise_1', name: 'Mill' };
 
 describe('The purpose of a bill', () => {
-  it('is shown on the page of the books', async () => {
+  it('is shown in the lists "To receive" and "To pay"', async () => {
     const bills = ['12', '13'].map((invoiceNumber) =>
       item({ action: { title: 'Seed' }, invoiceNumber, dueAt: '2026-04-01T00:00:00Z' }),
     );
@@ -30,7 +30,7 @@ describe('The purpose of a bill', () => {
     expect(html.match(/100\.00, Seed, Invoice \d+/g)).toEqual(['100.00, Seed, Invoice 12', '100.00, Seed, Invoice 13']);
   });
 
-  it('is the day and time of the booking, in the asset’s time zone', async () => {
+  it('is shown as the day and time of the booking if the bill is for the use of a shared asset', async () => {
     const action = { title: 'Press', timeZone: 'Africa/Addis_Ababa' };
     const at = '2026-02-09T08:00:00Z';
     const use = { kind: 'CHARGE', amount, balance: amount, action, at, datedAt: at };

@@ -94,7 +94,7 @@ describe('The page of a bill or credit', () => {
     expect([await offered(true), await offered(false)]).toEqual([['paid for “Seed”'], ['enterPayments']]);
   });
 
-  it('refunds a deposit without an obligationId, and pays an invoice with one', async () => {
+  it('sends the id of the bill to settle (obligationId) when paying an invoice, but not when refunding a deposit', async () => {
     const namesBill = async (kind: string) =>
       (await pageOf({ ...invoice('item_1'), kind })).html.includes('obligationId');
     expect([await namesBill('DEPOSIT'), await namesBill('INVOICE')]).toEqual([false, true]);

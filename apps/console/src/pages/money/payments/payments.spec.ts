@@ -59,7 +59,7 @@ describe('The list of payments', () => {
     expect((await at('?after=next')).text).toContain('Press Payment received Feb 1 +100.00 Receipt');
   });
 
-  it('is in the order of recording if it is too long to sort, and says so', async () => {
+  it('falls back to the order of recording, with a note, if it is too long to sort by date', async () => {
     const answer = (asked: object) => {
       if ('orderBy' in asked && asked.orderBy === 'DATE') throw new QueryFailed();
       return { accountItems: page([payment('Mill')]) };

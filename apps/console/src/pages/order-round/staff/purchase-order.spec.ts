@@ -33,7 +33,7 @@ describe('The purchase order', () => {
     expect(messageIn(await orderPage(300))).toContain('A299 Flour');
   });
 
-  it('with over 300 articles refers to an attached file in the supplier’s message, and lists them all on the page', async () => {
+  it('refers the supplier to an attached file if it has more than 300 articles', async () => {
     const page = await orderPage(301);
     expect(messageIn(page)).toContain('The attached file lists 301 articles.');
     expect(messageIn(page)).not.toContain('Flour');

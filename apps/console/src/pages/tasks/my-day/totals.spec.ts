@@ -8,15 +8,15 @@ const visitOf = (day: string, timeZone: string) =>
     format: formatterFor('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
   }) as Visit;
 
-describe('readDay, which picks the quarter of the totals,', () => {
+describe('readDay, which picks the day whose quarter a page of totals shows,', () => {
   it.each(['America/Managua', 'Pacific/Fiji'])(
-    'returns the day from the address, also in the time zone %s',
+    'returns the day given in the URL, also in the time zone %s',
     (timeZone) => {
       expect(readDay(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
     },
   );
 
-  it('returns a day of the last quarter if the address has no valid day', () => {
+  it('returns a day of the last quarter if the URL has no valid day', () => {
     expect(readDay(visitOf('soon', 'UTC'))).toBe('2026-05-15');
   });
 });
